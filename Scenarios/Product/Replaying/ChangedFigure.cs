@@ -1,33 +1,31 @@
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>A figure of a run's record that two programs measure differently.</summary>
-/// <param name="Name">Its place in the record; a metric's name.</param>
-/// <param name="Older">What the older program has; null for nothing.</param>
-/// <param name="Newer">What this one has; null for nothing.</param>
+/// <summary>A changed value: a field of a run record that differs between two builds.</summary>
+/// <param name="Name">Its path in the record, or a metric's name.</param>
+/// <param name="Older">The older build's value; null if absent.</param>
+/// <param name="Newer">This build's value; null if absent.</param>
 public sealed record ChangedFigure(string Name, string? Older, string? Newer)
 {
     private const string Metrics = "metrics";
 
-    /// <summary>What names the program and the run, or follows from all the rest.</summary>
+    /// <summary>Fields that identify the build or run, or derive from the others.</summary>
     private static readonly string[] NoFigures = ["format", "id", "build", "digest", "checkpoints", "check"];
 
     /// <summary>Members that every build writes only for the runs in which they happened.</summary>
     private static readonly string[] Occasional =
         ["haltedSince_ns", "awaitedTimeout_ns", "unsealedSince_ns", "forkedSince_ns"];
 
-    /// <summary>What differs between two records, in their order; of a column the first value.</summary>
+    /// <summary>The differences between two records, in order; only the first of each array.</summary>
     public static IReadOnlyList<ChangedFigure> Between(string older, byte[] newer) =>
         Between(older, newer, _ => true);
 
-    /// <summary>The same without the members that the older build does not write.</summary>
+    /// <summary>The same, ignoring members that the older build does not write.</summary>
     internal static IReadOnlyList<ChangedFigure> KnownToBoth(string older, byte[] newer) =>
         Between(older, newer, member => Occasional.Contains(member, StringComparer.Ordinal));
 
-    /// <summary>The figure as a line.</summary>
     public override string ToString() =>
         $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
 
-    /// <summary>What differs between two records.</summary>
     /// <param name="countsIfNew">Whether a member that only the newer record has is a difference.</param>
     private static ChangedFigure[] Between(string olderText, byte[] newerText, Func<string, bool> countsIfNew)
     {

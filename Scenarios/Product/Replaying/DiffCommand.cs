@@ -9,15 +9,15 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>The verb <c>diff</c>: where runs begin to differ from those of an older program.</summary>
+/// <summary>The verb <c>diff</c>: finds where runs first differ from an older build's.</summary>
 /// <param name="file">The scenario file.</param>
-/// <param name="runs">Its runs that are asked for.</param>
-/// <param name="older">The older program.</param>
-/// <param name="output">Gets the answer.</param>
+/// <param name="runs">The selected runs.</param>
+/// <param name="older">The older build.</param>
+/// <param name="output">Receives the answer.</param>
 public sealed class DiffCommand(
     string file, IReadOnlyList<PlannedRun> runs, OlderProgram older, TextWriter output)
 {
-    /// <summary>Goes through the runs until one differs, and tells of that one.</summary>
+    /// <summary>Compares the runs in order, and reports the first that differs.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(CancellationToken cancel) => Run(older.Identified(), cancel);
 
@@ -41,8 +41,8 @@ public sealed class DiffCommand(
     }
 }
 
-/// <summary>An older build of FlowSim, to be asked how it makes a run.</summary>
-/// <param name="Name">How its user calls it.</param>
+/// <summary>An older build of FlowSim, to compare runs with.</summary>
+/// <param name="Name">Its path as the user wrote it.</param>
 /// <param name="Path">Its executable or its library.</param>
 public sealed record OlderProgram(string Name, string Path)
 {
@@ -57,7 +57,7 @@ public sealed record OlderProgram(string Name, string Path)
     /// for the same run.</summary>
     internal bool HasOldDigests { get; init; }
 
-    /// <summary>The same program, after asking it which build it is.</summary>
+    /// <summary>Queries the build's version, to set whether it has the old digests.</summary>
     internal OlderProgram Identified()
     {
         using OlderAnswer version = new(this, ["--version"]);
@@ -66,9 +66,8 @@ public sealed record OlderProgram(string Name, string Path)
             : this;
     }
 
-    /// <summary>Finds the program.</summary>
-    /// <param name="path">An executable, a library, the folder of one, or a copy of the sources where it was built.
-    /// </param>
+    /// <summary>Locates the build.</summary>
+    /// <param name="path">An executable, a library, the folder of either, or a built checkout.</param>
     /// <exception cref="ScenarioException">There is none.</exception>
     public static OlderProgram At(string path)
     {
@@ -85,10 +84,10 @@ public sealed record OlderProgram(string Name, string Path)
                     + "with 'dotnet build -c Release Scenarios'"));
     }
 
-    /// <summary>Has it make a run.</summary>
+    /// <summary>Starts a run in the older build.</summary>
     /// <param name="file">The scenario file.</param>
     /// <param name="run">The run.</param>
-    /// <param name="view">The view of which all is wanted; null for the course of the whole run.</param>
+    /// <param name="view">The view to trace in detail; null for the whole run's checkpoints.</param>
     /// <exception cref="ScenarioException">It is too old, or cannot read the file.</exception>
     public OlderAnswer Make(string file, PlannedRun run, View? view)
     {
@@ -97,24 +96,23 @@ public sealed record OlderProgram(string Name, string Path)
             "--seed", seed, .. view is null ? [] : (string[])["--view", $"{view}"]]);
     }
 
-    /// <remarks>A checkout has a script of that name, which builds the program first.</remarks>
+    /// <remarks>A checkout has a script of that name, which builds FlowSim first.</remarks>
     private static bool IsScript(string path) => Directory.Exists(
         System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, "Scenarios"));
 
-    /// <remarks>Only beside its settings is a library a program.</remarks>
+    /// <remarks>A library is runnable only beside its runtimeconfig.json.</remarks>
     private static string? In(string folder, SearchOption depth) => Directory.EnumerateFiles(folder, Library, depth)
         .Where(path => File.Exists(System.IO.Path.ChangeExtension(path, "runtimeconfig.json")))
         .Order(StringComparer.Ordinal).FirstOrDefault();
 }
 
-/// <summary>What a process of an older program writes, line by line.</summary>
+/// <summary>The line-by-line output of an older build's process.</summary>
 public sealed class OlderAnswer : IDisposable
 {
     private readonly OlderProgram program;
     private readonly Process process;
     private readonly Task<string> said;
 
-    /// <summary>Starts it.</summary>
     /// <exception cref="WorkFailedException">It cannot be started.</exception>
     public OlderAnswer(OlderProgram program, IReadOnlyList<string> words)
     {
@@ -131,9 +129,9 @@ public sealed class OlderAnswer : IDisposable
         said = process.StandardError.ReadToEndAsync();
     }
 
-    /// <summary>Waits for the next line; null when it has told all.</summary>
-    /// <exception cref="ScenarioException">It does not take the question.</exception>
-    /// <exception cref="WorkFailedException">It died.</exception>
+    /// <summary>Waits for the next line; null at the end of the output.</summary>
+    /// <exception cref="ScenarioException">The build rejects the request.</exception>
+    /// <exception cref="WorkFailedException">The process failed.</exception>
     public string? Next()
     {
         if (process.StandardOutput.ReadLine() is { } line) return line;
@@ -149,7 +147,7 @@ public sealed class OlderAnswer : IDisposable
         };
     }
 
-    /// <summary>All lines that are left.</summary>
+    /// <summary>The remaining lines.</summary>
     public IReadOnlyList<string> Rest()
     {
         List<string> lines = [];
@@ -169,20 +167,21 @@ public sealed class OlderAnswer : IDisposable
         null, details, IsLost: true));
 }
 
-/// <summary>How a run differs between an older program and this one.</summary>
+/// <summary>The first difference in a run between an older build and this one.</summary>
 /// <param name="Run">The run.</param>
-/// <param name="View">The newest view when the two begin to differ; null if they agree in every message.</param>
-/// <param name="Figures">If so, the figures that they measure differently.</param>
+/// <param name="View">The highest view when the traces first differ; null if they are identical or not
+/// comparable.</param>
+/// <param name="Figures">In that case, the recorded values that differ.</param>
 public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFigure> Figures)
 {
-    /// <summary>Makes the run in both programs, until they differ.</summary>
+    /// <summary>Simulates the run in both builds until they differ.</summary>
     /// <param name="file">The scenario file that has the run.</param>
     /// <param name="run">The run.</param>
-    /// <param name="older">The older program.</param>
-    /// <param name="cancel">Stops soon.</param>
-    /// <returns>Null if both come to the same record.</returns>
-    /// <exception cref="ScenarioException">The older program does not take the question.</exception>
-    /// <exception cref="WorkFailedException">It was lost.</exception>
+    /// <param name="older">The older build.</param>
+    /// <param name="cancel">Cancels the comparison.</param>
+    /// <returns>Null if both produce the same record.</returns>
+    /// <exception cref="ScenarioException">The older build rejects the request.</exception>
+    /// <exception cref="WorkFailedException">Its process failed.</exception>
     public static Parting? Of(string file, PlannedRun run, OlderProgram older, CancellationToken cancel)
     {
         using OlderAnswer answer = older.Make(file, run, null);
@@ -210,13 +209,13 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
     /// <summary>Whether only the records were compared, because the digests of the builds are not comparable.</summary>
     private bool IsByRecords { get; init; }
 
-    /// <summary>Where it is, in a few words.</summary>
+    /// <summary>A short description of the difference.</summary>
     public override string ToString() => View is { } view ? $"the traces first differ in view {view}"
         : IsByRecords ? "these values differ (the builds' trace digests are not comparable)"
         : "the traces are identical, but these values differ";
 
-    /// <remarks>The counts of messages and events changed with the digests, and what the older build does not measure
-    /// is no difference.</remarks>
+    /// <remarks>Message and event counts changed with the digests, so they are ignored, as are values that the older
+    /// build does not measure.</remarks>
     private static Parting? ByRecords(PlannedRun run, OlderAnswer answer, CancellationToken cancel)
     {
         Task<IReadOnlyList<string>> told = Task.Run(answer.Rest, cancel);
@@ -233,7 +232,7 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         static string Outcome(object? record) => record is null ? "invariant violated" : "finished";
     }
 
-    /// <summary>What a reader wants to know of it, line by line.</summary>
+    /// <summary>The lines of a detailed report.</summary>
     /// <inheritdoc cref="Of"/>
     public IEnumerable<string> Story(string file, OlderProgram older, CancellationToken cancel)
     {

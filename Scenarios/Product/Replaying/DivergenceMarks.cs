@@ -20,11 +20,9 @@ internal sealed class DivergenceMarks : IProbe
     private DivergenceLog? log;
     private View highest;
 
-    /// <param name="text">Gets the timeline.</param>
-    /// <param name="spec">The run.</param>
+    /// <param name="text">Receives the timeline.</param>
     /// <param name="range">The views that the timeline shows.</param>
     /// <param name="node">The node that it shows; null for all.</param>
-    /// <param name="cancel">Stops soon.</param>
     public DivergenceMarks(TextWriter text, RunSpec spec, ViewRange range, string? node, CancellationToken cancel)
     {
         (this.text, this.spec, this.range, this.node) = (text, spec, range, node);
@@ -37,7 +35,7 @@ internal sealed class DivergenceMarks : IProbe
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
-        // The network's own reference is known only afterwards, so the marks come from a first simulation.
+        // The network's reference results are known only after the run, so the marks come from a first simulation.
         Simulation.Run(spec, [new Relay(observer)], cancel: cancel);
         (log, observer) = (observer.Log, null);
     }

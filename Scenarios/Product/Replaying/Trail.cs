@@ -8,17 +8,15 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>A run made again, and told so that another build can hold it against its own.</summary>
-/// <param name="run">The run.</param>
+/// <summary>Re-simulates a run and emits digest checkpoints, for comparison with another build.</summary>
 public sealed class Trail(PlannedRun run)
 {
-    /// <summary>The hidden verb by which one build asks another.</summary>
+    /// <summary>The hidden verb by which one build queries another.</summary>
     public const string Verb = "trail";
 
-    /// <summary>Answers another build.</summary>
-    /// <param name="view">The view of which all is wanted; null for the course of the whole run.</param>
-    /// <param name="output">Gets the answer.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <summary>Answers another build's query.</summary>
+    /// <param name="view">The view to trace in detail; null for the whole run's checkpoints.</param>
+    /// <param name="output">Receives the answer.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Tell(View? view, TextWriter output, CancellationToken cancel)
     {
@@ -37,11 +35,9 @@ public sealed class Trail(PlannedRun run)
         return ExitCode.Ok;
     }
 
-    /// <summary>Makes the run with a mark whenever a node enters a view that is newer than all before, and at the end.
-    /// </summary>
-    /// <param name="goesOn">Gets each mark, and says whether the rest is wanted.</param>
-    /// <param name="cancel">Stops soon.</param>
-    /// <returns>The run's record; null if the rest was not wanted, or the run broke off.</returns>
+    /// <summary>Simulates the run, with a checkpoint at each new highest view and at the end.</summary>
+    /// <param name="goesOn">Receives each checkpoint; returns false to stop.</param>
+    /// <returns>The run's record; null if it was stopped or violated an invariant.</returns>
     public RunRecord? Views(Func<Waymark, bool> goesOn, CancellationToken cancel)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -70,8 +66,8 @@ public sealed class Trail(PlannedRun run)
         }
     }
 
-    /// <summary>Makes the run with a mark at everything that happens while a view is the newest, and at what ends that.
-    /// </summary>
+    /// <summary>Simulates the run, with a checkpoint at every event while a view is the highest, including the event
+    /// that ends it.</summary>
     public ViewStory Within(View view, CancellationToken cancel)
     {
         var directory = new NodeDirectory(run.Spec);
@@ -106,39 +102,38 @@ public sealed class Trail(PlannedRun run)
         new(broken.Digest!, $"the run breaks off: {ScenarioException.OneLine(broken.Message)}");
 }
 
-/// <summary>A point of a run, with the digest of all that happened before.</summary>
-/// <param name="Digest">The digest.</param>
-/// <param name="Name">The view that begins there, or what happens next, in words.</param>
+/// <summary>A checkpoint: a point in a run, with the digest of all earlier events.</summary>
+/// <param name="Name">The view that begins there, or a description of the next event.</param>
 public readonly record struct Waymark(string Digest, string Name)
 {
     private const int DigestLength = 32;
 
-    /// <summary>The mark as a line.</summary>
+    /// <summary>Serializes the checkpoint as a line.</summary>
     public override string ToString() => $"{Digest} {Name}";
 
-    /// <summary>Reads such a line.</summary>
+    /// <summary>Parses such a line.</summary>
     public static Waymark Of(string line) => new(line[..DigestLength], line[(DigestLength + 1)..]);
 }
 
-/// <summary>What one program tells of a view.</summary>
-/// <param name="Deeds">All that happened from its first entry to that of a newer view.</param>
-/// <param name="Sentences">What <c>explain</c> says of it.</param>
+/// <summary>One build's trace and explanation of a view.</summary>
+/// <param name="Deeds">The events from its first entry until a higher view is entered.</param>
+/// <param name="Sentences">The output of <c>explain</c>.</param>
 public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<string> Sentences)
 {
-    /// <summary>The story as lines: the deeds, an empty line, the sentences.</summary>
+    /// <summary>Serializes it: the events, an empty line, the explanation.</summary>
     public IEnumerable<string> Lines => [.. Deeds.Select(deed => deed.ToString()), "", .. Sentences];
 
-    /// <summary>Reads such lines.</summary>
+    /// <summary>Parses such lines.</summary>
     public static ViewStory Of(IReadOnlyList<string> lines)
     {
         int empty = lines.TakeWhile(line => line.Length > 0).Count();
         return new ViewStory([.. lines.Take(empty).Select(Waymark.Of)], [.. lines.Skip(empty + 1)]);
     }
 
-    /// <summary>What changed since an older program, as text for a reader.</summary>
+    /// <summary>Describes the differences from an older build.</summary>
     public IEnumerable<string> Since(ViewStory older)
     {
-        // A digest stands for what happened before its deed.
+        // A digest covers only the events before its own.
         int same = older.Deeds.Zip(Deeds).TakeWhile(pair => Same(pair.First.Digest, pair.Second.Digest)).Count();
         int first = Math.Max(same - 1, 0);
         int named = first;
@@ -163,7 +158,7 @@ public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<strin
     private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }
 
-/// <summary>Two texts as one: what they share, and what only one of them has.</summary>
+/// <summary>A line-based diff of two texts.</summary>
 public static class LineDifference
 {
     /// <summary>The lines of both in order: '-' marks those of the older text only, '+' those of the newer.</summary>
@@ -186,7 +181,7 @@ public static class LineDifference
         }
     }
 
-    /// <summary>How many lines the texts share in order from each pair of lines on.</summary>
+    /// <summary>The longest common subsequence's length for each pair of suffixes.</summary>
     private static int[,] Shared(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
         int[,] shared = new int[older.Count + 1, newer.Count + 1];
