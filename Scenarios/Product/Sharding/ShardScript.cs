@@ -1,14 +1,15 @@
 namespace FlowSim.Scenarios.Sharding;
 
-/// <summary>What tells a scheduler to make a study in parts. Nothing else in FlowSim knows of any.</summary>
-/// <param name="Name">What the command line calls the scheduler.</param>
+/// <summary>A job script that makes a scheduler run a study in shards. No other FlowSim code knows about
+/// schedulers.</summary>
+/// <param name="Name">The scheduler's name on the command line.</param>
 /// <param name="Text">Writes the script.</param>
 public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
 {
     /// <summary>A gigabyte is more than the largest scenario on record takes.</summary>
     private const string Memory = "1G";
 
-    /// <summary>All schedulers, the usual one first.</summary>
+    /// <summary>All schedulers, the most common first.</summary>
     public static IReadOnlyList<ShardScript> All { get; } =
     [
         new("slurm", Slurm), new("parallel", Parallel), new("kubernetes", Kubernetes),
@@ -53,8 +54,8 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
 
         """;
 
-    /// <remarks>Kubernetes expands <c>$(NAME)</c> and <c>$$</c> in arguments. A dollar sign of the user's stands in
-    /// single quotes, where two more quotes after it prevent that and change nothing for the shell.</remarks>
+    /// <remarks>Kubernetes expands <c>$(NAME)</c> and <c>$$</c> in arguments. A user's dollar sign is inside single
+    /// quotes, where appending two quotes prevents the expansion without affecting the shell.</remarks>
     private static string KubernetesCommand(ShardedStudy study) => FormattableString.Invariant(
         $"{study.Program} run {study.Words} ").Replace("$", "$''", StringComparison.Ordinal)
         + FormattableString.Invariant($"--shard \"$((JOB_COMPLETION_INDEX + 1))/{study.Parts}\" --workers 1");

@@ -6,13 +6,13 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Sharding;
 
-/// <summary>The runs of a scenario file in parts, each for a machine of its own.</summary>
+/// <summary>A scenario file's runs, split into shards for separate machines.</summary>
 public sealed class ShardedStudy
 {
-    /// <summary>A queue takes seconds to begin a part, so that one should last for minutes.</summary>
+    /// <summary>A scheduler takes seconds to start a shard, so each should last minutes.</summary>
     private const double SecondsOfPart = 300;
 
-    /// <summary>The numbers that a Slurm array takes if nobody has raised them.</summary>
+    /// <summary>Slurm's default limit on array indexes.</summary>
     private const int UsualMost = 1000;
 
     /// <summary>Keeps a shard of very short runs well within the memory that the scripts request.</summary>
@@ -20,9 +20,9 @@ public sealed class ShardedStudy
 
     private readonly RunOptions options;
 
-    /// <param name="options">What was asked.</param>
-    /// <param name="parts">How many parts there are; null for as many as it has on record, or as suit a queue.</param>
-    /// <exception cref="ScenarioException">It is on record in several numbers of parts.</exception>
+    /// <param name="parts">The number of shards; null to use the cached count, or else one that suits a
+    /// scheduler.</param>
+    /// <exception cref="ScenarioException">The cache has this study with several shard counts.</exception>
     public ShardedStudy(RunOptions options, int? parts)
     {
         this.options = options;
@@ -34,7 +34,7 @@ public sealed class ShardedStudy
         Parts = parts ?? OnRecord() ?? Usual();
     }
 
-    /// <summary>How many parts there are.</summary>
+    /// <summary>The number of shards.</summary>
     public int Parts { get; }
 
     /// <summary>Whether a Slurm array of that size needs a raised limit.</summary>
@@ -52,14 +52,14 @@ public sealed class ShardedStudy
     /// <summary>What scripts start: <c>flowsim</c>, or the program that has the user's rules.</summary>
     internal string Program { get; } = RuleRegistry.Host is { } host ? $"dotnet {Quote.Shell(host)}" : Build.Program;
 
-    /// <summary>All runs, each once, one at a time.</summary>
+    /// <summary>Enumerates the distinct runs lazily.</summary>
     internal IEnumerable<(int Index, PlannedRun Run)> Distinct => Plan.All.DistinctBy(one => RunId.Short(one.Run.Id));
 
     /// <summary>The estimated CPU time of all runs.</summary>
     private double Seconds => LikelyTime.Seconds(Sample.DistinctBy(run => run.Id, StringComparer.Ordinal));
 
-    /// <summary>The parts that some runs belong to, rising. A run in another world belongs to that of its own one.
-    /// </summary>
+    /// <summary>The shards of the given runs, ascending. A variant's run belongs to the shard of its base-case
+    /// run.</summary>
     public IReadOnlyList<int> PartsOf(IEnumerable<PlannedRun> runs)
     {
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
@@ -74,11 +74,11 @@ public sealed class ShardedStudy
             ? FormattableString.Invariant($" Allow about {Math.Ceiling(Seconds / Parts / 60):N0} min per shard.")
             : "");
 
-    /// <summary>What every command on the study has.</summary>
+    /// <summary>The arguments common to all commands on the study.</summary>
     public string Words => CommandHint.PosixArguments(options);
 
-    /// <summary>The command that makes a part.</summary>
-    /// <param name="number">Its number, or what a shell puts there.</param>
+    /// <summary>The command that runs a shard.</summary>
+    /// <param name="number">Its number, or a shell expression for it.</param>
     public string Command(string number) => FormattableString.Invariant(
         $"{Program} run {Words} --shard \"{number}/{Parts}\" --workers 1");
 

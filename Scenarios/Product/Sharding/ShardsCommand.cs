@@ -5,14 +5,12 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Sharding;
 
-/// <summary>The verb <c>shards</c>: a study in parts, for the schedulers of clusters.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="study">The study.</param>
-/// <param name="output">Gets what a scheduler takes.</param>
-/// <param name="error">Gets what people read, and everything that is wrong.</param>
+/// <summary>The verb <c>shards</c>: splits a study into shards for cluster schedulers.</summary>
+/// <param name="output">Receives the output for the scheduler.</param>
+/// <param name="error">Receives messages and errors.</param>
 public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWriter output, TextWriter error)
 {
-    /// <summary>Prints the parts that lack a run, as a Slurm array takes them.</summary>
+    /// <summary>Prints the incomplete shards, in Slurm's array syntax.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Missing()
     {
@@ -46,13 +44,12 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
         return ExitCode.ExpectationMissed;
     }
 
-    /// <summary>Makes some of the runs of other machines again, and compares.</summary>
-    /// <param name="count">How many.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <summary>Re-simulates a sample of the shards' runs and compares the results.</summary>
+    /// <param name="count">The sample size.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Verify(int count, CancellationToken cancel)
     {
-        // Names are hashes, so that the first ones are any. A run that was made again has a record of its own since.
+        // Ids are hashes, so the first ones are a random sample. Verified runs get their own records and are skipped.
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         PlannedRun[] some =
         [
@@ -73,7 +70,7 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
         return code;
     }
 
-    /// <summary>Numbers as in <c>1-3,7</c>.</summary>
+    /// <summary>Formats numbers as ranges: <c>1-3,7</c>.</summary>
     private static string Ranges(IReadOnlyList<int> rising)
     {
         List<string> ranges = [];
