@@ -5,21 +5,19 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>One run of a file as a scenario of its own, with its sizes written out.</summary>
+/// <summary>The shrinker's starting point: one run as a standalone scenario with explicit sizes.</summary>
 public static class Beginning
 {
-    /// <summary>What reports make of several runs.</summary>
+    /// <summary>Keys that only configure reports across several runs.</summary>
     private static readonly string[] OfReports =
         ["decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep"];
 
     private static readonly Role[] Roles =
         [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];
 
-    /// <summary>The scenario. Its run is the same, message by message.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="question">What its report asks.</param>
-    /// <exception cref="ScenarioException">The run is a cell of a map or a grid, or in another world.</exception>
+    /// <summary>The standalone scenario, whose run has an identical trace.</summary>
+    /// <param name="question">The question of its report.</param>
+    /// <exception cref="ScenarioException">The run is a cell of a map or a grid, or belongs to a variant.</exception>
     public static YamlMapping Of(InputFile file, PlannedRun run, string question)
     {
         Scenario scenario = run.Scenario;
@@ -63,15 +61,15 @@ public static class Beginning
             .With("expect", Expectations(expanded.Find("expect"), arm.Set, arm.Label));
     }
 
-    /// <summary>How many nodes of each role a scenario has, whoever says so.</summary>
+    /// <summary>The resolved number of nodes per role.</summary>
     public static YamlMapping Counts(Scenario scenario) => Yaml.Mapping([.. Roles.Select(role =>
         (NodesFormat.NameOf(role), (object?)scenario.Nodes.Count(node => node.Role == role)))]);
 
-    /// <summary>A list of nodes stays, as do their weights.</summary>
+    /// <summary>A node list is kept, as are weights.</summary>
     private static YamlNode Nodes(Scenario scenario, YamlNode? written) => written is YamlScalar list ? list
         : Counts(scenario).With("weight", (written as YamlMapping)?.Find("weight"));
 
-    /// <summary>The epochs of the set, whoever says how long they are.</summary>
+    /// <summary>The set's resolved epoch lengths.</summary>
     private static YamlMapping Epoch(EpochPlan epoch, params IEnumerable<YamlNode?> written)
     {
         decimal view = epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
@@ -84,7 +82,7 @@ public static class Beginning
                 .FirstOrDefault()));
     }
 
-    /// <summary>The set alone; one of a sweep has no name that a set may have.</summary>
+    /// <summary>The set alone; a swept set is renamed, as its name may be invalid.</summary>
     private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
         ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
@@ -92,7 +90,7 @@ public static class Beginning
                 : "swept")).With(set.Sections.With("epoch", null).With(SetFormat.ConsensusNodes.Key, null))
         .With(set.Parameters);
 
-    /// <summary>What is expected of the set, under any of its names.</summary>
+    /// <summary>The set's expectations, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
         (written?.Each ?? []).OfType<YamlMapping>()
             .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))

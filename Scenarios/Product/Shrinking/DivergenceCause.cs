@@ -7,10 +7,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>Why a node diverged, without what a smaller network would change about it.</summary>
+/// <summary>Why a node diverged, in terms that are independent of the network's size.</summary>
 /// <param name="Role">The node's role.</param>
 /// <param name="Kind">What happened to it.</param>
-/// <param name="Group">How its image and state stood to the activation.</param>
+/// <param name="Group">Whether its image is new, and whether its state predates the activation.</param>
 internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Group)
 {
     private const string CrashRate = "crash-every";
@@ -30,8 +30,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
             .OrderByDescending(one => one.Role == Role.Execution).ThenBy(one => one.Divergence!.At);
 
-    /// <summary>The scenario with an expectation that a divergence misses, so that <c>run</c> fails on it too.
-    /// </summary>
+    /// <summary>Adds an expectation that no node diverges, so that <c>run</c> fails on a divergence too.</summary>
     public static YamlMapping Forbidden(YamlMapping scenario) => scenario.With("expect", Yaml.List(
         [.. scenario.Find("expect")?.Each ?? [],
             Yaml.Mapping(("metric", DivergenceMetrics.DivergedNodes.Name), ("max", 0))]));

@@ -14,24 +14,23 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>Makes the run of any scenario of one run, each once.</summary>
-/// <param name="files">The files that scenarios may mention.</param>
-/// <param name="seams">Where tests plant bugs.</param>
-/// <param name="cancel">Stops soon.</param>
+/// <summary>Simulates single-run scenarios for the shrinker, and caches their outcomes.</summary>
+/// <param name="files">The files that scenarios may reference.</param>
+/// <param name="seams">Hooks for tests to inject bugs.</param>
 public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken cancel)
 {
     private readonly Dictionary<string, Ending> known = new(StringComparer.Ordinal);
 
-    /// <summary>Runs that were dearer than so many events.</summary>
+    /// <summary>Runs that exceeded an event budget, with that budget.</summary>
     private readonly Dictionary<string, long> dear = new(StringComparer.Ordinal);
 
     /// <summary>Runs simulated so far.</summary>
     public int Runs { get; private set; }
 
-    /// <summary>Makes a run.</summary>
+    /// <summary>Simulates a scenario, or reuses its outcome.</summary>
     /// <param name="scenario">The scenario as written.</param>
-    /// <param name="most">Events that it may take.</param>
-    /// <returns>Null if the reader refuses the scenario, or it takes more.</returns>
+    /// <param name="most">The event budget.</param>
+    /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public Attempt? Make(YamlMapping scenario, long most)
     {
@@ -91,17 +90,16 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
     }
 }
 
-/// <summary>Counts the events of a run, and asks it to stop once there are too many.</summary>
-/// <remarks>Events are the same on any machine, so what is too dear here is so everywhere.</remarks>
-/// <param name="queue">Holds the events.</param>
-/// <param name="most">How many may be taken.</param>
+/// <summary>Counts a run's events, and cancels it when they exceed a budget.</summary>
+/// <remarks>Event counts are deterministic, so the cutoff is the same on every machine.</remarks>
+/// <param name="most">The event budget.</param>
 /// <param name="stop">Ends the run.</param>
 internal sealed class MeteredQueue(IEventQueue queue, long most, CancellationTokenSource stop) : IEventQueue
 {
     /// <summary>Events so far.</summary>
     public long Taken { get; private set; }
 
-    /// <summary>Those of them by which a message was due at a node, which may be down.</summary>
+    /// <summary>Message arrivals so far, including those at offline nodes.</summary>
     public long Messages { get; private set; }
 
     public void Push(in Event entry) => queue.Push(entry);
@@ -115,9 +113,9 @@ internal sealed class MeteredQueue(IEventQueue queue, long most, CancellationTok
     }
 }
 
-/// <summary>Which nodes end themselves, and whether because their software is outdated.</summary>
-/// <remarks>Two worlds may stand still alike, one as verifiers fail and one as nobody has the new software. A node that
-/// ends itself says something in the same instant; one that a fault takes down does not.</remarks>
+/// <summary>Records which nodes exit on their own, and whether their software was outdated.</summary>
+/// <remarks>Two scenarios can stall alike for different reasons: failing verifiers, or no node with the new software. A
+/// node that exits emits a notice at the same instant; one stopped by a fault does not.</remarks>
 /// <param name="nodes">The population.</param>
 internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
 {
@@ -147,10 +145,8 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
     }
 }
 
-/// <summary>A scenario of one run, and what that came to.</summary>
+/// <summary>A single-run scenario and its outcome.</summary>
 /// <param name="Scenario">The scenario as written.</param>
-/// <param name="Run">Its run.</param>
-/// <param name="Ending">What it came to.</param>
 public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending)
 {
     /// <summary>How it fails; null if it does not.</summary>
@@ -161,7 +157,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// <summary>The file that has only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
 
-    /// <summary>What the command 'run' says of it, without the place in the file.</summary>
+    /// <summary>The failure message of 'run', without the file position.</summary>
     public string Told => Ending switch
     {
         { Broken: { } broken } => Failure.Of(broken).Line,
@@ -182,61 +178,62 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     }
 }
 
-/// <summary>What a run came to.</summary>
-/// <param name="Record">What was measured; null if it ended itself.</param>
-/// <param name="Broken">Why it ended itself; null if it did not.</param>
-/// <param name="Stops">Who ended itself, and whether as outdated.</param>
-/// <param name="Events">What it cost, the same on any machine.</param>
-/// <param name="Messages">Messages as <c>run</c> counts them; those that were due if the run ended itself.</param>
-/// <param name="Elapsed">Wall-clock time that it took here.</param>
+/// <summary>A run's outcome.</summary>
+/// <param name="Record">The measurements; null if the run threw.</param>
+/// <param name="Broken">The exception that aborted it, if any.</param>
+/// <param name="Stops">The roles of nodes that exited, and whether they were outdated.</param>
+/// <param name="Events">The event count, a machine-independent cost.</param>
+/// <param name="Messages">Messages as <c>run</c> counts them; the arrivals so far if the run threw.</param>
+/// <param name="Elapsed">The wall-clock time.</param>
 public sealed record Ending(RunRecord? Record, Exception? Broken, IReadOnlySet<(Role Role, bool IsOutdated)> Stops,
     long Events, long Messages, TimeSpan Elapsed);
 
-/// <summary>How a run fails, without what another world would change about it: two runs with equal symptoms fail in
-/// the same way.</summary>
-/// <remarks>Of several, the gravest counts, in the order of this file: the others mostly follow from it.</remarks>
+/// <summary>A failure signature, independent of the scenario's size: runs with equal symptoms fail in the same
+/// way.</summary>
+/// <remarks>Of several failures the most severe counts, in the order declared here; the others mostly follow from
+/// it.</remarks>
 public abstract record Symptom
 {
-    /// <summary>A statement that every correct run keeps was false, or FlowSim made a mistake.</summary>
-    /// <param name="What">The oracle, or the kind of mistake.</param>
+    /// <summary>An invariant violation or an internal error.</summary>
+    /// <param name="What">The oracle's name, or the exception type.</param>
     public sealed record Broke(string What) : Symptom;
 
-    /// <summary>Two blocks of one height became final.</summary>
+    /// <summary>A safety violation: two blocks were finalized at one height.</summary>
     public sealed record Forked : Symptom;
 
-    /// <summary>The chain stood still at the end.</summary>
-    /// <param name="HadBegun">Whether any block had become final.</param>
-    /// <param name="MayGoOn">Whether it only waits for a long timeout.</param>
+    /// <summary>Finalization had stalled at the end.</summary>
+    /// <param name="HadBegun">Whether any block had been finalized.</param>
+    /// <param name="MayGoOn">Whether it is only waiting for a long timeout.</param>
     public sealed record Stopped(bool HadBegun, bool MayGoOn) : Symptom;
 
-    /// <summary>Nothing was sealed any more.</summary>
-    /// <param name="HadBegun">Whether anything had been.</param>
+    /// <summary>Sealing had stalled at the end.</summary>
+    /// <param name="HadBegun">Whether any block had been sealed.</param>
     public sealed record Unsealed(bool HadBegun) : Symptom;
 
-    /// <summary>An expectation is missed.</summary>
+    /// <summary>An expectation is not met.</summary>
     /// <param name="Metric">Its metric.</param>
-    /// <param name="How">On which side.</param>
-    /// <param name="Bound">What the end of the run left open of its figure.</param>
-    /// <param name="IsStill">Whether the chain had stopped, which the scenario allows.</param>
+    /// <param name="How">Which limit is missed.</param>
+    /// <param name="Bound">Whether and how the value is censored.</param>
+    /// <param name="IsStill">Whether finalization had stalled, which the scenario allows.</param>
     public sealed record Missed(string Metric, Miss How, Bound? Bound, bool IsStill) : Symptom;
 
-    /// <summary>On which side of its bounds a figure lies.</summary>
+    /// <summary>How a value misses its expected range.</summary>
     public enum Miss
     {
         /// <summary>It was not measured.</summary>
         Unmeasured,
 
-        /// <summary>It is below the least allowed.</summary>
+        /// <summary>It is below the minimum.</summary>
         Below,
 
-        /// <summary>It is above the most allowed.</summary>
+        /// <summary>It is above the maximum.</summary>
         Above,
 
-        /// <summary>The run ended before anybody could tell.</summary>
+        /// <summary>It is censored: the run ended too early to decide.</summary>
         Open,
     }
 
-    /// <summary>The symptom of a run that came to an end; null for one that does not fail.</summary>
+    /// <summary>The symptom of a completed run; null if it does not fail.</summary>
     public static Symptom? Of(Scenario scenario, Measurement run)
     {
         if (run.ForkedSince is not null) return new Forked();
@@ -249,7 +246,7 @@ public abstract record Symptom
         return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null);
     }
 
-    /// <summary>The symptom of a run that ended itself.</summary>
+    /// <summary>The symptom of a run that threw.</summary>
     public static Symptom Of(Exception broken) => new Broke(
         (broken as InvariantViolation)?.Oracle ?? (broken.InnerException ?? broken).GetType().Name);
 

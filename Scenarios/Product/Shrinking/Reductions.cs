@@ -4,26 +4,26 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>The ways to make a scenario smaller, each as a list of what to try next.</summary>
+/// <summary>The shrinker's reductions; each lists smaller candidate scenarios.</summary>
 internal static class Reductions
 {
-    /// <summary>What may make a run fail. The rest says how large its world is, and what is asked of it.</summary>
+    /// <summary>Paths of possible failure causes. Other keys give the scenario's size and expectations.</summary>
     private static readonly Regex Cause = new(
         @"^/((faults|liars)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
-    /// <summary>What stays: without it the world, or a choice of nodes, has more nodes; and the set, by whose
-    /// name the run is found.</summary>
+    /// <summary>Paths that are never removed: those that limit the number of nodes or a selection, and the set, whose
+    /// name identifies the run.</summary>
     private static readonly Regex Bound = new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
-    /// <summary>Amounts that are no size: less of them is not simpler.</summary>
+    /// <summary>Paths of values that are not sizes, so smaller is not simpler.</summary>
     private static readonly Regex NoSize = new(
         @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
         + @"|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
     private static readonly Regex OfPeople = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");
 
-    /// <summary>What has no unit and still says when something happens.</summary>
+    /// <summary>Paths of unitless values that determine timing.</summary>
     private static readonly Regex OfTime = new("/([a-z-]*(views?|height)|safety-threshold|freeze-period)$");
 
     private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
@@ -34,26 +34,26 @@ internal static class Reductions
     private static readonly string[] Counts = ["1", "2", "3", "5", "10"];
     private static readonly decimal[] Parts = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
 
-    /// <summary>What makes a world smaller, the largest steps first.</summary>
+    /// <summary>The size reductions, largest steps first.</summary>
     public static readonly IReadOnlyList<Func<YamlMapping, IEnumerable<YamlMapping>>> All =
         [FewerNodes, Sooner, ConsensusAlone, Counted, Fewer, Smaller];
 
-    /// <summary>One cause less.</summary>
+    /// <summary>Removes one possible cause.</summary>
     public static IEnumerable<YamlMapping> FewerCauses(YamlMapping scenario) =>
         Edits.Without(scenario, path => Cause.IsMatch(path));
 
-    /// <summary>The same world with nothing in it that may make it fail.</summary>
+    /// <summary>Removes all possible causes of failure.</summary>
     public static YamlMapping Calm(YamlMapping scenario)
     {
         while (FewerCauses(scenario).FirstOrDefault() is { } calmer) scenario = calmer;
         return scenario;
     }
 
-    /// <summary>One thing less, whatever it is.</summary>
+    /// <summary>Removes any one element.</summary>
     private static IEnumerable<YamlMapping> Fewer(YamlMapping scenario) =>
         Edits.Without(scenario, path => !Bound.IsMatch(path));
 
-    /// <summary>Consensus alone, in the likest world that has nothing else.</summary>
+    /// <summary>Keeps only consensus nodes, under the consensus-only profiles, nearest name first.</summary>
     private static IEnumerable<YamlMapping> ConsensusAlone(YamlMapping scenario)
     {
         string profile = ((YamlScalar)scenario.Find("profile")!).Text;
@@ -65,15 +65,15 @@ internal static class Reductions
             .Select(other => alone.With("profile", Yaml.Word(other)));
     }
 
-    /// <summary>Fewer nodes of all roles, and as many fewer in trouble.</summary>
+    /// <summary>Scales down all roles' node counts, and faulty nodes in proportion.</summary>
     private static IEnumerable<YamlMapping> FewerNodes(YamlMapping scenario) =>
         Scaled(scenario, (path, _) => OfPeople.IsMatch(path));
 
-    /// <summary>All in less time.</summary>
+    /// <summary>Scales down all times.</summary>
     private static IEnumerable<YamlMapping> Sooner(YamlMapping scenario) =>
         Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (OfTime.IsMatch(path) || Amounts.IsTime(text)));
 
-    /// <summary>A number of nodes in the place of a share or of names, which ask for a large world.</summary>
+    /// <summary>Replaces a share or a list of names, which require a large network, with a count.</summary>
     private static IEnumerable<YamlMapping> Counted(YamlMapping scenario) => Edits.One(scenario, (_, node) =>
         node is not YamlMapping choice ? []
             : choice.Find("share") is not null
@@ -85,7 +85,7 @@ internal static class Reductions
     private static YamlMapping Choice(string role, int count) => Yaml.Mapping(("role", Yaml.Word(role)),
         ("count", Yaml.Word(count.ToString(CultureInfo.InvariantCulture))));
 
-    /// <summary>One amount smaller.</summary>
+    /// <summary>Reduces one number.</summary>
     private static IEnumerable<YamlMapping> Smaller(YamlMapping scenario) => Edits.One(scenario, (path, node) =>
         node is YamlScalar scalar && !NoSize.IsMatch(path)
             ? Amounts.Below(scalar.Text).Select(less => scalar with { Text = less })
@@ -97,21 +97,19 @@ internal static class Reductions
         select scenario.Reworded((path, text) => isMeant(path, text) ? Amounts.Part(text, part, isMore) : text);
 }
 
-/// <summary>A scenario with something otherwise.</summary>
-/// <remarks>A path says where a node stands: <c>/faults[]/crash/count</c>. What comes to be empty goes too.</remarks>
+/// <summary>Enumerates single edits of a scenario.</summary>
+/// <remarks>A path locates a YAML node: <c>/faults[]/crash/count</c>. Containers that become empty are
+/// removed.</remarks>
 internal static class Edits
 {
-    /// <summary>All scenarios in which one node is another one, the outermost nodes first.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="others">What may stand in the place of a node, by its path.</param>
+    /// <summary>All scenarios with one YAML node replaced, outermost first.</summary>
+    /// <param name="others">The replacements for a node, given its path.</param>
     public static IEnumerable<YamlMapping> One(
         YamlMapping scenario, Func<string, YamlNode, IEnumerable<YamlNode>> others) =>
         One("", scenario, others).OfType<YamlMapping>();
 
-    /// <summary>All scenarios that lack one thing, the largest things first; many of a list go at a time at first.
-    /// </summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="isMeant">Picks what may go by its path.</param>
+    /// <summary>All scenarios with one element removed, largest first. Lists lose large chunks first.</summary>
+    /// <param name="isMeant">Selects the removable paths.</param>
     public static IEnumerable<YamlMapping> Without(YamlMapping scenario, Predicate<string> isMeant) =>
         One(scenario, (path, node) => node switch
         {
@@ -157,7 +155,7 @@ internal static class Edits
         where T : class => [.. all.Take(index), .. other is null ? [] : (T[])[other], .. all.Skip(index + 1)];
 }
 
-/// <summary>Amounts as files have them: <c>94</c>, <c>30%</c>, <c>1h30m</c>, <c>100s..200s</c>.</summary>
+/// <summary>Reduces amounts as written in files: <c>94</c>, <c>30%</c>, <c>1h30m</c>, <c>100s..200s</c>.</summary>
 /// <remarks>Round amounts are easy to read, and there are few of them to try.</remarks>
 internal static class Amounts
 {
@@ -168,7 +166,7 @@ internal static class Amounts
     /// <summary>Whether a text is a duration or a period.</summary>
     public static bool IsTime(string text) => Duration.IsMatch(text.Split("..")[0]);
 
-    /// <summary>The round amounts below one, the least first; none for a text that is no amount.</summary>
+    /// <summary>The round amounts below the given one, ascending; empty if the text is not an amount.</summary>
     public static IEnumerable<string> Below(string text)
     {
         if (text.Split("..") is [var from, var until])
@@ -180,10 +178,9 @@ internal static class Amounts
         return Parse(text) is { } amount ? Below(amount.Number).Select(less => Text(less, amount.Unit)) : [];
     }
 
-    /// <summary>A round amount near a part of one; what is no amount stays.</summary>
-    /// <param name="text">The amount.</param>
-    /// <param name="part">The part.</param>
-    /// <param name="isMore">Whether to take the next round amount above it, not below.</param>
+    /// <summary>A round amount near a fraction of the given one; other text is unchanged.</summary>
+    /// <param name="part">The fraction.</param>
+    /// <param name="isMore">Whether to round up instead of down.</param>
     public static string Part(string text, decimal part, bool isMore)
     {
         if (text.Split("..") is [var from, var until])
