@@ -7,44 +7,42 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>What a bundle says of itself, in the file that <see cref="Name"/> names.</summary>
-/// <remarks>Facts for programs, words for people, and the hash of every file as <c>sha256sum</c> reads it: .NET
-/// does not look at a zip's own check values.</remarks>
+/// <summary>A bundle's manifest, stored in the file <see cref="Name"/>.</summary>
+/// <remarks>It has machine-readable fields, instructions, and every file's hash in <c>sha256sum</c> format, because
+/// .NET does not verify a zip's checksums.</remarks>
 /// <param name="Scenario">The scenario file, as a path in the bundle.</param>
-/// <param name="Runs">How many of its runs are on record.</param>
-/// <param name="Planned">How many it has.</param>
-/// <param name="Program">The program that packed it.</param>
-/// <param name="Sources">That program's fingerprint.</param>
+/// <param name="Runs">The number of cached runs.</param>
+/// <param name="Planned">The number of planned runs.</param>
+/// <param name="Program">The build that packed it.</param>
+/// <param name="Sources">That build's fingerprint.</param>
 public sealed partial record Bundle(string Scenario, int Runs, int Planned, string Program, string Sources)
 {
-    /// <summary>The file that says it.</summary>
+    /// <summary>The manifest's file name.</summary>
     public const string Name = "bundle.txt";
 
     private const string Family = "flowsim-bundle/";
     private const string Format = Family + "1";
 
-    /// <summary>No date is part of the content; this is the first that a zip can hold.</summary>
+    /// <summary>The earliest date that a zip can hold, so that dates do not affect the content.</summary>
     private static readonly DateTimeOffset NoDate = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    /// <summary>Hashes by the paths of files.</summary>
+    /// <summary>The SHA-256 of each file, by path.</summary>
     public IReadOnlyDictionary<string, string> Sums { get; init; } =
         new SortedDictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>The same results folder that a user has beside the file.</summary>
+    /// <summary>The default results folder, beside the scenario file.</summary>
     public string Results => Beside(Scenario, ResultsFolder.Usual);
 
-    /// <summary>Whether it says what the runs should come to, whatever program makes them.</summary>
+    /// <summary>Whether it includes a baseline file, which any build can check against.</summary>
     public bool HasBaseline => Sums.ContainsKey(Baseline.PathOf(Scenario));
 
-    /// <summary>How many of the runs it has, in words.</summary>
     public string RunsText => FormattableString.Invariant($"{Runs} of {Planned} runs");
 
-    /// <summary>A path in a bundle, seen from a file in it.</summary>
+    /// <summary>Resolves a name relative to a file in the bundle.</summary>
     public static string Beside(string file, string name) =>
         Path.Combine(Path.GetDirectoryName(file)!, name).Replace('\\', '/');
 
     /// <summary>Writes the zip: the same content gives the same bytes.</summary>
-    /// <param name="stream">Gets it.</param>
     /// <param name="files">The files, read one at a time.</param>
     public void Write(Stream stream, IEnumerable<(string Path, Func<byte[]> Read)> files)
     {
@@ -60,8 +58,8 @@ public sealed partial record Bundle(string Scenario, int Runs, int Planned, stri
         Add(zip, Name, Encoding.UTF8.GetBytes((this with { Sums = sums }).Text));
     }
 
-    /// <summary>Reads what a bundle says of itself.</summary>
-    /// <returns>Null if it says nothing of the kind.</returns>
+    /// <summary>Parses a manifest.</summary>
+    /// <returns>Null if the text is not a manifest.</returns>
     public static Bundle? Read(string text)
     {
         Match facts = Facts().Match(text);
@@ -76,7 +74,7 @@ public sealed partial record Bundle(string Scenario, int Runs, int Planned, stri
         };
     }
 
-    /// <summary>Whether this is what a later version of FlowSim says of a bundle.</summary>
+    /// <summary>Whether the text is a manifest in another format version.</summary>
     public static bool IsOfAnotherVersion(string text) =>
         text.StartsWith($"# format: {Family}", StringComparison.Ordinal)
         && !text.StartsWith($"# format: {Format}\n", StringComparison.Ordinal);

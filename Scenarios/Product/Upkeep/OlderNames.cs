@@ -19,7 +19,7 @@ internal sealed class OlderNames
     private readonly List<string> sets;
 
     /// <param name="results">The results folder.</param>
-    /// <param name="build">What the build has stored.</param>
+    /// <param name="build">The build's stored records.</param>
     /// <param name="files">The scenario files that its runs may come from.</param>
     public OlderNames(string results, StoredBuild build, StoredScenarioFiles files)
     {
@@ -43,7 +43,7 @@ internal sealed class OlderNames
             AddConsistent(StoredScenarioFiles.OrNothing(() => Planned(file)) ?? []);
     }
 
-    /// <summary>The runs that have names, once under each, by set and seed. Two runs may have one name.</summary>
+    /// <summary>The named runs, once per name, sorted by set and seed. Two runs may share a name.</summary>
     public IReadOnlyList<Measurement> Named => [.. build.Records
         .SelectMany(Of, (record, key) => record.Measurement with { Key = key })
         .OrderBy(run => PositionOf(run.Key)).ThenBy(run => run.Key.Seed)];
@@ -67,8 +67,8 @@ internal sealed class OlderNames
     public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
         .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal));
 
-    /// <summary>Whether some runs have screened seeds: by their scenario's file, its reports or the seeds' form.
-    /// </summary>
+    /// <summary>Whether the runs have screened seeds, judging by the scenario file, its reports or the seeds'
+    /// form.</summary>
     public bool IsScreened(string scenario, IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
         || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))
         || Directory.EnumerateDirectories(results)
@@ -77,7 +77,7 @@ internal sealed class OlderNames
     private Format.Scenario? ScenarioOf(string name) => files.All.SelectMany(file => file.Scenarios)
         .FirstOrDefault(one => one.Name.Equals(OtherWorlds.Parts(name).Scenario, StringComparison.Ordinal));
 
-    /// <summary>Names become folders, and a bundle may come from anyone.</summary>
+    /// <summary>Names become folder names, and a bundle is untrusted input.</summary>
     public static bool IsFolderName(string scenario) =>
         scenario.Trim('.').Length > 0 && !scenario.AsSpan().ContainsAny('/', '\\');
 
@@ -92,8 +92,8 @@ internal sealed class OlderNames
         if (!sets.Contains(key.Set, StringComparer.Ordinal)) sets.Add(key.Set);
     }
 
-    /// <summary>Adds the names of a source, except in scenarios where one of them would stand for two different runs.
-    /// Those are runs of two versions of the scenario, which must not be compared as one.</summary>
+    /// <summary>Adds a source's names, except for scenarios in which a name would refer to two different runs. Those
+    /// come from two versions of the scenario, and must not be pooled.</summary>
     private void AddConsistent(IEnumerable<(RunRecord Record, RunKey Key)> source)
     {
         foreach (IGrouping<string, (RunRecord Record, RunKey Key)> scenario in
@@ -106,7 +106,8 @@ internal sealed class OlderNames
         }
     }
 
-    /// <summary>The records whose ids a file's runs have. A sharded study may be too large to plan at once.</summary>
+    /// <summary>The records that match a file's planned run ids. A sharded study may be too large to plan at
+    /// once.</summary>
     private (RunRecord, RunKey)[] Planned(ScenarioFile file) =>
     [
         .. RecordsOf(new IndexedPlan(file, new Selection(null, null, null), isWatched: true).All

@@ -3,19 +3,19 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>What another version of FlowSim has simulated: its runs are shown, compared and exported as its work, and
-/// never mixed with others.</summary>
+/// <summary>Shows, compares and exports another build's runs. They are attributed to that build and never mixed with
+/// others.</summary>
 /// <param name="results">The results folder.</param>
-/// <param name="output">Gets the tables.</param>
-/// <param name="error">Told of records that cannot be read.</param>
+/// <param name="output">Receives the tables.</param>
+/// <param name="error">Receives warnings about unreadable records.</param>
 public sealed class OlderRuns(string results, TextWriter output, TextWriter error)
 {
     /// <summary>The scenario file of the runs; null to look for it.</summary>
     internal string? Source { get; init; }
 
-    /// <summary>Shows the runs of a program, scenario by scenario, and writes their figures as files.</summary>
-    /// <param name="build">The program's fingerprint.</param>
-    /// <param name="files">What it has left.</param>
+    /// <summary>Shows a build's runs by scenario, and writes their reports.</summary>
+    /// <param name="build">The build's fingerprint.</param>
+    /// <param name="files">Its stored files.</param>
     public int Show(string build, IReadOnlyList<StoredFile> files)
     {
         StoredBuild stored = new(build, files, error);
@@ -31,7 +31,7 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
     }
 
-    /// <summary>The runs of a program whose names are known: one version of each scenario.</summary>
+    /// <summary>A build's runs whose names are known: one version of each scenario.</summary>
     internal IReadOnlyList<Measurement> Named(string build, IReadOnlyList<StoredFile> files)
     {
         StoredBuild stored = new(build, files, error);

@@ -5,23 +5,22 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>The verb <c>records</c>: what lies in a results folder by which program, and away with what nobody needs.
-/// </summary>
+/// <summary>The verb <c>records</c>: lists a results folder's cached runs by build, and prunes unused ones.</summary>
 /// <param name="results">The results folder.</param>
-/// <param name="keep">Beginnings of the fingerprints of programs whose records stay, beside this one's.</param>
-/// <param name="output">Gets the table.</param>
-/// <param name="error">Gets what is wrong.</param>
+/// <param name="keep">Fingerprint prefixes of the builds to keep, besides this one.</param>
+/// <param name="output">Receives the table.</param>
+/// <param name="error">Receives errors.</param>
 public sealed class RecordsCommand(
     string results, IReadOnlyList<string> keep, TextWriter output, TextWriter error)
 {
-    /// <summary>Another job may still need what was used since.</summary>
+    /// <summary>Another job may still need records used within this time.</summary>
     private static readonly TimeSpan Recently = TimeSpan.FromDays(1);
 
     /// <summary>The scenario file of another build's runs; null to look for it.</summary>
     public string? Source { get; init; }
 
     /// <summary>The runs of a build whose names are known.</summary>
-    /// <param name="program">The beginning of its fingerprint.</param>
+    /// <param name="program">A prefix of its fingerprint.</param>
     /// <exception cref="ScenarioException">There is no such build.</exception>
     public IReadOnlyList<Measurement> RunsOf(string program)
     {
@@ -31,12 +30,11 @@ public sealed class RecordsCommand(
         return Older.Named(one.Build, one.Files);
     }
 
-    /// <summary>Lists the records, and deletes those that may go if that is asked.</summary>
-    /// <param name="isPruned">Whether it is.</param>
-    /// <param name="shown">The beginning of the fingerprint of the program whose runs are shown instead; null for none.
-    /// </param>
+    /// <summary>Lists the records, and optionally prunes them.</summary>
+    /// <param name="isPruned">Whether to prune.</param>
+    /// <param name="shown">The fingerprint prefix of a build whose runs to show instead; null for none.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">A program that is named is not there; nothing was deleted.</exception>
+    /// <exception cref="ScenarioException">A named build has no records; nothing was deleted.</exception>
     public int Run(bool isPruned, string? shown = null)
     {
         if (Source is not null && shown is null) throw new ScenarioException("--file requires --program");
@@ -135,7 +133,7 @@ public sealed class RecordsCommand(
     private static string Size(IReadOnlyList<StoredFile> files) =>
         FormattableString.Invariant($"{files.Sum(file => file.Bytes) / 1e6:N1} MB");
 
-    /// <summary>What is on record of one program; of none if it is damaged.</summary>
+    /// <summary>One build's stored files; the fingerprint is empty for damaged files.</summary>
     private sealed record ProgramRecords(string Build, IReadOnlyList<StoredFile> Files)
     {
         public string Name { get; } = Build.Length == 0 ? "(damaged)" : Scenarios.Build.ShortOf(Build);

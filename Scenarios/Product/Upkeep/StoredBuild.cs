@@ -11,8 +11,8 @@ internal sealed class StoredBuild
     private readonly Dictionary<UInt128, Violation> violations = [];
 
     /// <param name="hash">The fingerprint of the build.</param>
-    /// <param name="files">What it has stored.</param>
-    /// <param name="error">Told of files that cannot be read.</param>
+    /// <param name="files">Its stored files.</param>
+    /// <param name="error">Receives warnings about unreadable files.</param>
     public StoredBuild(string hash, IReadOnlyList<StoredFile> files, TextWriter error)
     {
         Hash = hash;
@@ -38,10 +38,10 @@ internal sealed class StoredBuild
 
     public string Hash { get; }
 
-    /// <summary>Its runs, each once.</summary>
+    /// <summary>Its distinct runs.</summary>
     public IReadOnlyList<RunRecord> Records { get; }
 
-    /// <summary>Its runs, as often as they are stored.</summary>
+    /// <summary>Its runs, including duplicates.</summary>
     public IReadOnlyList<RunRecord> Copies { get; }
 
     public IEnumerable<Violation> Violations => violations.OrderBy(one => one.Key).Select(one => one.Value);

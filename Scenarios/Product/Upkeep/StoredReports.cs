@@ -12,10 +12,10 @@ namespace FlowSim.Scenarios.Upkeep;
 /// <remarks>Each scenario and variant gets tables of all its named runs, which need no plan. A scenario whose plan is
 /// known also gets the reports that <c>run</c> writes.</remarks>
 /// <param name="results">The results folder.</param>
-/// <param name="build">What the build has stored.</param>
+/// <param name="build">The build's stored records.</param>
 /// <param name="names">The names of its runs.</param>
-/// <param name="output">Gets the answers.</param>
-/// <param name="error">Told of files that cannot be written.</param>
+/// <param name="output">Receives the answers.</param>
+/// <param name="error">Receives write errors.</param>
 internal sealed class StoredReports(
     string results, StoredBuild build, OlderNames names, TextWriter output, TextWriter error)
 {
@@ -121,7 +121,7 @@ internal sealed class StoredReports(
         ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
         if (scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null)
         {
-            // Medians and verdicts over screened seeds would be taken for those of all upgrades.
+            // Medians and verdicts over screened seeds would be mistaken for those of all upgrades.
             reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
             if (isShown)
                 output.Write($"\n{name}: {Count(runs.Length, "run")} not compared, as their seeds were screened for a "
@@ -172,8 +172,7 @@ internal sealed class StoredReports(
     private static string Lines(IEnumerable<NotStored> gaps) =>
         string.Concat(NotStoredText.Lines(gaps).Select(line => line + "\n"));
 
-    /// <remarks><see cref="Records.StoredFile.Read"/> puts the start of the record's id in the place of the set.
-    /// </remarks>
+    /// <remarks><see cref="Records.StoredFile.Read"/> stores a prefix of the record's id as the set name.</remarks>
     private static Column<TRow>[] Anonymous<TRow>(IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
     [
         .. columns.Select(column =>

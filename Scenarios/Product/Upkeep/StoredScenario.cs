@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Upkeep;
 /// <summary>A scenario whose plan gives the ids of another build's runs, so that they can be evaluated like any others.
 /// </summary>
 /// <remarks>An id is the hash of all inputs of a run. A file that was edited since, or that this build plans
-/// differently, therefore matches no run, and cannot lend its window or its time compression to one.</remarks>
+/// differently, therefore matches no run, so its window and time compression are never misapplied.</remarks>
 internal sealed class StoredScenario
 {
     private readonly StoredBuild build;
@@ -58,7 +58,7 @@ internal sealed class StoredScenario
 
     /// <summary>The first scenario that plans some of the runs, or a later one that plans those and more; null if none
     /// plans any. The file that the user named is never passed over.</summary>
-    /// <param name="build">What the build has stored.</param>
+    /// <param name="build">The build's stored records.</param>
     /// <param name="files">The files that may have the scenario.</param>
     /// <param name="name">The scenario's name in its file.</param>
     /// <param name="named">Stored runs of that name, in the base case and in any variants.</param>
@@ -82,7 +82,8 @@ internal sealed class StoredScenario
         return best;
     }
 
-    /// <summary>Its stored runs, and those of some others that it plans under further seeds, by set and seed.</summary>
+    /// <summary>Its stored runs, plus those of the given runs that match its plan under other seeds, sorted by set and
+    /// seed.</summary>
     public Measurement[] RunsAmong(IEnumerable<Measurement> others)
     {
         List<string> sets = [.. variants[0].Sets.Select(set => set.Name)];

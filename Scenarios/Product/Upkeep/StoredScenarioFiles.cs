@@ -36,7 +36,7 @@ internal sealed class StoredScenarioFiles
     /// <summary>The files that can be read, the likeliest first. Each is read when it is first needed.</summary>
     public IEnumerable<ScenarioFile> All => files.Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
 
-    /// <summary>The first of them: those of <see cref="Owners"/>.</summary>
+    /// <summary>Only the files of <see cref="Owners"/>.</summary>
     public IEnumerable<ScenarioFile> OfOwners => files.Take(Owners.Count - (Given is null ? 0 : 1))
         .Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
 
@@ -61,8 +61,7 @@ internal sealed class StoredScenarioFiles
     private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
         isOfRelease020 ? ScenarioFile.OfRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
 
-    /// <summary>The file of the bundle which the folder came with, and the files whose reports are in the folder.
-    /// </summary>
+    /// <summary>The scenario file of the folder's bundle, and those whose reports are in the folder.</summary>
     private static IEnumerable<string> OwnerPaths(string results)
     {
         string whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(results));
@@ -86,8 +85,8 @@ internal sealed class StoredScenarioFiles
     private static IEnumerable<string> CopyPaths(string results) =>
         YamlIn(Directory.EnumerateDirectories(results).Prepend(results));
 
-    /// <summary>The files beside the results folder and in the current folder. Shards leave no trace of theirs.
-    /// </summary>
+    /// <summary>The files beside the results folder and in the current folder, as shards do not record their scenario
+    /// file.</summary>
     private static IEnumerable<string> NearbyPaths(string results) => YamlIn([Path.Combine(results, ".."), "."]);
 
     private static IEnumerable<string> YamlIn(IEnumerable<string> folders) => folders.Select(Path.GetFullPath)

@@ -16,7 +16,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
             .SelectMany(runs => Of(build, files, runs.Key, [.. runs]));
 
-    /// <summary>Time compression came with the divergence log, in release 0.2.0.</summary>
+    /// <summary>Time compression and the divergence log were both introduced in release 0.2.0.</summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
     private static List<StoredVersion> Of(
@@ -32,7 +32,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
                 [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
             taken.Add(scenario.Source);
-            // A renamed set keeps its runs. Two sets can have one digest, so it does not stand for an edited set.
+            // A renamed set keeps its runs. Two sets can share a digest, so it does not identify an edited set.
             ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);
             left = [.. left.Where(run => !used[run.Digest].Any(key => key == run.Key || !scenario.Has(run.Key.Set)))];
         }
