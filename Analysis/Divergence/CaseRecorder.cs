@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Turns what nodes report into cases, and tells each node's cases what it processed.</summary>
+/// <summary>Turns node notices into divergence cases, and passes each processed block to its node's cases.</summary>
 /// <remarks>The definitions are in docs/divergence.md.</remarks>
 internal sealed class CaseRecorder
 {
@@ -27,9 +27,8 @@ internal sealed class CaseRecorder
     private SimTime? fallbackAt;
     private (SimTime At, ulong Height)? wrongSeal;
 
-    /// <param name="scene">What is known of the run.</param>
-    /// <param name="starts">Hears of each notice first.</param>
-    /// <param name="diverged">Told of each new divergence.</param>
+    /// <param name="starts">Receives each notice before this recorder.</param>
+    /// <param name="diverged">Called for each new divergence.</param>
     public CaseRecorder(Scene scene, StartRecorder starts, Action<DivergenceCase> diverged)
     {
         (this.scene, this.starts) = (scene, starts);
@@ -47,7 +46,7 @@ internal sealed class CaseRecorder
         ILookup<string, Detection> detections = starts.Closed()
             .SelectMany(start => start.Detections.Select(found => (start.Node, Found: found)))
             .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
-        // A network can return to the old rules, so a state is old until the last time that it leaves them.
+        // A network can revert to the old rules, so a state is old until the network last leaves them.
         Trigger[] triggers = [.. scene.Triggers().Select(trigger => scene.Specification.Network is { } network
                 ? trigger with { Height = network.KeptFrom(trigger.Change) }
                 : trigger)
@@ -66,7 +65,7 @@ internal sealed class CaseRecorder
         };
     }
 
-    /// <summary>A node states something; the scene has the image of its previous process still.</summary>
+    /// <summary>Handles a notice; the scene still has the image of the node's previous process.</summary>
     public void On(int node, Notice notice, SimTime at)
     {
         schedule.On(notice, at);
@@ -123,7 +122,7 @@ internal sealed class CaseRecorder
     }
 
     /// <summary>A node executed a block, or verified a chunk of a result, or ran a script on it.</summary>
-    /// <param name="isInherited">Whether the state that it began with was wrong already.</param>
+    /// <param name="isInherited">Whether its start state had already diverged.</param>
     public void Process(
         int node, ExecutionResult result, bool isExposed, bool isWrong, SimTime at, bool isInherited = false)
     {
@@ -142,8 +141,8 @@ internal sealed class CaseRecorder
             isBug: scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0, isInherited);
     }
 
-    /// <remarks>Of several activations, the last one behind the state counts if the image is too old for it, and
-    /// otherwise the next one.</remarks>
+    /// <remarks>With several activations, the last one that the state has passed counts if the image is too old for it;
+    /// otherwise the next one counts.</remarks>
     private CaseGroup GroupOf(DivergenceCase one, Trigger[] triggers)
     {
         int image = 0;
@@ -258,7 +257,7 @@ internal sealed class CaseRecorder
 
     private string NameOf(int image) => scene.Run.Upgrade!.Images[image].Name;
 
-    /// <summary>Why a node is down, and what its operator has done to it since.</summary>
+    /// <summary>Why a node is offline, and what its operator has done since.</summary>
     /// <param name="Cause">Why its process ended.</param>
     /// <param name="Installed">The image that was installed meanwhile.</param>
     /// <param name="Disk">Whether its disk was restored or copied.</param>

@@ -3,9 +3,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>The schedule of a run's compiled-in forks, as far as the run has shown.</summary>
-/// <remarks>Whether a node runs a release before a fork depends on the rollout's draws and on the block rate. The plan
-/// stands in for both until the fork's block is executed or a node runs the release.</remarks>
+/// <summary>The schedule of a run's compiled-in forks, as known so far.</summary>
+/// <remarks>Whether a node runs a release before a fork depends on the rollout's random draws and the block rate. The
+/// plan estimates both until the fork's block is executed or a node runs the release.</remarks>
 internal sealed class CompiledForks
 {
     private readonly RunSpec run;
@@ -30,7 +30,7 @@ internal sealed class CompiledForks
 
     private double ViewSeconds => run.Epochs[0].TargetViewTimeSeconds;
 
-    /// <summary>Null if the strategy has no such forks, or the scenario says what is specified.</summary>
+    /// <summary>Null if the strategy has no compiled-in forks, or the scenario lists the specified changes.</summary>
     public static CompiledForks? Of(RunSpec run) =>
         run.Upgrade is { Strategy: CompiledHeightUpgrade or CompiledTimeUpgrade, Specified.Count: 0 }
             ? new CompiledForks(run)

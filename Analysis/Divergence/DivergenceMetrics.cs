@@ -8,13 +8,13 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>What rates of divergence are of.</summary>
-/// <param name="Processed">Blocks executed and chunks judged.</param>
-/// <param name="Upgrades">Changes of the specified behaviour that became final.</param>
-/// <param name="NodeHours">Hours that processes were up.</param>
+/// <summary>The denominators of divergence rates.</summary>
+/// <param name="Processed">Blocks executed and chunks verified.</param>
+/// <param name="Upgrades">Activated changes of the specified rules.</param>
+/// <param name="NodeHours">Total process uptime in hours.</param>
 public readonly record struct Denominators(long Processed, int Upgrades, double NodeHours);
 
-/// <summary>The metrics of upgrades; all count the whole run.</summary>
+/// <summary>The upgrade metrics; all cover the whole run.</summary>
 public static class DivergenceMetrics
 {
     private const string NormalGap = "gaps of up to 10 s count as normal";
@@ -162,7 +162,7 @@ public static class DivergenceMetrics
     private static readonly IReadOnlyList<ClassMetrics> Classes =
         [.. Enum.GetValues<RejoinClass>()[1..].Select(one => new ClassMetrics(one))];
 
-    /// <summary>All of them, in the order of reports.</summary>
+    /// <summary>All metrics, in report order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
         DivergedNodes, Restarts, RejoinStarts, Processed, Upgrades, NodeHours, Exposed, Manifest, Undetected, NotBack,
@@ -173,7 +173,6 @@ public static class DivergenceMetrics
         .. Classes.SelectMany(one => (MetricDefinition[])[one.Starts, one.Exposed, one.Manifest, one.Undetected]),
     ];
 
-    /// <summary>Writes the figures of a run down.</summary>
     public static void Report(MetricSheet sheet, DivergenceObserver run, in Denominators of, SimTime end)
     {
         IReadOnlyList<ProcessStart> starts = run.Starts;
@@ -218,7 +217,7 @@ public static class DivergenceMetrics
     }
 }
 
-/// <summary>The figures of one class of starts.</summary>
+/// <summary>The metrics of one class of process starts.</summary>
 public sealed class ClassMetrics
 {
     private readonly RejoinClass of;
@@ -246,7 +245,7 @@ public sealed class ClassMetrics
 
     public MetricDefinition Undetected { get; }
 
-    /// <summary>The name of a class everywhere outside the code: <c>upgraded-early</c>.</summary>
+    /// <summary>The external name of a class, such as <c>upgraded-early</c>.</summary>
     public static string NameOf(RejoinClass of) => JsonNamingPolicy.KebabCaseLower.ConvertName(of.ToString());
 
     public void Report(MetricSheet sheet, IReadOnlyList<ProcessStart> starts)
@@ -275,27 +274,27 @@ public sealed class ClassMetrics
     }
 }
 
-/// <summary>How probable a difference is, given what was exposed.</summary>
+/// <summary>Divergence probability, given the chunks exposed to a version mismatch.</summary>
 /// <remarks>
-/// Rare sensitivities are never seen by counting: at one in ten million a whole year of runs shows none. Exposure is
-/// common and well counted, and given k exposed chunks the probability of a difference is 1 − (1 − s)^k.
+/// Counting cannot measure rare divergence: at a per-chunk probability s of one in ten million, a year of runs shows
+/// none. Exposure is common and easy to count, and k exposed chunks diverge with probability 1 − (1 − s)^k.
 /// </remarks>
 public static class Sensitivity
 {
     private const double Billion = 1_000_000_000;
 
-    /// <summary>The draws by which a run's nodes decide which chunks are affected.</summary>
+    /// <summary>The random stream that decides which chunks a rule change affects.</summary>
     internal static Luck.Purpose DrawsOf(RunSpec run) => new Luck(run.Seed).For("sensitive chunk");
 
-    /// <summary>The chance that a chunk comes out otherwise under one behaviour than under the other.</summary>
+    /// <summary>The probability that a chunk's result differs between two behaviours.</summary>
     public static double Between(Behaviour a, Behaviour b) => Between(a, b, _ => true);
 
-    /// <summary>The same by some of the parts that only one of the two has.</summary>
+    /// <summary>The same, counting only selected parts that just one behaviour has.</summary>
     internal static double Between(Behaviour a, Behaviour b, Func<Behaviour, bool> counts) =>
         1 - a.Parts.Concat(b.Parts).GroupBy(part => part.Key).Where(same => same.Count() == 1)
             .Select(same => same.First()).Where(counts).Aggregate(1d, (none, part) => none * (1 - ChanceOf(part)));
 
-    /// <summary>1 − (1 − s)^k, exact also where s is far below the spacing of numbers near 1.</summary>
+    /// <summary>1 − (1 − s)^k, accurate even for s far below machine epsilon.</summary>
     /// <param name="perChunk">s.</param>
     /// <param name="chunks">k.</param>
     public static double OfAny(double perChunk, long chunks) =>
@@ -305,16 +304,16 @@ public static class Sensitivity
     public static double OfAny(double logOfNone)
     {
         if (logOfNone >= 0) return 0;
-        // exp(x) - 1 loses what matters of a small x.
+        // exp(x) - 1 suffers cancellation for small x.
         if (logOfNone > -1e-5) return -logOfNone - logOfNone * logOfNone / 2;
-        // Below that exp(x) is less than the spacing of numbers near 1.
+        // Below -40, exp(x) is less than machine epsilon.
         return logOfNone < -40 ? 1 : 1 - DeterministicMath.Exp(logOfNone);
     }
 
-    /// <summary>What a chance of any difference would be at another sensitivity, exposure being the same.</summary>
+    /// <summary>Rescales a divergence probability to another per-chunk probability, at the same exposure.</summary>
     /// <param name="ofAny">1 − (1 − s)^k.</param>
     /// <param name="from">s, above 0 and below 1.</param>
-    /// <param name="to">The other sensitivity.</param>
+    /// <param name="to">The new per-chunk probability.</param>
     public static double Scaled(double ofAny, double from, double to)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(from, 0);

@@ -3,12 +3,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Records which nodes use wrong rules in an upgrade, where it shows, who finds it and what it costs.
-/// </summary>
-/// <remarks>
-/// Exposure and outcome are apart: exposed is who runs another behaviour than the specified one on a block, whatever
-/// comes of it. Outcomes are read from state commitments, never from versions.
-/// </remarks>
+/// <summary>Records version mismatches during an upgrade, the resulting divergence, its detection and its
+/// impact.</summary>
+/// <remarks>Exposure and outcome are separate: a node is exposed if it processes a block under rules other than the
+/// specified ones, whatever the result. Outcomes are read from state commitments, never from versions.</remarks>
 public sealed class DivergenceObserver : IMeter
 {
     public static readonly MeterKind Kind = new(DivergenceMetrics.All,
@@ -19,7 +17,7 @@ public sealed class DivergenceObserver : IMeter
             : [typeof(Notice.Finalized), .. OutcomeCatalogue.All.SelectMany(outcome => outcome.Frequent!)],
     };
 
-    /// <summary>Heights below the newest sealed one where nothing more is expected to be said of a block.</summary>
+    /// <summary>Depth below the sealed height at which no more notices about a block are expected.</summary>
     private const ulong Settling = 200;
 
     private readonly Scene scene;
@@ -38,8 +36,8 @@ public sealed class DivergenceObserver : IMeter
     private readonly SimTime?[] upSince;
     private double nodeSeconds;
 
-    /// <param name="run">The run; it has an upgrade.</param>
-    /// <param name="kinds">What is counted; null for everything.</param>
+    /// <param name="run">A run with an upgrade.</param>
+    /// <param name="kinds">The outcomes to count; null for all.</param>
     public DivergenceObserver(RunSpec run, IReadOnlyList<OutcomeKind>? kinds = null)
     {
         this.kinds = kinds ?? OutcomeCatalogue.All;
@@ -55,17 +53,17 @@ public sealed class DivergenceObserver : IMeter
         listeners = new(outcomes, (index, type) => FrequentNotices.Hears(this.kinds[index].Frequent, type));
     }
 
-    /// <summary>Every start and what came of it, in order.</summary>
+    /// <summary>Every process start and its outcome, in order.</summary>
     public IReadOnlyList<ProcessStart> Starts => starts.Closed();
 
     /// <summary>Every case and its divergence, if it has one.</summary>
     public DivergenceLog Log => cases.Log() with { Performance = performance?.Bins };
 
-    /// <summary>Told of each case at the moment at which its node diverges, or later if the network's own results
-    /// are the reference.</summary>
+    /// <summary>Called with each case when its node diverges, or later if the network's own results are the
+    /// reference.</summary>
     public Action<DivergenceCase>? Diverged { get; init; }
 
-    /// <summary>How the network went through it all.</summary>
+    /// <summary>The run's rule changes and outages.</summary>
     public UpgradeCourse Course(SimTime end) => new(end, scene.Changes(), Availability.Courses(end));
 
     /// <summary>How often an outcome happened.</summary>
@@ -79,26 +77,22 @@ public sealed class DivergenceObserver : IMeter
         throw new KeyNotFoundException(kind.Name);
     }
 
-    /// <summary>Nodes that are up and run an image older than a change which a final block has been beyond for a
-    /// minute.</summary>
+    /// <summary>Online nodes whose image predates a change that activated at least a minute ago.</summary>
     public int Outdated { get; private set; }
 
-    /// <summary>Share of questions after the version of an old block without one agreed answer; null without any.
-    /// </summary>
+    /// <summary>Share of version queries about past blocks that have no agreed answer; null without queries.</summary>
     public double? Ambiguity { get; private set; }
 
-    /// <summary>What history comes to when somebody executes it again; null when it has no block beyond every change.
-    /// </summary>
+    /// <summary>Error rates of re-executing the sealed chain; null if no sealed block is past every change.</summary>
     public HistoryShares? History { get; private set; }
 
-    /// <summary>Execution nodes that do not do their work at the end.</summary>
+    /// <summary>Execution nodes that are not operational at the end.</summary>
     public int ExecutorsNotBack => Enumerable.Range(0, scene.Run.Nodes.Count)
         .Count(node => scene.RoleOf(node) == Role.Execution && !starts.IsAtWork(node));
 
-    /// <summary>What the network lost.</summary>
+    /// <summary>Downtime and failed scripts.</summary>
     public Availability Availability => scene.Availability;
 
-    /// <summary>A node of any role states something.</summary>
     public void On(in TraceEvent entry)
     {
         if (scene.Specification.Network is not { } network)
@@ -210,7 +204,8 @@ public sealed class DivergenceObserver : IMeter
             Settle(open.Dequeue());
     }
 
-    /// <summary>What was executed above the new root's last seal is settled as it is, and executed again.</summary>
+    /// <summary>A spork: blocks executed above the new root's last seal are settled now, and re-executed
+    /// later.</summary>
     private void BeginAnew(Notice.Sporked spork)
     {
         scene.BegunAnew(spork);
@@ -250,7 +245,7 @@ public sealed class DivergenceObserver : IMeter
         foreach (IOutcome outcome in outcomes) outcome.Executed(scene, in execution);
     }
 
-    /// <remarks>A settled block that is executed once more gets facts that nobody keeps.</remarks>
+    /// <remarks>The facts of a settled block that is re-executed are not stored.</remarks>
     private ResultFacts FactsOf(ExecutionResult result)
     {
         if (results.TryGetValue(result.Id, out ResultFacts? known)) return known;

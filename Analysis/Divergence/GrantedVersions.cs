@@ -5,9 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Which of the boundaries and versions that governance asks for hold, as far as the chain has got.</summary>
-/// <remarks>A call that is still to come counts as granted as long as the next block could grant it. So what holds for
-/// a block is settled by the time that it is executed or final, whichever comes first.</remarks>
+/// <summary>Tracks which of the version boundaries and versions requested by governance the chain has accepted so
+/// far.</summary>
+/// <remarks>A pending call counts as accepted while the next block could accept it. So a block's rules are decided once
+/// it is executed or finalized, whichever comes first.</remarks>
 internal sealed class GrantedVersions
 {
     private readonly BoundaryCalls final;
@@ -26,13 +27,13 @@ internal sealed class GrantedVersions
         Boundaries = Expected(final.Table);
     }
 
-    /// <summary>The calls of governance, in the order of their times.</summary>
+    /// <summary>The governance calls, in time order.</summary>
     public IReadOnlyList<ContractCall> Asked { get; }
 
-    /// <summary>The boundaries that hold or are still expected, by height.</summary>
+    /// <summary>The accepted or still expected boundaries, by height.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; }
 
-    /// <summary>The next block is final. Returns whether the boundaries changed.</summary>
+    /// <summary>Handles the next finalized block. Returns whether the boundaries changed.</summary>
     public bool Finalized(Block block)
     {
         finalBlock = block;
@@ -46,11 +47,11 @@ internal sealed class GrantedVersions
         return Learn(final.Table, block.Height);
     }
 
-    /// <summary>A block is executed, perhaps before it is final. Returns whether the boundaries changed.</summary>
+    /// <summary>Handles an executed, possibly unfinalized block. Returns whether the boundaries changed.</summary>
     public bool Executed(ExecutionResult result) => pending.Count > 0 && result.Height > newest
         && result.Contracts is SystemContracts contracts && Learn(contracts.Versions, result.Height);
 
-    /// <summary>Whether every view from which governance asked for a version has passed without it.</summary>
+    /// <summary>Whether all activation views requested for a version have passed without it activating.</summary>
     public bool HasLapsed(SpecifiedChange change) => finalBlock is { State: KeyValueSnapshot state } block
         && !change.Applies(block.Height, state, null)
         && activations.Any(change.IsAnnouncedBy)
@@ -65,7 +66,8 @@ internal sealed class GrantedVersions
         return !Boundaries.SequenceEqual(before);
     }
 
-    /// <remarks>Nodes drop a beacon whose versions fall, so a boundary below an earlier one asks for nothing.</remarks>
+    /// <remarks>Nodes drop a beacon whose versions decrease, so a boundary with a lower version than an earlier one is
+    /// ignored.</remarks>
     private List<VersionBoundary> Expected(VersionTable table)
     {
         BoundaryCalls next = new(table);

@@ -2,15 +2,15 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Finds the nodes that stopped working, and tells those that are stuck from those that wait.</summary>
+/// <summary>Finds idle nodes, and distinguishes stuck nodes from waiting ones.</summary>
 /// <remarks>
-/// An execution node works when it executes a block, any other when it finalizes one. Being offline is no evidence: a
-/// node is stuck only if it has tried. It exited again after a restart, it cannot be started, or it stays up and hears
-/// of blocks. The network must have gone on meanwhile, and the node must not work again before the run ends.
+/// An execution node makes progress by executing a block, any other node by finalizing one. Being offline does not make
+/// a node stuck: it must have exited again after a restart, be unable to start, or stay online and receive blocks. The
+/// network must have progressed meanwhile, and the node must not resume before the run ends.
 /// </remarks>
 internal sealed class IdleRecorder
 {
-    /// <summary>How long a running node may be without work, and how long the network must go on without it.</summary>
+    /// <summary>How long a running node may be idle, and how long the network must progress without it.</summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
 
     private readonly Scene scene;
@@ -34,8 +34,7 @@ internal sealed class IdleRecorder
             (isInProcess ? work.LoadState : work.ReachLedger).Value(ulong.MaxValue - ulong.MaxValue / 10_000)));
     }
 
-    /// <summary>A node states something; its cases have heard of it, and the scene has its previous image still.
-    /// </summary>
+    /// <summary>Handles a notice after the node's cases have, while the scene still has its previous image.</summary>
     public void On(int node, Notice notice, SimTime at)
     {
         Watch watch = watches[node];
@@ -67,7 +66,7 @@ internal sealed class IdleRecorder
             case Notice.Runs { Image: var image }:
                 (watch.ReadyAt, watch.HearsSince) = (ReadyAt(node, at), null);
                 if (image == scene.ImageOf(node)) break;
-                // Another image is another try, and nothing before it was final.
+                // A different image is a new attempt, so earlier failures were not permanent.
                 (watch.HasExited, watch.FirstWithImage) = (false, cases[node].FirstOfStart);
                 watch.Open?.StuckAt = null;
                 break;
@@ -137,8 +136,7 @@ internal sealed class IdleRecorder
         }
     }
 
-    /// <summary>Begins a period with the first case in which the node did no work, or else with its latest one.
-    /// </summary>
+    /// <summary>Opens an idle period at the node's first case without progress, or else its latest case.</summary>
     private void Open(int node, SimTime from, int? begun = null)
     {
         Watch watch = watches[node];
@@ -147,22 +145,22 @@ internal sealed class IdleRecorder
         periods.Add(watch.Open = new Period(node, from, hasWorked ? watch.Worked - 1 : watch.Worked, hasWorked));
     }
 
-    /// <summary>What is known of a node since it last worked. Cases are numbered by node.</summary>
+    /// <summary>A node's state since its last progress. Cases are numbered per node.</summary>
     private sealed class Watch
     {
-        /// <summary>The cases that it had when it last worked.</summary>
+        /// <summary>Its case count at its last progress.</summary>
         public int Worked { get; set; }
 
         /// <summary>The first case with its present image.</summary>
         public int FirstWithImage { get; set; }
 
-        /// <summary>By when its process has loaded its state.</summary>
+        /// <summary>When its process will have loaded its state.</summary>
         public SimTime ReadyAt { get; set; }
 
-        /// <summary>Since when its process hears of blocks.</summary>
+        /// <summary>When its process began receiving blocks.</summary>
         public SimTime? HearsSince { get; set; }
 
-        /// <summary>The cases that it had then.</summary>
+        /// <summary>Its case count at that time.</summary>
         public int HeardIn { get; set; }
 
         /// <summary>Whether it has exited by itself with its present image.</summary>
@@ -171,12 +169,12 @@ internal sealed class IdleRecorder
         public Period? Open { get; set; }
     }
 
-    /// <summary>A time in which a node did no work.</summary>
+    /// <summary>A period in which a node made no progress.</summary>
     private sealed record Period(int Node, SimTime From, int FirstCase, bool HasWorkedInFirst)
     {
         public SimTime? Until { get; set; }
 
-        /// <summary>When it had tried in vain with its present image.</summary>
+        /// <summary>When it got stuck with its present image.</summary>
         public SimTime? StuckAt { get; set; }
     }
 }

@@ -3,14 +3,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>What history comes to when somebody executes it again after the run: a new execution node, an indexer.
-/// </summary>
-/// <remarks>
-/// The working group's third goal is that later processing of data finds no ambiguity (meeting of 2024-03-28). Each
-/// sealed block is executed from the sealed state before it, by images without bugs.
-/// </remarks>
+/// <summary>Historical re-execution: checks the results that a new execution node or indexer would compute after the
+/// run.</summary>
+/// <remarks>The working group's third goal is unambiguous later processing of data (meeting of 2024-03-28). Each sealed
+/// block is re-executed from its parent's sealed state, with bug-free images.</remarks>
 /// <param name="run">A run with an upgrade.</param>
-/// <param name="scene">What is known of it.</param>
+/// <param name="scene">The run's observed state.</param>
 public sealed class LaterProcessing(RunSpec run, Scene scene)
 {
     private readonly IReadOnlyList<Image> images = run.Upgrade!.Images;
@@ -18,7 +16,6 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
     private readonly List<SealedBlock> blocks = [];
     private bool isBeyondAll;
 
-    /// <summary>A block is sealed with a result.</summary>
     public void Sealed(ExecutionResult result)
     {
         isBeyondAll |= scene.Specification.IsBeyondAll(result.Height, result.State, result.Timestamp);
@@ -34,10 +31,9 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
             result.Height, scene.Specification.ImageFor(result), wrong, unseen));
     }
 
-    /// <summary>What comes of it in the end; null when no block was sealed that is beyond every change of the rules.
-    /// </summary>
-    /// <remarks>Before that all of history is old, and old rules get it right: that says nothing of the change.
-    /// </remarks>
+    /// <summary>The error rates; null if no sealed block is past every rule change.</summary>
+    /// <remarks>Until then, the old rules re-execute all history correctly, which says nothing about the
+    /// change.</remarks>
     public HistoryShares? Shares()
     {
         if (!isBeyondAll) return null;
@@ -63,7 +59,7 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
         return (isWrong, isSeen);
     }
 
-    /// <summary>The image that the chain tells a newcomer to take for a block; null where nothing tells.</summary>
+    /// <summary>The image that on-chain data selects for a block on a new node; null if none does.</summary>
     private int? ToldOf(SealedBlock block, IReadOnlyList<SealedBeacon> told)
     {
         switch (run.Upgrade!.Strategy.Record)
@@ -71,7 +67,7 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
             case VersionRecord.BlockState:
                 return block.Image;
             case VersionRecord.Beacons when VersionAnswers.OfBeacons(told, block.Height) is { } version:
-                // Before any boundary the contract has 0.0.0: that is the first image, with a version or without.
+                // Before any boundary the contract reports 0.0.0, meaning the first image, whether versioned or not.
                 return version is "0.0.0" ? 0 : SpecifiedChange.ImageMeeting(images, version) ?? 0;
             default:
                 return null;
@@ -81,16 +77,14 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
     private double Share(Func<SealedBlock, UInt128> which, Func<SealedBlock, int> image) =>
         blocks.Count(block => (which(block) >> image(block) & 1) == 1) / (double)blocks.Count;
 
-    /// <summary>A block of history.</summary>
-    /// <param name="Height">Its height.</param>
     /// <param name="Image">The image that is specified for it.</param>
-    /// <param name="Wrong">A bit for each image that gets it wrong.</param>
-    /// <param name="Unseen">A bit for each that gets it wrong just as its seal does.</param>
+    /// <param name="Wrong">One bit per image that re-executes it incorrectly.</param>
+    /// <param name="Unseen">One bit per image whose incorrect result matches the seal.</param>
     private readonly record struct SealedBlock(Height Height, int Image, UInt128 Wrong, UInt128 Unseen);
 }
 
-/// <summary>Shares of the sealed blocks that come out wrong when they are executed again.</summary>
+/// <summary>Shares of sealed blocks whose re-execution gives an incorrect result.</summary>
 /// <param name="Newest">With the newest image alone.</param>
-/// <param name="Told">With the image that the chain tells for each block.</param>
-/// <param name="Unseen">With the newest image, in agreement with the seal.</param>
+/// <param name="Told">With the image that on-chain data selects for each block.</param>
+/// <param name="Unseen">With the newest image, and matching the seal, so undetectable.</param>
 public readonly record struct HistoryShares(double Newest, double Told, double Unseen);

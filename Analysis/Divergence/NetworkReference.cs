@@ -53,7 +53,6 @@ internal sealed class NetworkReference
 
     private ulong Decided => (ulong)rulesAt.Count - 1;
 
-    /// <summary>Takes the next event of the run.</summary>
     public void Add(in TraceEvent entry)
     {
         switch (entry.Notice)
@@ -76,17 +75,17 @@ internal sealed class NetworkReference
         waiting.Enqueue((entry, highest));
     }
 
-    /// <summary>The run is over: decides the heights that were never sealed.</summary>
+    /// <summary>Decides the never-sealed heights when the run ends.</summary>
     public void End()
     {
         while (Decided < highest) Decide(Largest(Decided + 1));
     }
 
-    /// <summary>The height from which the network kept to a change; null if it never did.</summary>
+    /// <summary>The height from which the network applied a change permanently; null if it never did.</summary>
     public Height? KeptFrom(SpecifiedChange change) =>
         rulesAt[^1] < change.Image ? null : new Height((ulong)rulesAt.FindLastIndex(rules => rules < change.Image) + 1);
 
-    /// <summary>Gives the oldest waiting event, once it can be judged.</summary>
+    /// <summary>Dequeues the oldest waiting event, once its heights are decided.</summary>
     public bool TryTake(out TraceEvent entry)
     {
         bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= Decided;
@@ -175,7 +174,7 @@ internal sealed class NetworkReference
     }
 }
 
-/// <summary>The sealed chain of a rolling upgrade applies new rules, from a height that nobody chose.</summary>
+/// <summary>Detects that a rolling upgrade's sealed chain switched to new rules at an unplanned height.</summary>
 internal sealed class UnplannedRuleChange : IOutcome
 {
     public static readonly OutcomeKind Kind = new("unplanned-rule-changes", "times",

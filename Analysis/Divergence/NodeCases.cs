@@ -4,9 +4,8 @@ namespace FlowSim.Analysis.Divergence;
 
 /// <summary>The cases of one node: decides when the node diverges, which case that belongs to, and when it is repaired.
 /// </summary>
-/// <param name="node">The node.</param>
 /// <param name="all">The cases of all nodes, which it adds to and updates.</param>
-/// <param name="diverged">Told of each new divergence.</param>
+/// <param name="diverged">Called for each new divergence.</param>
 internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
 {
     private readonly List<int> indexes = [];
@@ -22,8 +21,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>The case of the exposure in progress, and the heights that it covers so far.</summary>
     private (int Case, Height First, Height Last)? exposure;
 
-    /// <summary>The unrepaired divergence: its case, the height to get past, and whether wrong rules caused it.
-    /// </summary>
+    /// <summary>The unrepaired divergence: its case, its height, and whether a version mismatch caused it.</summary>
     private (int Case, Height Height, bool WasExposed)? wrong;
 
     /// <summary>The case that brought the node's image, and the first height that it processed with it.</summary>
@@ -37,16 +35,15 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>Whether it has diverged and is not repaired.</summary>
     public bool IsDiverged => wrong is not null;
 
-    /// <summary>The places of its cases among all.</summary>
+    /// <summary>Its cases' indexes in the shared list.</summary>
     public IReadOnlyList<int> Indexes => indexes;
 
     /// <summary>How many cases it had before its present process started.</summary>
     public int FirstOfStart { get; private set; }
 
-    /// <summary>A process starts; the cases that this begins follow.</summary>
+    /// <summary>Marks a process start; call it before opening that start's cases.</summary>
     public void Start() => (FirstOfStart, hasProcessed) = (indexes.Count, false);
 
-    /// <summary>Begins a case.</summary>
     public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight)
     {
         bool hasNewImage = !HasBegun || !string.Equals(image, all[latest].Image, StringComparison.Ordinal);
@@ -60,13 +57,13 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         {
             WasDiverged = wrong is not null,
             StateHeight = stateHeight,
-            // Stopping at the boundary is this case's correct outcome, and takes no further block.
+            // This case's correct outcome is to stop at the boundary, which needs no further block.
             ObservedAt = kind == CaseKind.OldVersion ? at : null,
         });
         if (hasNewRules || kind != CaseKind.Restart) cause = latest;
     }
 
-    /// <summary>The node has shown how its latest case goes.</summary>
+    /// <summary>Marks the latest case as observed.</summary>
     public void Observe(SimTime at)
     {
         if (observed == latest) return;
@@ -75,12 +72,10 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     }
 
     /// <summary>The node executed a block, verified a chunk, ran a script or computed a protocol state.</summary>
-    /// <param name="height">The block's height.</param>
     /// <param name="isExposed">Whether it used other rules than the specified ones.</param>
-    /// <param name="isWrong">Whether the state or result is wrong.</param>
-    /// <param name="at">When.</param>
-    /// <param name="isBug">Whether a bug of its image explains a wrong result.</param>
-    /// <param name="isInherited">Whether the state that it began with was wrong already.</param>
+    /// <param name="isWrong">Whether the state or result is incorrect.</param>
+    /// <param name="isBug">Whether a bug in its image explains an incorrect result.</param>
+    /// <param name="isInherited">Whether its start state had already diverged.</param>
     public void Process(
         Height height, bool isExposed, bool isWrong, SimTime at, bool isBug = false, bool isInherited = false)
     {
@@ -147,9 +142,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         if (relapse is null) diverged(all[of]);
     }
 
-    /// <remarks>A wrong state carries over from block to block, so one correct block at or above the first wrong one
-    /// proves a repair. Verdicts and scripts are independent of each other and mostly correct even under wrong rules,
-    /// so there the cause must be gone too.</remarks>
+    /// <remarks>A diverged state carries over between blocks, so one correct block at or above the first incorrect one
+    /// proves a repair. Chunk verdicts and scripts are independent and mostly correct even under the wrong rules, so
+    /// for them the cause must be gone too.</remarks>
     private bool IsRepairedBy((int Case, Height Height, bool WasExposed) open, Height height, bool isExposed) =>
         height >= open.Height && (node.Role is not (Role.Verification or Role.Access)
             || (!isExposed && exposure is null && (open.WasExposed

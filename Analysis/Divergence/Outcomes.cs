@@ -4,41 +4,36 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>An execution node came to a result.</summary>
-/// <param name="Node">The node.</param>
+/// <summary>An execution node's execution of a block.</summary>
 /// <param name="Facts">The result.</param>
-/// <param name="At">When.</param>
-/// <param name="IsExposed">Whether the node's behaviour for the block is not the specified one.</param>
-/// <param name="Sealed">The sealed end of the block if a seal was final already.</param>
+/// <param name="IsExposed">Whether the node used rules other than the specified ones.</param>
+/// <param name="Sealed">The block's sealed end state, if its seal was already finalized.</param>
 public readonly record struct ExecutedBlock(
     int Node, ResultFacts Facts, SimTime At, bool IsExposed, Commitment? Sealed);
 
-/// <summary>A verification node judged a chunk.</summary>
-/// <param name="Node">The node.</param>
+/// <summary>A verification node's verdict on a chunk.</summary>
 /// <param name="Facts">The result.</param>
-/// <param name="Chunk">The chunk's place.</param>
+/// <param name="Chunk">The chunk's index.</param>
 /// <param name="IsApproved">Whether it approves; else it reports a chunk fault.</param>
-/// <param name="At">When.</param>
-/// <param name="IsExposed">Whether the node's behaviour for the block is not the specified one.</param>
+/// <param name="IsExposed">Whether the node used rules other than the specified ones.</param>
 public readonly record struct ChunkVerdict(
     int Node, ResultFacts Facts, int Chunk, bool IsApproved, SimTime At, bool IsExposed)
 {
-    /// <summary>Whether a node that behaves as specified would have judged otherwise.</summary>
+    /// <summary>Whether a node with the specified rules would give the opposite verdict.</summary>
     public bool IsWrong => IsApproved == (Facts.IsWrongChunk(Chunk) && !Facts.Unverifiable.Contains(Chunk));
 }
 
-/// <summary>Counts one way in which an upgrade goes wrong, in one run.</summary>
+/// <summary>Counts one failure mode of an upgrade, in one run.</summary>
 public interface IOutcome
 {
-    /// <summary>How often it happened so far.</summary>
     long Count { get; }
 
-    /// <summary>Anything that a node states.</summary>
+    /// <summary>Handles a node's notice.</summary>
     void On(Scene scene, in TraceEvent entry)
     {
     }
 
-    /// <summary>A node executed a block, for the first time to this result.</summary>
+    /// <summary>A node executed a block, computing this result for the first time.</summary>
     void Executed(Scene scene, in ExecutedBlock execution)
     {
     }
@@ -47,7 +42,7 @@ public interface IOutcome
     {
     }
 
-    /// <summary>Nothing more comes to a block that anybody executed: it is long sealed, or the run is over.</summary>
+    /// <summary>No more notices are expected for an executed block: it is long sealed, or the run is over.</summary>
     void Settled(Scene scene, BlockFacts block)
     {
     }
@@ -61,11 +56,10 @@ public interface IOutcome
 /// <summary>A kind of outcome.</summary>
 /// <param name="Name">The name of its metric.</param>
 /// <param name="Unit">What is counted.</param>
-/// <param name="Meaning">The definition by which it is counted.</param>
-/// <param name="Make">Begins to count in a run.</param>
+/// <param name="Meaning">The metric's definition.</param>
+/// <param name="Make">Creates the counter for one run.</param>
 public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<IOutcome> Make)
 {
-    /// <summary>How often it happened, as a metric.</summary>
     public MetricDefinition Metric { get; private init; } =
         new(Name, Unit, Meaning, Criterion.NoneIsBest, Unfinished.Nothing, 2)
         { IsOccasional = true, Label = Name.Replace('-', ' ') };
@@ -73,12 +67,11 @@ public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<
     /// <summary>The label of its metric; by default the words of its name.</summary>
     public string? Label { get => Metric.Label; init => Metric = Metric with { Label = value }; }
 
-    /// <summary>Which of the <see cref="FrequentNotices"/> it needs; null for all. It hears all other notices.
-    /// </summary>
+    /// <summary>The <see cref="FrequentNotices"/> that it needs; null for all. It receives all other notices.</summary>
     public IReadOnlyList<Type>? Frequent { get; init; }
 }
 
-/// <summary>All outcomes that are counted, in the order of reports: another one is a file and a line.</summary>
+/// <summary>All counted outcomes, in report order. A new one needs a file and an entry here.</summary>
 public static class OutcomeCatalogue
 {
     public static readonly IReadOnlyList<OutcomeKind> All =
@@ -93,8 +86,8 @@ public static class OutcomeCatalogue
     ];
 }
 
-/// <summary>A node executes a block or judges a chunk by another behaviour than the specified one, and it makes no
-/// difference.</summary>
+/// <summary>Counts harmless version mismatches: a node executes a block or verifies a chunk under the wrong rules, with
+/// a correct result.</summary>
 public sealed class VersionExposure : IOutcome
 {
     public static readonly OutcomeKind Kind = new("harmless-exposures", "times",
@@ -112,8 +105,8 @@ public sealed class VersionExposure : IOutcome
         Count += verdict is { IsExposed: true, IsWrong: false } ? 1 : 0;
 }
 
-/// <summary>An announcement comes too late: a version boundary is sealed when its height is executed already, or
-/// a protocol upgrade is turned down as its view is too near.</summary>
+/// <summary>Counts late announcements: a version boundary sealed after its height was executed, or a protocol upgrade
+/// rejected because its activation view is too close.</summary>
 public sealed class LateUpgrade : IOutcome
 {
     public static readonly OutcomeKind Kind = new("late-announcements", "announcements",
@@ -150,8 +143,8 @@ public sealed class LateUpgrade : IOutcome
     }
 }
 
-/// <summary>A node that began at a snapshot executes beyond a sealed version boundary with an older image.
-/// </summary>
+/// <summary>Counts outdated joiners: nodes that bootstrap from a snapshot and execute past a sealed version boundary
+/// with an older image.</summary>
 public sealed class IgnorantJoiner : IOutcome
 {
     public static readonly OutcomeKind Kind = new("outdated-joiners", "nodes",
@@ -184,7 +177,7 @@ public sealed class IgnorantJoiner : IOutcome
     }
 }
 
-/// <summary>Execution stands still.</summary>
+/// <summary>Counts execution stalls.</summary>
 public sealed class ExecutionStall : IOutcome
 {
     public static readonly OutcomeKind Kind = new("execution-stalls", "times",
@@ -197,7 +190,7 @@ public sealed class ExecutionStall : IOutcome
     public void End(Scene scene, SimTime at) => Count = scene.Availability.Execution.Standstills(at).Count();
 }
 
-/// <summary>Epoch fallback mode begins while sealing stands still.</summary>
+/// <summary>Counts entries into epoch fallback mode (EFM) while sealing is stalled.</summary>
 public sealed class SealingHaltToFallback : IOutcome
 {
     public static readonly OutcomeKind Kind = new("sealing-halts-to-fallback", "times",
@@ -219,7 +212,7 @@ public sealed class SealingHaltToFallback : IOutcome
     }
 }
 
-/// <summary>A process dies over a chunk: its image has a bug there.</summary>
+/// <summary>Counts process crashes on a chunk that triggers an image's bug.</summary>
 public sealed class ChunkCrash : IOutcome
 {
     public static readonly OutcomeKind Kind = new("chunk-crashes", "times",
@@ -233,7 +226,7 @@ public sealed class ChunkCrash : IOutcome
     public void On(Scene scene, in TraceEvent entry) => Count += entry.Notice is Notice.ChunkCrashed ? 1 : 0;
 }
 
-/// <summary>A node gets a message in a format that its image does not read.</summary>
+/// <summary>Counts messages whose format the receiver's image cannot decode.</summary>
 public sealed class UnreadableMessage : IOutcome
 {
     public static readonly OutcomeKind Kind = new("unreadable-messages", "messages",
@@ -246,7 +239,7 @@ public sealed class UnreadableMessage : IOutcome
     public void On(Scene scene, in TraceEvent entry) => Count += entry.Notice is Notice.Unreadable ? 1 : 0;
 }
 
-/// <summary>A node gets an older image back, and its database has been migrated since.</summary>
+/// <summary>Counts failed starts of an older image on a database that has since been migrated.</summary>
 public sealed class RefusedStarts : IOutcome
 {
     public static readonly OutcomeKind Kind = new("refused-starts", "times",
@@ -259,7 +252,7 @@ public sealed class RefusedStarts : IOutcome
     public void On(Scene scene, in TraceEvent entry) => Count += entry.Notice is Notice.RefusedToStart ? 1 : 0;
 }
 
-/// <summary>Operators notice that something is wrong, and begin to do something about it.</summary>
+/// <summary>Counts incidents that operators detect and begin to respond to.</summary>
 public sealed class NoticedIncident : IOutcome
 {
     public static readonly OutcomeKind Kind = new("noticed-incidents", "incidents",

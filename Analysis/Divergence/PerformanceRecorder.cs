@@ -17,7 +17,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
 
-    /// <summary>A recorder for a run in which images have costs of their own; otherwise null.</summary>
+    /// <summary>A recorder if images have their own processing times; otherwise null.</summary>
     public static PerformanceRecorder? Of(RunSpec run) => run.HasImageCosts ? new(run) : null;
 
     public void On(in TraceEvent entry)

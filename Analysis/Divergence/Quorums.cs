@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Weights of nodes as the population has them.</summary>
+/// <summary>Node weights as configured in the population.</summary>
 internal static class Weights
 {
     public static UInt128 Of(Scene scene, Role role)
@@ -10,7 +10,7 @@ internal static class Weights
         return total;
     }
 
-    /// <summary>Whether those who are up have no more than two thirds.</summary>
+    /// <summary>Whether the online members hold at most two thirds of the weight.</summary>
     public static bool IsTooFew(Scene scene, IEnumerable<int> members)
     {
         (UInt128 up, UInt128 total) = (0, 0);
@@ -25,7 +25,7 @@ internal static class Weights
     }
 }
 
-/// <summary>A process ends as its software is not the one for what comes.</summary>
+/// <summary>Counts process exits due to an unsupported version.</summary>
 public sealed class OutdatedStop : IOutcome
 {
     public static readonly OutcomeKind Kind = new("outdated-stops", "times",
@@ -40,9 +40,9 @@ public sealed class OutdatedStop : IOutcome
         Count += entry.Notice is Notice.Ending { Cause: StopCause.Outdated } ? 1 : 0;
 }
 
-/// <summary>Consensus nodes that are up have two thirds of the weight or less.</summary>
-/// <remarks>Counts how often that begins after all were up once. The weights are those of the whole population, also
-/// where epochs change it. If one node is back at the instant in which another goes, nothing was lost.</remarks>
+/// <summary>Counts quorum losses: the online consensus weight falls to two thirds or less.</summary>
+/// <remarks>Counting begins once a quorum has first been online. Weights are those of the whole population, even if
+/// epochs change membership. One node returning at the instant another stops is not a loss.</remarks>
 public sealed class ConsensusQuorumLoss : IOutcome
 {
     public static readonly OutcomeKind Kind = new("consensus-quorum-losses", "times",
@@ -73,8 +73,8 @@ public sealed class ConsensusQuorumLoss : IOutcome
     }
 }
 
-/// <summary>Collection nodes of a cluster that are up have two thirds of its weight or less.</summary>
-/// <remarks>Who is of a cluster is heard from its members; a node counts in the last that it spoke of.</remarks>
+/// <summary>Counts cluster quorum losses: a collection cluster's online weight falls to two thirds or less.</summary>
+/// <remarks>Membership is inferred from notices; a node belongs to the latest cluster that it reported.</remarks>
 public sealed class ClusterQuorumLoss : IOutcome
 {
     public static readonly OutcomeKind Kind = new("cluster-quorum-losses", "times",

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Matches the proposals that nodes rejected for their leader with the finalized chain.</summary>
+/// <summary>Matches proposals rejected for a wrong leader against the finalized chain.</summary>
 /// <remarks>A node that rejects a proposal may be right. It has diverged only if that block is finalized, before or
 /// after.</remarks>
 internal sealed class RejectedLeaders

@@ -5,7 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>What recorders of divergence know of the run so far; each notice is in it before they hear of it.</summary>
+/// <summary>The observed run state that divergence recorders share; each notice updates it before they receive the
+/// notice.</summary>
 public sealed class Scene
 {
     private static readonly SimDuration Grace = SimDuration.FromSeconds(60);
@@ -40,44 +41,43 @@ public sealed class Scene
 
     public Availability Availability { get; }
 
-    /// <summary>The highest final height anywhere.</summary>
+    /// <summary>The highest height finalized by any node.</summary>
     public Height Final { get; private set; }
 
-    /// <summary>The highest height whose seal is final anywhere.</summary>
+    /// <summary>The highest height whose seal any node has finalized.</summary>
     public Height Sealed { get; private set; }
 
-    /// <summary>The highest height that anybody has executed.</summary>
+    /// <summary>The highest height executed by any node.</summary>
     public Height Executed { get; private set; }
 
     /// <summary>The root of the last spork; null when there was none.</summary>
     public Block? Root { get; private set; }
 
-    /// <summary>How many of the changes took effect: the network has finalized a block beyond them.</summary>
+    /// <summary>How many changes have activated: the network has finalized a block under their rules.</summary>
     public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
 
-    /// <summary>Version boundaries whose announcement is sealed, as last heard.</summary>
+    /// <summary>The boundaries of the latest sealed version beacon.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
 
     public Role RoleOf(int node) => roles[node];
 
     public bool IsUp(int node) => isUp[node];
 
-    /// <summary>The number of the image that a node's present or last process runs.</summary>
+    /// <summary>The index of the image of a node's current or last process.</summary>
     public int ImageOf(int node) => images[node];
 
-    /// <summary>The behaviour by which a node executes or checks the block of a result.</summary>
+    /// <summary>The rules by which a node executes or verifies a result's block.</summary>
     public Behaviour BehaviourOf(int node, ExecutionResult result) =>
         specification.BehaviourOf(images[node], result, Beacons.Of(node));
 
-    /// <summary>The changes as the network stands to them; one that is refused has no height and never passes.
-    /// </summary>
+    /// <summary>The activation status of each change; a refused change has no height and never activates.</summary>
     public IReadOnlyList<Trigger> Triggers() =>
     [
         .. specification.Changes.Select(change =>
             new Trigger(change, FirstOf(change), FirstOf(change) <= Final, ProgressOf(change).Announced)),
     ];
 
-    /// <summary>When which change was announced and took effect.</summary>
+    /// <summary>When each change was announced and activated.</summary>
     public IReadOnlyList<RuleChange> Changes() =>
     [
         .. specification.Changes.Where(specification.IsActivation).Select(change => new RuleChange(
@@ -85,8 +85,8 @@ public sealed class Scene
             FirstOf(change)?.Value, ProgressOf(change).Emitted, ProgressOf(change).Sealed, ProgressOf(change).Passed)),
     ];
 
-    /// <summary>Nodes that are up with an image that is not meant for what a final block has been beyond for a minute.
-    /// </summary>
+    /// <summary>Counts online nodes whose image does not support the last change that activated at least a minute
+    /// ago.</summary>
     public int OutdatedNodes(SimTime at)
     {
         SpecifiedChange? last = null;
@@ -117,7 +117,7 @@ public sealed class Scene
         }
     }
 
-    /// <summary>A block became final, which no node had at its height.</summary>
+    /// <summary>Handles the first finalization of a height by any node.</summary>
     internal void Finalized(Block block, SimTime at)
     {
         Final = block.Height;
@@ -130,7 +130,7 @@ public sealed class Scene
         }
     }
 
-    /// <summary>A spork: its root is final by decree, and no progress of the network's.</summary>
+    /// <summary>A spork: its root block is final by definition, and does not count as progress.</summary>
     internal void BegunAnew(Notice.Sporked spork)
     {
         Root = spork.Root;
@@ -141,7 +141,7 @@ public sealed class Scene
         Place(spork.Root);
     }
 
-    /// <summary>Where changes begin that only blocks can tell of.</summary>
+    /// <summary>Records the first height of changes whose activation only blocks reveal.</summary>
     private void Place(Block block)
     {
         foreach (SpecifiedChange change in specification.Changes)
@@ -153,7 +153,7 @@ public sealed class Scene
 
     private Height? FirstOf(SpecifiedChange change) => specification.FirstOf(change) ?? ProgressOf(change).First;
 
-    /// <summary>A seal became final, which none was at its height.</summary>
+    /// <summary>Handles the first finalized seal of a height.</summary>
     internal void SealFinalized(Seal seal, Block within, SimTime at)
     {
         Sealed = seal.Height;
@@ -170,8 +170,7 @@ public sealed class Scene
         }
     }
 
-    /// <summary>Whether the protocol state of the block that seals a request for a version has not scheduled it.
-    /// </summary>
+    /// <summary>Whether the sealing block's protocol state did not schedule a requested version upgrade.</summary>
     private static bool IsRejected(ServiceEvent one, Block within) =>
         one is ServiceEvent.Activation asked && within.State is KeyValueSnapshot state
         && (asked is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
@@ -183,7 +182,7 @@ public sealed class Scene
     private Progress ProgressOf(SpecifiedChange change) =>
         progress.TryGetValue(change, out Progress? known) ? known : progress[change] = new Progress();
 
-    /// <summary>How far a change has got; each is the first time.</summary>
+    /// <summary>When a change first reached each stage.</summary>
     private sealed class Progress
     {
         public SimTime? Emitted { get; set; }
@@ -192,41 +191,37 @@ public sealed class Scene
 
         public Height? Announced { get; set; }
 
-        /// <summary>The first final height beyond it, where only blocks can tell.</summary>
+        /// <summary>The first finalized height under the change, if only blocks reveal it.</summary>
         public Height? First { get; set; }
 
         public SimTime? Passed { get; set; }
     }
 }
 
-/// <summary>What is known of a process that starts.</summary>
-/// <param name="Before">The image of the process before; null at a first start.</param>
+/// <summary>The facts used to classify a process start.</summary>
+/// <param name="Before">The previous process's image; null at a first start.</param>
 /// <param name="Image">Its image.</param>
-/// <param name="Head">The last height that it has finalized: of its disk, or of the snapshot that it got.</param>
-/// <param name="Cause">Why the process before ended; null when there was none or nobody said.</param>
-/// <param name="IsRestored">Whether a backup was put back meanwhile.</param>
-/// <param name="IsBootstrapped">Whether it begins at a snapshot.</param>
-/// <param name="IsOfDiverged">Whether its disk is a copy of a node's whose state was wrong then.</param>
+/// <param name="Head">The finalized height of its disk or root snapshot.</param>
+/// <param name="Cause">Why the previous process ended; null if there was none or the cause is unknown.</param>
+/// <param name="IsRestored">Whether a backup was restored meanwhile.</param>
+/// <param name="IsBootstrapped">Whether it bootstraps from a root snapshot.</param>
+/// <param name="IsOfDiverged">Whether its disk was copied from a node with a diverged state.</param>
 public readonly record struct StartFacts(
     int? Before, int Image, Height Head, StopCause? Cause, bool IsRestored, bool IsBootstrapped,
     bool IsOfDiverged = false);
 
-/// <summary>A trigger as the network stands to it.</summary>
-/// <param name="Change">The change.</param>
-/// <param name="Height">Its first height; null as long as no final block is beyond it and it is not known.</param>
-/// <param name="IsPassed">Whether a block beyond it is final anywhere.</param>
-/// <param name="AnnouncedAt">The height at which its announcement was sealed; null when none was heard.</param>
+/// <summary>The activation status of a rule change.</summary>
+/// <param name="Height">Its first height; null while unknown.</param>
+/// <param name="IsPassed">Whether any node has finalized a block under it.</param>
+/// <param name="AnnouncedAt">The height at which its announcement was sealed; null if none was observed.</param>
 public readonly record struct Trigger(SpecifiedChange Change, Height? Height, bool IsPassed, Height? AnnouncedAt);
 
-/// <summary>Tells the class of a start from facts.</summary>
-/// <remarks>A copy of a node's disk whose state was right is like a backup: by its head it may lie before a trigger.
-/// </remarks>
+/// <summary>Classifies process starts.</summary>
+/// <remarks>A copy of a correct node's disk is treated like a backup: its head may precede an activation.</remarks>
 public static class Rejoins
 {
-    /// <summary>The class.</summary>
-    /// <param name="start">What is known of it.</param>
-    /// <param name="triggers">The run's triggers, in order.</param>
-    /// <param name="specification">Which image is new for which trigger.</param>
+    /// <param name="triggers">The run's activations, in order.</param>
+    /// <param name="specification">Decides which images support which change.</param>
     public static RejoinClass Of(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
@@ -266,7 +261,7 @@ public static class Rejoins
             : RejoinClass.Unclassified;
     }
 
-    /// <remarks>Only the first trigger beyond the snapshot counts, or the last before it when there is none.</remarks>
+    /// <remarks>Only the first activation after the snapshot counts, or else the last one before it.</remarks>
     private static RejoinClass OfNewNode(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
@@ -284,7 +279,7 @@ public static class Rejoins
     }
 }
 
-/// <summary>The version beacons that each node has indexed, as its notices let one know.</summary>
+/// <summary>The version beacons that each node has indexed, inferred from its notices.</summary>
 /// <remarks>A strategy may make a node's rules depend on them.</remarks>
 public sealed class KnownBeacons
 {
@@ -306,7 +301,7 @@ public sealed class KnownBeacons
 
     public SealedBeacons Of(int node) => byNode[node];
 
-    /// <summary>What a node learns that joins with a snapshot of a height.</summary>
+    /// <summary>The beacons that a node learns from a root snapshot at a height.</summary>
     public IReadOnlyList<SealedBeacon> ToldAt(Height head) => knowledge switch
     {
         BeaconKnowledge.MemoryOnly => [],

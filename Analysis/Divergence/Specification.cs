@@ -5,18 +5,19 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>How each image executes each block, and how every node should: the recorder's measure.</summary>
+/// <summary>Reference model: the rules that each image applies to each block, and those that every node should
+/// apply.</summary>
 /// <remarks>
-/// The strategy answers the first question, as it does for nodes. The changes of the second are written in the run's
-/// upgrade, or else the strategy derives them from what the contracts and the protocol state grant. Without any, the
-/// first image's rules apply throughout. Bugs of images are no part of either answer.
+/// The strategy determines an image's rules, as it does for nodes. The specified changes are listed in the run's
+/// upgrade, or else the strategy derives them from what the contracts and the protocol state accept. Without any, the
+/// first image's rules apply throughout. Image bugs are excluded from both.
 /// </remarks>
 public sealed class Specification
 {
     private readonly IReadOnlyList<Image> images;
     private readonly Strategy strategy;
 
-    /// <summary>Null where the changes are written.</summary>
+    /// <summary>Null if the changes are listed explicitly.</summary>
     private readonly GrantedVersions? granted;
 
     /// <summary>Null unless compiled-in forks decide the changes.</summary>
@@ -28,7 +29,7 @@ public sealed class Specification
     /// <summary>The changes without the boundaries that the contract refused.</summary>
     private IReadOnlyList<SpecifiedChange> standing = [];
 
-    /// <summary>What somebody knows whom beacons reach at once.</summary>
+    /// <summary>The beacons known to a node that learns them instantly.</summary>
     private SealedBeacons atOnce = new();
 
     private Height? sporked;
@@ -60,7 +61,7 @@ public sealed class Specification
         Follow(granted);
     }
 
-    /// <summary>Where the specified image changes, in order, as far as the run has shown.</summary>
+    /// <summary>The changes of the specified image, in order, as known so far.</summary>
     /// <remarks>The list changes when the contract refuses a call: a boundary whose deletion came too late enters it. A
     /// refused boundary stays in it, and never applies, unless another change brings its image.</remarks>
     public IReadOnlyList<SpecifiedChange> Changes { get; private set; } = [];
@@ -71,26 +72,24 @@ public sealed class Specification
     /// <summary>Decides where the changes apply, if the network's own results are the reference; else null.</summary>
     internal NetworkReference? Network { get; }
 
-    /// <summary>What a run's upgrade is meant to be.</summary>
     /// <param name="run">A run with an upgrade.</param>
     public static Specification Of(RunSpec run) => new(run);
 
-    /// <summary>Whether the contract or the protocol state has refused a change for good.</summary>
+    /// <summary>Whether the contract or the protocol state has permanently refused a change.</summary>
     public bool IsRefused(SpecifiedChange change) => !standing.Contains(change) || granted?.HasLapsed(change) == true;
 
-    /// <summary>The behaviour by which every node should execute a block without a timestamp.</summary>
-    /// <param name="height">The block's height.</param>
-    /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
+    /// <summary>The specified rules for a block without a timestamp.</summary>
+    /// <param name="state">The protocol state that the block commits to; null if not modelled.</param>
     public Behaviour Of(Height height, CommittedState? state) =>
         forks?.Schedule.BehaviourAt(ImageFor(height, state), height, SimTime.Zero)
         ?? BehaviourOf(ImageFor(height, state), height, state);
 
-    /// <summary>The behaviour by which every node should execute the block of a result.</summary>
+    /// <summary>The specified rules for a result's block.</summary>
     public Behaviour Of(ExecutionResult result) =>
         forks?.Schedule.BehaviourAt(ImageFor(result), result.Height, result.Timestamp)
         ?? BehaviourOf(ImageFor(result), result);
 
-    /// <summary>The number of the image that executes a block without a timestamp as everybody should.</summary>
+    /// <summary>The index of the specified image for a block without a timestamp.</summary>
     public int ImageFor(Height height, CommittedState? state) => ImageFor(height, state, SimTime.Zero);
 
     /// <summary>The same for the block of a result.</summary>
@@ -102,14 +101,14 @@ public sealed class Specification
         foreach (SpecifiedChange change in standing)
         {
             if (!change.Applies(height, state, sporked, timestamp)) continue;
-            // A boundary is a minimum: it does not take back the newer image of a protocol version.
+            // A boundary is a minimum version: it does not revert a newer image required by a protocol version.
             if (image == 0 || change is not SpecifiedChange.FromHeight || !IsNewer(image, change)) image = change.Image;
         }
 
         return image;
     }
 
-    /// <summary>Whether a block is beyond every change that is granted; never if all are refused.</summary>
+    /// <summary>Whether a block is past every accepted change; false if all are refused.</summary>
     public bool IsBeyondAll(Height height, CommittedState? state) => IsBeyondAll(height, state, SimTime.Zero);
 
     /// <summary>The same for a block with a timestamp.</summary>
@@ -125,27 +124,26 @@ public sealed class Specification
         return isBeyondOne;
     }
 
-    /// <summary>The behaviour by which somebody with an image executes a block who knows all beacons.</summary>
+    /// <summary>The rules that an image applies to a block when all beacons are known.</summary>
     public Behaviour BehaviourOf(int image, Height height, CommittedState? state) =>
         BehaviourOf(image, height, state, atOnce);
 
-    /// <summary>The behaviour by which a node executes a block.</summary>
-    /// <param name="image">The number of its image.</param>
-    /// <param name="height">The block's height.</param>
-    /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
+    /// <summary>The rules that a node applies to a block.</summary>
+    /// <param name="image">The index of its image.</param>
+    /// <param name="state">The protocol state that the block commits to; null if not modelled.</param>
     /// <param name="known">The beacons that the node knows.</param>
     public Behaviour BehaviourOf(int image, Height height, CommittedState? state, SealedBeacons known) =>
         strategy.BehavioursOf(images[image], known).Of(height, state);
 
-    /// <summary>The behaviour by which an image executes the block of a result.</summary>
-    /// <param name="image">The number of the image.</param>
+    /// <summary>The rules that an image applies to a result's block.</summary>
+    /// <param name="image">The image's index.</param>
     /// <param name="result">Any result of the block.</param>
     /// <param name="known">The beacons that the node knows; null for all.</param>
     public Behaviour BehaviourOf(int image, ExecutionResult result, SealedBeacons? known = null) =>
         strategy.BehavioursOf(images[image], known ?? atOnce).Of(result.Height, result.State, result.Timestamp);
 
-    /// <summary>Whether an image is meant for what comes after a change: the change's own, one that meets its
-    /// boundary, or one that is at least as new and handles its version.</summary>
+    /// <summary>Whether an image supports a change: it is the change's own image, meets its boundary, or is at least as
+    /// new and handles its version.</summary>
     public bool IsNewFor(SpecifiedChange change, int image)
     {
         if (forks is not null) return forks.Schedule.IsReadyFor(change, image);
@@ -160,28 +158,26 @@ public sealed class Specification
             };
     }
 
-    /// <summary>The version of a block's protocol state; 0 in worlds without one.</summary>
+    /// <summary>The version of a block's protocol state; 0 if not modelled.</summary>
     public static ulong VersionOf(CommittedState? state) => (state as KeyValueSnapshot)?.Version ?? 0;
 
-    /// <summary>A spork has happened.</summary>
+    /// <summary>Records a spork.</summary>
     /// <param name="first">The lowest height that is executed after it.</param>
     public void Learn(Height first) => sporked = first;
 
-    /// <summary>Whether a block is beyond a change.</summary>
+    /// <summary>Whether a change applies to a block.</summary>
     public bool Applies(SpecifiedChange change, Block block) =>
         standing.Contains(change) && change.Applies(block.Height, block.State, sporked, block.Timestamp);
 
-    /// <summary>The first height beyond a change; null as long as only blocks can tell, and if it is refused.
-    /// </summary>
+    /// <summary>The first height under a change; null if only blocks can reveal it, or if it is refused.</summary>
     public Height? FirstOf(SpecifiedChange change) => standing.Contains(change) ? change.First(sporked) : null;
 
-    /// <summary>The next block is final.</summary>
+    /// <summary>Handles the next finalized block.</summary>
     internal void Finalized(Block block)
     {
         if (granted?.Finalized(block) == true) Follow(granted);
     }
 
-    /// <summary>A block is executed.</summary>
     internal void Executed(ExecutionResult result)
     {
         if (granted?.Executed(result) == true) Follow(granted);
@@ -196,7 +192,7 @@ public sealed class Specification
         if (forks?.Reach(height, at) == true) Stand(Changes = forks.Changes);
     }
 
-    /// <summary>Whether rules change there, and not only a fork was due that a release postponed or withdrew.</summary>
+    /// <summary>Whether the rules change there; false for a fork that a release postponed or withdrew.</summary>
     internal bool IsActivation(SpecifiedChange change) => forks?.Schedule.Activations.Contains(change) != false;
 
     private bool IsNewer(int image, SpecifiedChange change) =>
@@ -230,12 +226,11 @@ public sealed class Specification
     }
 }
 
-/// <summary>One result of a block: who came to it, what it should have been, and how it was judged.</summary>
-/// <param name="result">The result.</param>
-/// <param name="specified">By which behaviour the block should be executed.</param>
-/// <param name="isWrong">Whether it is not the one that all history executed as specified comes to.</param>
-/// <param name="isHeir">Whether that holds of the result that it builds on already.</param>
-/// <param name="wrongChunks">Which of its chunks do not follow from their own start as specified.</param>
+/// <summary>One execution result of a block: its executors, its correctness and the verifiers' verdicts.</summary>
+/// <param name="specified">The block's specified rules.</param>
+/// <param name="isWrong">Whether it differs from executing the whole chain as specified.</param>
+/// <param name="isHeir">Whether its parent result was already incorrect.</param>
+/// <param name="wrongChunks">Which chunks are incorrect, given their own start state.</param>
 public sealed class ResultFacts(
     ExecutionResult result, Behaviour specified, bool isWrong, bool isHeir, bool[] wrongChunks)
 {
@@ -247,80 +242,78 @@ public sealed class ResultFacts(
 
     public bool IsHeir => isHeir;
 
-    /// <summary>Whether a chunk of its own is wrong, whatever it builds on.</summary>
+    /// <summary>Whether one of its own chunks is incorrect, regardless of its parent result.</summary>
     public bool HasWrongChunk => System.Array.IndexOf(wrongChunks, true) >= 0;
 
-    /// <summary>Who came to it while no seal of the block was final.</summary>
+    /// <summary>The nodes that computed it before the block's seal was finalized.</summary>
     public List<int> LiveExecutors { get; } = [];
 
-    /// <summary>All who came to it, each once.</summary>
+    /// <summary>All distinct nodes that computed it.</summary>
     public List<int> Executors { get; } = [];
 
     /// <summary>Approvals by chunk.</summary>
     public int[] Approvals { get; } = new int[result.Chunks.Count];
 
-    /// <summary>Faults that verifiers found, by chunk.</summary>
+    /// <summary>Reported chunk faults, by chunk.</summary>
     public int[] Faults { get; } = new int[result.Chunks.Count];
 
-    /// <summary>The first verification node that found a wrong chunk of it; null as long as none did.</summary>
+    /// <summary>The first verification node that detected an incorrect chunk; null until then.</summary>
     public int? Finder { get; set; }
 
-    /// <summary>Wrong chunks that a verifier with the specified rules approves, as their data lacks a register.
-    /// </summary>
+    /// <summary>Incorrect chunks that a verifier with the specified rules approves, because their data lacks a
+    /// register.</summary>
     internal IReadOnlyList<int> Unverifiable { get; init; } = [];
 
     public bool IsWrongChunk(int chunk) => wrongChunks[chunk];
 }
 
-/// <summary>All results of a block, until it is long sealed.</summary>
-/// <param name="id">The block.</param>
-/// <param name="height">Its height.</param>
+/// <summary>All execution results of a block, kept until it is long sealed.</summary>
 public sealed class BlockFacts(BlockId id, Height height)
 {
     public BlockId Id => id;
 
     public Height Height => height;
 
-    /// <summary>In the order in which somebody first came to them.</summary>
+    /// <summary>In the order first computed.</summary>
     public List<ResultFacts> Results { get; } = [];
 
-    /// <summary>The result that the chain decided on; null as long as it has not.</summary>
+    /// <summary>The sealed result; null while unsealed.</summary>
     public ResultId? Sealed { get; set; }
 }
 
-/// <summary>Holds every result against what its block comes to when all history is executed as specified.</summary>
+/// <summary>Reference execution: compares every result with executing the whole chain under the specified
+/// rules.</summary>
 /// <remarks>
-/// The specified end is computed from what chunks execute, block by block along the results, and takes no node's word.
-/// A result that builds on one nobody was heard to come to is trusted at its start: the root's. Keeps three words per
+/// The correct end state is computed from the chunks' contents, block by block along the results, without trusting any
+/// node. If a result's parent was never observed, its start state is trusted: it is the root's. Keeps three words per
 /// block.
 /// </remarks>
-/// <param name="specification">What should apply.</param>
-/// <param name="sensitivity">The draws of the run that decide on sensitivity.</param>
+/// <param name="sensitivity">The random stream that decides which chunks a rule change affects.</param>
 public sealed class Lineage(Specification specification, Luck.Purpose sensitivity)
 {
     private readonly Dictionary<BlockId, Commitment> specified = [];
     private readonly Dictionary<ResultId, (BlockId Block, bool IsWrong)> known = [];
 
-    /// <summary>Results with wrong events, and all that build on one: their ids differ although their states may not.
-    /// </summary>
+    /// <summary>Results with incorrect events, and their descendants: their ids differ although their states may
+    /// not.</summary>
     private readonly HashSet<ResultId> ofWrongEvents = [];
 
-    /// <summary>The specified end of a block; null when nobody has executed it.</summary>
+    /// <summary>A block's correct end state; null if no node has executed it.</summary>
     public Commitment? EndOf(BlockId block) =>
         specified.TryGetValue(block, out Commitment end) ? end : null;
 
-    /// <summary>Whether a result is known to be wrong, in its state or in the events of its history.</summary>
+    /// <summary>Whether a result is known to be incorrect, in its state or its history's events.</summary>
     internal bool IsWrong(ExecutionResult result) =>
         (EndOf(result.BlockId) ?? result.End) != result.End || ofWrongEvents.Contains(result.Id);
 
-    /// <summary>What a script comes to at the end of a block when all is executed as specified.</summary>
+    /// <summary>A script's correct result at the end of a block.</summary>
     public Commitment Answer(ExecutionResult at, ulong content) => specification.Of(at)
         .Execute(sensitivity, EndOf(at.BlockId) ?? at.End, content);
 
-    /// <summary>A block is to be executed again, perhaps by another behaviour.</summary>
+    /// <summary>Forgets a block that will be re-executed, perhaps under other rules.</summary>
     public void Forget(BlockId block) => specified.Remove(block);
 
-    /// <summary>What a result should have been.</summary>
+    /// <summary>Checks a result against the reference execution.</summary>
     public ResultFacts Hold(ExecutionResult result)
     {
         specification.Executed(result);

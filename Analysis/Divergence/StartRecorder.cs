@@ -2,14 +2,12 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Every start of a process with what came of it until the node's next one.</summary>
-/// <remarks>
-/// A process is wrong as soon as its node's state is, whichever process made it so. It stays on record as wrong until
-/// the node is right again, also when a later process finds it.
-/// </remarks>
+/// <summary>Records every process start and its outcome until the node's next start.</summary>
+/// <remarks>A process counts as diverged as soon as its node's state has, whichever process caused it. Its record stays
+/// diverged until the node is repaired, even if detection comes during a later process.</remarks>
 public sealed class StartRecorder(Scene scene)
 {
-    /// <summary>Below that many heights behind, synchronisation is silent (module/chainsync, Tolerance).</summary>
+    /// <summary>A node fewer heights behind than this does not sync (module/chainsync, Tolerance).</summary>
     private const ulong Near = 10;
 
     private readonly List<OpenStart> all = [];
@@ -24,15 +22,15 @@ public sealed class StartRecorder(Scene scene)
     private readonly bool[] isOfDiverged = new bool[scene.Run.Nodes.Count];
     private readonly Dictionary<ResultId, List<OpenStart>> misjudged = [];
 
-    /// <summary>Blocks executed and chunks judged by all processes.</summary>
+    /// <summary>Blocks executed and chunks verified by all processes.</summary>
     public long Processed { get; private set; }
 
-    /// <summary>What came of every start, in the order of starts.</summary>
+    /// <summary>The outcome of every start, in order.</summary>
     public IReadOnlyList<ProcessStart> Closed() => all.ConvertAll(start => start.Closed());
 
-    /// <summary>Whether an execution node does its work: it is up, has executed something since its last start, and its
-    /// state is none that its own check ends it over. One that came back has also caught up.</summary>
-    /// <remarks>Who joins later counts from the first start on.</remarks>
+    /// <summary>Whether an execution node is operational: it is online, has executed a block since its last start, and
+    /// has no diverged state that its own checker crashed on. A restarted node must also have caught up.</summary>
+    /// <remarks>A late joiner is assessed only from its first start.</remarks>
     internal bool IsAtWork(int node)
     {
         if (current[node] is not { } last) return scene.Run.Nodes[node].FirstEpoch > 0;
@@ -40,7 +38,7 @@ public sealed class StartRecorder(Scene scene)
         return scene.IsUp(node) && last.IsWorking && isCaughtUp && !(failsOwnCheck[node] && hasWrongState[node]);
     }
 
-    /// <summary>Whether the execution state on a node's disk is wrong.</summary>
+    /// <summary>Whether the execution state on a node's disk has diverged.</summary>
     internal bool HasWrongState(int node) => hasWrongState[node];
 
     internal void On(int node, Notice notice, SimTime at)
@@ -134,11 +132,7 @@ public sealed class StartRecorder(Scene scene)
         Found(facts, Detector.ChunkFault, node, verdict.At);
     }
 
-    /// <summary>Somebody found out about a result.</summary>
-    /// <param name="facts">The result.</param>
-    /// <param name="by">How.</param>
-    /// <param name="finder">Who.</param>
-    /// <param name="at">When.</param>
+    /// <summary>Records a detection for an incorrect result's executors and the verifiers that misjudged it.</summary>
     internal void Found(ResultFacts facts, Detector by, int finder, SimTime at)
     {
         if (!facts.IsWrong) return;
@@ -157,7 +151,7 @@ public sealed class StartRecorder(Scene scene)
         before[node] = current[node] is null ? null : scene.ImageOf(node);
         var facts = new StartFacts(before[node], runs.Image, runs.Head, causes[node], isRestored[node], false,
             isOfDiverged[node]);
-        // Who has no final block has lost its disk, or never had one.
+        // A node without a finalized block has lost its disk, or never had one.
         bool beginsWrong = hasWrongState[node] &= runs.Head.Value > 0;
         var open = new OpenStart(StartOf(node, facts, at));
         if (beginsWrong)
@@ -186,7 +180,8 @@ public sealed class StartRecorder(Scene scene)
         Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified,
             part => part.Difference != Difference.Register || scene.RoleOf(node) != Role.Verification);
 
-    /// <summary>A node's wrong state is found, with which its present process may have begun.</summary>
+    /// <summary>Records the detection of a node's diverged state, which its current process may have
+    /// inherited.</summary>
     private void Found(int node, Detector by, int finder, SimTime at)
     {
         foreach (OpenStart one in wrong[node]) one.Found(by, NameOf(finder), at);
@@ -196,11 +191,10 @@ public sealed class StartRecorder(Scene scene)
     private string NameOf(int node) => scene.Run.Nodes[node].Name;
 }
 
-/// <summary>A start of a process while its consequences are still being gathered.</summary>
-/// <param name="start">What is known from the beginning.</param>
+/// <summary>A process start whose outcome is still being recorded.</summary>
 internal sealed class OpenStart(ProcessStart start)
 {
-    /// <summary>Wrong blocks so near to each other are one entry, so that a record stays small.</summary>
+    /// <summary>Incorrect blocks this close together share one entry, to keep records small.</summary>
     private const ulong Near = 10;
 
     private readonly HashSet<BlockId> blocks = [];
@@ -216,20 +210,18 @@ internal sealed class OpenStart(ProcessStart start)
     private SimTime? repairedAt;
     private bool hasWrongHistory;
 
-    /// <summary>Whether it came to something wrong and is not right again.</summary>
+    /// <summary>Whether it has diverged and is not repaired.</summary>
     public bool IsWrong => manifest is not null && repairedAt is null;
 
     public bool HasWrongBlocks => wrong.Count > 0;
 
     public bool IsFirst => start.Class == RejoinClass.First;
 
-    /// <summary>Whether it has executed or judged anything.</summary>
+    /// <summary>Whether it has executed or verified anything.</summary>
     public bool IsWorking => worksSince is not null;
 
-    /// <summary>Chunks of a block are executed or judged by a behaviour that is not the specified one.</summary>
-    /// <param name="block">The block.</param>
-    /// <param name="count">How many chunks.</param>
-    /// <param name="perChunk">The chance that one comes out otherwise.</param>
+    /// <summary>Records chunks executed or verified under rules other than the specified ones.</summary>
+    /// <param name="perChunk">The probability that one chunk's result differs.</param>
     public void Exposed(BlockId block, int count, double perChunk)
     {
         blocks.Add(block);
@@ -238,9 +230,8 @@ internal sealed class OpenStart(ProcessStart start)
         logOfNone += count * Sensitivity.LogOfNone(perChunk);
     }
 
-    /// <summary>It begins with a wrong state, so that it is wrong with nothing executed.</summary>
-    /// <param name="head">The node's last final block.</param>
-    /// <param name="at">When.</param>
+    /// <summary>The process starts from a diverged state, so it has diverged before executing anything.</summary>
+    /// <param name="head">The node's finalized height.</param>
     /// <param name="of">The process that left the state; null if that was another node's.</param>
     public void BeginsWrong(Height head, SimTime at, OpenStart? of)
     {
@@ -248,13 +239,12 @@ internal sealed class OpenStart(ProcessStart start)
         logOfNone = double.NegativeInfinity;
     }
 
-    /// <summary>A block came out otherwise for the history that it builds on.</summary>
+    /// <summary>Counts an incorrect result inherited from its parent result.</summary>
     public void Inherited() => heirs++;
 
-    /// <summary>It executes or judges something.</summary>
     public void Works(SimTime at) => worksSince ??= at;
 
-    /// <summary>It came to something wrong on a block, by its own rules or for the history that it builds on.</summary>
+    /// <summary>Records an incorrect result, whether caused by its own rules or inherited.</summary>
     public void Wrong(Height height, SimTime at)
     {
         manifest ??= (height.Value, at);
@@ -274,30 +264,28 @@ internal sealed class OpenStart(ProcessStart start)
         }
     }
 
-    /// <summary>Somebody found out about it.</summary>
+    /// <summary>Records each detector's first detection.</summary>
     public void Found(Detector by, string node, SimTime at)
     {
         if (!detections.Exists(known => known.By == by)) detections.Add(new Detection(by, node, at.TotalSeconds));
     }
 
-    /// <summary>The process is down.</summary>
     public void Ended(SimTime at, StopCause? by) => ended = (at, by);
 
-    /// <summary>The node executed a block as specified on a right history.</summary>
+    /// <summary>The node executed a block correctly from a correct state.</summary>
     public void Right(Height height, SimTime at)
     {
         hasWrongHistory = false;
         if (manifest is { } first && height.Value >= first.Height) repairedAt ??= at;
     }
 
-    /// <summary>A node turns out to begin at a snapshot, whatever was on its disk.</summary>
+    /// <summary>Reclassifies the start as a bootstrap from a snapshot, ignoring the disk's state.</summary>
     public void Becomes(ProcessStart other)
     {
         start = other;
         (hasWrongHistory, before, manifest, logOfNone) = (false, null, null, 0);
     }
 
-    /// <summary>All that has been gathered.</summary>
     public ProcessStart Closed() => start with
     {
         EndedAtSeconds = ended?.At.TotalSeconds ?? double.NaN,
@@ -314,6 +302,6 @@ internal sealed class OpenStart(ProcessStart start)
         RepairedAtSeconds = repairedAt?.TotalSeconds ?? double.NaN,
     };
 
-    /// <summary>Who found out; if nobody has since the start, who knew of the wrong state before.</summary>
+    /// <summary>Detections since the start; if none, those of the inherited diverged state.</summary>
     private List<Detection> Known => detections.Count > 0 || before is null ? detections : before.Known;
 }

@@ -4,7 +4,6 @@ namespace FlowSim.Analysis.Divergence;
 /// <remarks>An execution node resumes from the block that it executed last. Verification and access nodes work on
 /// results from the last seal on their disk onwards, and the other roles on blocks above their finalized head.
 /// </remarks>
-/// <param name="nodes">The network.</param>
 internal sealed class StateHeights(IReadOnlyList<NodeSpec> nodes)
 {
     private readonly ulong[] heads = new ulong[nodes.Count];

@@ -3,11 +3,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>What nodes could tell afterwards, each from what it has finalized itself, of the version that holds for an
-/// old block.</summary>
+/// <summary>Version lookup: which version each node, using only its own finalized chain, reports for a past
+/// block.</summary>
 /// <remarks>
-/// The working group's third goal is that later processing of data finds no ambiguity (meeting of 2024-03-28). Asked is
-/// every pair of a node that is up at the end and a sealed block that it has; a random question is such a pair.
+/// The working group's third goal is unambiguous later processing of data (meeting of 2024-03-28). There is one query
+/// for each pair of a node that is online at the end and a sealed block that it stores; all queries weigh equally.
 /// </remarks>
 public sealed class VersionAnswers
 {
@@ -17,7 +17,7 @@ public sealed class VersionAnswers
     private readonly Dictionary<(int Node, int Backup), Memory> backups = [];
 
     /// <param name="run">A run with an upgrade.</param>
-    /// <param name="beacons">What nodes know of beacons; others keep it.</param>
+    /// <param name="beacons">The nodes' known beacons; the caller updates them.</param>
     public VersionAnswers(RunSpec run, KnownBeacons beacons)
     {
         (record, this.beacons) = (run.Upgrade!.Strategy.Record, beacons);
@@ -51,9 +51,9 @@ public sealed class VersionAnswers
         }
     }
 
-    /// <summary>Share of the questions without one answer on which all agree; null when there is none to ask.</summary>
+    /// <summary>Share of queries without an agreed answer; null if there are no queries.</summary>
     /// <param name="newest">The highest sealed height.</param>
-    /// <param name="isUp">Who can be asked.</param>
+    /// <param name="isUp">Selects the nodes to query.</param>
     public double? Ambiguity(Height newest, Predicate<int> isUp)
     {
         SortedSet<ulong> breaks = [1, newest.Value + 1];
@@ -84,7 +84,7 @@ public sealed class VersionAnswers
         return questions > 0 ? open / questions : null;
     }
 
-    /// <remarks>Where two answers differ nobody can tell which one holds, so none counts.</remarks>
+    /// <remarks>If two answers differ, the correct one is unknowable, so all count as unanswered.</remarks>
     private (int All, int Unanswered) Ask(
         List<(Memory Memory, IReadOnlyList<SealedBeacon> Beacons)> asked, Height height)
     {
@@ -112,7 +112,7 @@ public sealed class VersionAnswers
     internal static string? OfBeacons(IReadOnlyList<SealedBeacon> known, Height height) =>
         SealedBeacons.InForce(known, height)?.Version;
 
-    /// <summary>What a node has of the chain.</summary>
+    /// <summary>The part of the chain that a node stores.</summary>
     private sealed class Memory
     {
         private readonly List<(Height From, ulong Version)> versions = [];

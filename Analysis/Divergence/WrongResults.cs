@@ -2,13 +2,13 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Where results of one block part: they build on the same result and end otherwise.</summary>
-/// <remarks>Descendants of a fork are no forks of their own. Who executes a sealed block is silent, and on no side.
-/// </remarks>
+/// <summary>Finds execution forks: results of one block that share a parent result but differ.</summary>
+/// <remarks>Descendants of a fork are not new forks. A node that executes an already sealed block sends no receipt, and
+/// is on neither side.</remarks>
 internal static class ForkPoint
 {
-    /// <summary>How many executors the two largest sides have, each executor counted on every side that it was on.
-    /// </summary>
+    /// <summary>The executor counts of the two largest sides; an executor counts on every side that it
+    /// computed.</summary>
     public static (int Largest, int Second) Of(BlockFacts block)
     {
         (int largest, int second) = (0, 0);
@@ -33,7 +33,7 @@ internal static class ForkPoint
     }
 }
 
-/// <summary>Results of an unsealed block part, and the smaller side is a single execution node.</summary>
+/// <summary>Counts execution forks at unsealed blocks with a single node in the minority.</summary>
 public sealed class LoneExecutionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("lone-execution-forks", "blocks",
@@ -47,7 +47,7 @@ public sealed class LoneExecutionFork : IOutcome
     public void Settled(Scene scene, BlockFacts block) => Count += ForkPoint.Of(block).Second == 1 ? 1 : 0;
 }
 
-/// <summary>Results of an unsealed block part, with two execution nodes or more on either side.</summary>
+/// <summary>Counts execution forks at unsealed blocks with at least two nodes on each side.</summary>
 public sealed class SplitExecutionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("split-execution-forks", "blocks",
@@ -61,9 +61,9 @@ public sealed class SplitExecutionFork : IOutcome
     public void Settled(Scene scene, BlockFacts block) => Count += ForkPoint.Of(block).Second > 1 ? 1 : 0;
 }
 
-/// <summary>An execution node comes to another end of a sealed block than its seal.</summary>
-/// <remarks>Only where its history agreed with the seals until then: what follows from it does not count again.
-/// </remarks>
+/// <summary>Counts executions of a sealed block whose end state differs from the seal.</summary>
+/// <remarks>Counts only if the node's history matched the seals until then; inherited differences do not count
+/// again.</remarks>
 public sealed class CatchUpFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("catch-up-forks", "times",
@@ -86,8 +86,8 @@ public sealed class CatchUpFork : IOutcome
     }
 }
 
-/// <summary>Consensus nodes of a third of the weight or more refuse a block over its protocol state.</summary>
-/// <remarks>That much suffices to keep it from a certificate. The weight is that of the consensus nodes of the
+/// <summary>Counts blocks whose protocol state at least a third of the consensus weight rejects.</summary>
+/// <remarks>That is enough to prevent a QC. The total weight is that of all consensus nodes in the
 /// population.</remarks>
 public sealed class ProposalsRefused : IOutcome
 {
@@ -114,7 +114,7 @@ public sealed class ProposalsRefused : IOutcome
     }
 }
 
-/// <summary>A consensus node refuses a block that becomes final without it.</summary>
+/// <summary>Counts a consensus node's rejections of blocks that the others finalize.</summary>
 public sealed class ReplicaLeftBehind : IOutcome
 {
     public static readonly OutcomeKind Kind = new("replicas-left-behind", "times",
@@ -142,7 +142,7 @@ public sealed class ReplicaLeftBehind : IOutcome
     }
 }
 
-/// <summary>A node that only follows the chain ends over the protocol state of a certified block.</summary>
+/// <summary>Counts followers that exit on a protocol state mismatch in a certified block.</summary>
 public sealed class FollowerStopped : IOutcome
 {
     public static readonly OutcomeKind Kind = new("followers-stopped", "times",
@@ -173,10 +173,10 @@ public sealed class FollowerStopped : IOutcome
     }
 }
 
-/// <summary>All who executed a block came to something wrong, and verification nodes refuse it: nothing can be
-/// sealed.</summary>
-/// <remarks>Two executors at least; some wrong chunk has a fault and no approval, and the block is unsealed in the end.
-/// </remarks>
+/// <summary>Counts blocks that cannot be sealed: every execution result is incorrect, and verification nodes reject
+/// it.</summary>
+/// <remarks>Requires at least two executors, an incorrect chunk with a fault and no approval, and no seal by the
+/// end.</remarks>
 public sealed class AllExecutorsWrong : IOutcome
 {
     public static readonly OutcomeKind Kind = new("all-executors-wrong", "blocks",
@@ -204,8 +204,8 @@ public sealed class AllExecutorsWrong : IOutcome
     }
 }
 
-/// <summary>A wrong result is sealed, and nobody came to another one or found a fault.</summary>
-/// <remarks>Counts blocks with a wrong chunk of their own, not those that inherit.</remarks>
+/// <summary>Counts undetected incorrect seals: no node computed another result or reported a chunk fault.</summary>
+/// <remarks>Counts blocks with an incorrect chunk of their own, not inherited divergence.</remarks>
 public sealed class ConsistentButWrong : IOutcome
 {
     public static readonly OutcomeKind Kind = new("unnoticed-wrong-seals", "blocks",
@@ -225,12 +225,13 @@ public sealed class ConsistentButWrong : IOutcome
     }
 }
 
-/// <summary>A right chunk that only nodes found a fault in: none of its verifiers behaves as specified.</summary>
-/// <remarks>Faults are never looked at again, so the block waits for more receipts or an emergency seal.</remarks>
+/// <summary>Counts correct chunks with only rejections: none of their verifiers follows the specified rules.</summary>
+/// <remarks>A faulted chunk is never verified again, so the block waits for more receipts or an emergency
+/// seal.</remarks>
 public sealed class MissingApproval : IOutcome
 {
-    /// <summary>Verifiers of one chunk are done within seconds of each other unless they are far behind. An assumption.
-    /// </summary>
+    /// <summary>An assumption: a chunk's verifiers finish within seconds of each other unless they lag far
+    /// behind.</summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(60);
 
     public static readonly OutcomeKind Kind = new("missing-approvals", "chunks",
@@ -254,7 +255,8 @@ public sealed class MissingApproval : IOutcome
     public void End(Scene scene, SimTime at) => Count = rejected.Values.Count(since => since + Patience <= at);
 }
 
-/// <summary>A verification node approves a wrong chunk: it is wrong in the same way, or lacks a register.</summary>
+/// <summary>Counts approvals of incorrect chunks: the verifier makes the same error, or a register is
+/// missing.</summary>
 public sealed class WrongApproval : IOutcome
 {
     public static readonly OutcomeKind Kind = new("wrong-approvals", "approvals",
@@ -268,10 +270,10 @@ public sealed class WrongApproval : IOutcome
         Count += verdict.IsApproved && verdict.Facts.IsWrongChunk(verdict.Chunk) ? 1 : 0;
 }
 
-/// <summary>Forks disagree about an activation: a block goes back to a version that one of an earlier view has left.
-/// </summary>
-/// <remarks>It takes a fork that does not know what governance asked, or moved, so late that no block was final since.
-/// </remarks>
+/// <summary>Counts activation disagreements between forks: a block has a lower version than a block of an earlier
+/// view.</summary>
+/// <remarks>This needs a fork that misses a governance request or rescheduling so late that no block has been finalized
+/// since.</remarks>
 public sealed class VersionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("version-forks", "blocks",
