@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>How far the chain of a run with an upgrade got, and where its seals left the first rules.</summary>
+/// <summary>The heights that an upgrade run reached, and where its seals first deviated.</summary>
 /// <param name="Executed">The highest height that any node executed.</param>
 /// <param name="Sealed">The highest height with a finalized seal.</param>
 /// <param name="FirstIncorrectSeal">The first height sealed with an incorrect result; null if none was.</param>

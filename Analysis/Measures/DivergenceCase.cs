@@ -46,7 +46,7 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
     /// <summary>When the node's next case began or the node diverged; null if neither happened.</summary>
     public SimTime? EndedAt { get; init; }
 
-    /// <summary>While this case made the node use other rules than the specified ones; null if it never did.</summary>
+    /// <summary>The period in which this case made the node use the wrong rules; null if it never did.</summary>
     public Outage? Exposure { get; init; }
 
     /// <summary>The divergence that belongs to this case; null for none.</summary>
@@ -56,14 +56,14 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
     /// a verification or access node, and otherwise the finalized height. Null in records of 0.2.0.</summary>
     public ulong? StateHeight { get; init; }
 
-    /// <summary>How its image and state stood to the activation; null in records of 0.2.0.</summary>
+    /// <summary>Whether its image and state were old or new; null in records of 0.2.0.</summary>
     public CaseGroup? Group { get; init; }
 
-    /// <summary>From when the node exited by itself, or ran without working, until it worked again; null if neither
-    /// happened.</summary>
+    /// <summary>The period from when the node exited by itself, or ran without progress, until it resumed; null if
+    /// neither happened.</summary>
     public Outage? Idle { get; init; }
 
-    /// <summary>Whether the node tried in vain to work again, while the network went on.</summary>
+    /// <summary>Whether the node tried and failed to resume while the network stayed live.</summary>
     public bool IsStuck { get; init; }
 }
 
@@ -73,15 +73,13 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
 /// that plans no change of the rules.</param>
 public readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld);
 
-/// <summary>A node's state or result turns wrong.</summary>
-/// <param name="At">When.</param>
-/// <param name="Height">The first wrong block.</param>
+/// <summary>A divergence: a node's state or result becomes incorrect.</summary>
+/// <param name="Height">The first incorrect block.</param>
 public sealed record NodeDivergence(SimTime At, ulong Height)
 {
-    /// <summary>When any node first noticed; null if none had by the end of the run.</summary>
+    /// <summary>When any node first detected it; null if none had by the end of the run.</summary>
     public SimTime? DetectedAt { get; init; }
 
-    /// <summary>How it was noticed.</summary>
     public Detector DetectedBy { get; init; }
 
     /// <summary>When the node was correct again; null if it was not by the end of the run.</summary>
@@ -101,7 +99,8 @@ public sealed record DivergenceLog(
     /// <summary>Null in records of releases before 0.3.0.</summary>
     public ChainHeights? Heights { get; init; }
 
-    /// <summary>Finalization time and sealing lag over the run; null unless an image has costs of its own.</summary>
+    /// <summary>Finalization time and sealing lag over the run; null unless an image has its own processing
+    /// times.</summary>
     public IReadOnlyList<PerformanceBin>? Performance { get; init; }
 
     /// <summary>The epoch phases in order; empty if the phase never changed.</summary>

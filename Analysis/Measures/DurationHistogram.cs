@@ -3,10 +3,8 @@ namespace FlowSim.Analysis.Measures;
 /// <summary>
 /// Counts of durations in bins of one millisecond, up to two minutes; longer ones share the last bin.
 /// </summary>
-/// <remarks>
-/// Quantiles and curves come from counts, so runs can be added up exactly. Memory follows the longest
-/// duration seen, never the number of samples.
-/// </remarks>
+/// <remarks>Quantiles and curves derive from counts, so runs merge exactly. Memory grows with the longest duration, not
+/// the number of samples.</remarks>
 public sealed class DurationHistogram
 {
     /// <summary>Width of a bin in seconds: the resolution of every quantile.</summary>
@@ -20,11 +18,9 @@ public sealed class DurationHistogram
     private SimDuration shortest = new(long.MaxValue);
     private SimDuration longest = new(long.MinValue);
 
-    /// <summary>A histogram as it was when its counts were read off.</summary>
+    /// <summary>Rebuilds a histogram from stored counts.</summary>
     /// <param name="counts">Samples per bin, from the first bin on.</param>
     /// <param name="overflow">Samples beyond the last bin.</param>
-    /// <param name="shortest">Shortest sample.</param>
-    /// <param name="longest">Longest sample.</param>
     public static DurationHistogram Of(
         ReadOnlySpan<long> counts, long overflow, SimDuration shortest, SimDuration longest)
     {
@@ -37,10 +33,9 @@ public sealed class DurationHistogram
     /// <summary>Shortest sample; longer than the longest when there is none.</summary>
     public SimDuration Shortest => shortest;
 
-    /// <summary>Longest sample.</summary>
     public SimDuration Longest => longest;
 
-    /// <summary>Samples in all, those beyond the last bin included.</summary>
+    /// <summary>Sample count, including the overflow.</summary>
     public long Total { get; private set; }
 
     /// <summary>Samples beyond the last bin.</summary>
@@ -52,7 +47,7 @@ public sealed class DurationHistogram
     /// <summary>Samples in a bin.</summary>
     public long CountAt(int bin) => bin < used ? counts[bin] : 0;
 
-    /// <summary>Adds a sample. One below zero, as a clock that is set back gives it, is in the first bin.</summary>
+    /// <summary>Adds a sample. A negative one, caused by a clock being set back, goes in the first bin.</summary>
     public void Add(SimDuration sample)
     {
         shortest = SimDuration.Min(shortest, sample);
@@ -69,10 +64,8 @@ public sealed class DurationHistogram
         longest = SimDuration.Max(longest, other.longest);
     }
 
-    /// <summary>
-    /// The duration below which a share q of the samples lies, in seconds, linear within its bin and never
-    /// outside the samples; null without samples or where it lies beyond the last bin.
-    /// </summary>
+    /// <summary>The q-quantile in seconds, interpolated linearly within its bin and clamped to the sample range; null
+    /// without samples or if it lies beyond the last bin.</summary>
     public double? Quantile(double q)
     {
         double rank = q * Total;

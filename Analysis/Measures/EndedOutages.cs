@@ -1,7 +1,6 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The longest stalls of a run that ended. A stall that lasts to the end of the run is a halt instead.
-/// </summary>
+/// <summary>A run's longest stalls that ended. A stall that lasts to the end of the run is a halt instead.</summary>
 /// <param name="Finalization">The longest time without a newly finalized block.</param>
 /// <param name="Sealing">The longest outage of sealing that no outage of finalization explains; zero for none.</param>
 public sealed record EndedOutages(SimDuration Finalization, SimDuration Sealing)

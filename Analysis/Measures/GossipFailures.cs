@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The first gossip mesh of a run that was split where no link was cut.</summary>
+/// <summary>A run's first gossip mesh that was partitioned although no link was cut.</summary>
 /// <param name="Since">When a message was first published on it in that state.</param>
 /// <param name="Topic">flow-go's name of the channel.</param>
 public sealed record SplitMesh(SimTime Since, string Topic);

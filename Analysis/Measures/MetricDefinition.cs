@@ -3,35 +3,33 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>A metric with everything that a reader, a report and a comparison need to know of it.</summary>
-/// <remarks>
-/// Texts speak of the warm-up: the first views of a run, which a scenario sets aside with <c>warmup-views</c>.
-/// </remarks>
+/// <summary>A metric's name, unit, definition and comparison criterion.</summary>
+/// <remarks>The warm-up is a run's first views, which a scenario excludes with <c>warmup-views</c>.</remarks>
 /// <param name="Name">Kebab-case and stable: a column in files, a key in scenarios.</param>
 /// <param name="Unit">s, 1/s, per 1000, share, or what is counted.</param>
 /// <param name="Meaning">What is measured, over which nodes and which time, and what is left out.</param>
-/// <param name="Criterion">Which way is good, and how large a difference has to be to matter.</param>
-/// <param name="Unfinished">What becomes of work that the end of the run cuts short.</param>
-/// <param name="Decimals">Digits after the point in tables; files carry all of them. A count has some too: tables show
-/// its mean, and one run of twenty must not read as none.</param>
+/// <param name="Criterion">The preferred direction and the equivalence margin.</param>
+/// <param name="Unfinished">How work that is unfinished at the end of the run counts.</param>
+/// <param name="Decimals">Decimal places in tables; files keep full precision. Counts need some too: tables show their
+/// mean, and one run in twenty must not round to zero.</param>
 public sealed record MetricDefinition(
     string Name, string Unit, string Meaning, Criterion Criterion, Unfinished Unfinished, int Decimals)
 {
-    /// <summary>The Prometheus metric of the same quantity in flow-go (module/metrics at dd885b28462c), so that a
-    /// figure can be held beside a live dashboard; null if flow-go has none.</summary>
+    /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at dd885b28462c), for comparison with a
+    /// live dashboard; null if flow-go has none.</summary>
     public string? FlowGo { get; init; }
 
-    /// <summary>Whether it counts cases that should not happen, and mostly do not.</summary>
+    /// <summary>Whether it counts failures, which are usually absent.</summary>
     public bool CountsCases => Criterion == Criterion.NoneIsBest;
 
     /// <summary>Whether it is counted within a scenario's divergence window, after the run. Its estimates are means
     /// with 95% confidence intervals, and no run record has it.</summary>
     public bool IsOfWindow { get; internal init; }
 
-    /// <summary>Whether anything but 0 means that something went wrong, so that a glance must find it.</summary>
+    /// <summary>Whether any nonzero value indicates a failure, which reports must highlight.</summary>
     public bool IsTrouble { get => field || CountsCases; init; }
 
-    /// <summary>Whether it is the largest of something, which grows with the length of the run.</summary>
+    /// <summary>Whether it is an extreme value, which grows with the run's length.</summary>
     public bool IsExtreme { get; init; }
 
     /// <summary>A noun phrase of at most five words; null if answers are not built from it.</summary>
@@ -40,29 +38,29 @@ public sealed record MetricDefinition(
     /// <summary>A noun phrase of at most five words for a metric that has no <see cref="Headline"/>.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Whether it is among the few that answers are made of.</summary>
+    /// <summary>Whether it is one of the few metrics that answers use.</summary>
     public bool IsHeadline => Headline is not null;
 
     /// <summary>Whether reports also give the median and the 95th percentile of its magnitude over runs.</summary>
     public bool HasQuantiles { get; init; }
 
-    /// <summary>Whether tables leave it out if no set has it: most runs cannot have it.</summary>
+    /// <summary>Whether tables omit it if no set has a value, as it rarely applies.</summary>
     public bool IsOccasional { get; init; }
 
-    /// <summary>Counts the starts that this one counts some of; null if it is of no class of starts.</summary>
+    /// <summary>The metric that counts this one's whole class of starts; null for other metrics.</summary>
     public MetricDefinition? Among { get; init; }
 
-    /// <summary>What a run must have for it, beside what its meter needs; null for nothing.</summary>
+    /// <summary>Its precondition beyond its meter's; null for none.</summary>
     public Requirement? Needs { get; init; }
 
-    /// <summary>What a sentence calls it.</summary>
+    /// <summary>Its name in prose.</summary>
     public string Called => Headline ?? Label ?? Name;
 
-    /// <summary>The name with its unit, as a column is headed.</summary>
+    /// <summary>The column heading: name and unit.</summary>
     public string Heading => $"{Name} [{Unit}]";
 
-    /// <summary>An estimate as reports show it. The mean of a count of failures loses its interval, which does not
-    /// reach its nominal coverage; an open end remains, as it marks a censored value.</summary>
+    /// <summary>An estimate as reports show it. A mean failure count loses its confidence interval, which misses its
+    /// nominal coverage; an infinite limit remains, as it marks a censored value.</summary>
     public Estimate Reported(Estimate estimate) => !CountsCases ? estimate : estimate with
     {
         Low = double.IsInfinity(estimate.Low) ? estimate.Low : double.NaN,
@@ -70,10 +68,10 @@ public sealed record MetricDefinition(
     };
 }
 
-/// <summary>Which way a metric is good.</summary>
+/// <summary>A metric's preferred direction.</summary>
 public enum Good
 {
-    /// <summary>Neither: it describes, and what is good depends on the question.</summary>
+    /// <summary>Descriptive: the preferred direction depends on the question.</summary>
     Neither,
 
     Lower,
@@ -84,26 +82,25 @@ public enum Good
     Zero,
 }
 
-/// <summary>How sets are judged by a metric.</summary>
+/// <summary>Comparison criterion: a metric's preferred direction and equivalence margin.</summary>
 /// <remarks>
 /// Margins are judgements, not measurements: a smaller difference changes no decision, or the model does not resolve
 /// it. A scenario may set others.
 /// </remarks>
-/// <param name="Good">Which way is good.</param>
-/// <param name="Margin">The largest difference that does not matter.</param>
+/// <param name="Margin">The equivalence margin.</param>
 /// <param name="Why">Why differences within the margin do not matter.</param>
 public sealed record Criterion(Good Good, Margin Margin, string Why)
 {
-    /// <summary>Each single case is bad.</summary>
+    /// <summary>For failure counts: every occurrence matters.</summary>
     public static readonly Criterion NoneIsBest = Absolute(Good.Lower, 0.01, "one case in 100 runs matters");
 
-    /// <summary>How often something happens that is neither good nor bad.</summary>
+    /// <summary>For counts of neutral events.</summary>
     public static readonly Criterion HowOften = Relative(Good.Neither, 0.05, MarginReasons.Chosen);
 
-    /// <summary>Equal within a share of the baseline.</summary>
+    /// <summary>A margin relative to the baseline.</summary>
     public static Criterion Relative(Good good, double share, string why) => new(good, new Margin(share, true), why);
 
-    /// <summary>Equal within a width in the metric's unit.</summary>
+    /// <summary>A margin in the metric's unit.</summary>
     public static Criterion Absolute(Good good, double width, string why) => new(good, new Margin(width, false), why);
 
     /// <summary>The direction in words.</summary>
@@ -116,10 +113,10 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
         _ => throw new InvalidOperationException($"{Good} has no words"),
     };
 
-    /// <summary>A figure as it is compared.</summary>
+    /// <summary>The value used in comparisons.</summary>
     public Bounded Compared(Bounded value) => Good == Good.Zero ? value.Magnitude : value;
 
-    /// <summary>What is known of a figure if the truth may be worse.</summary>
+    /// <summary>The censoring direction if the true value may be worse.</summary>
     public Bound OrWorse => Good switch
     {
         Good.Neither or Good.Zero => Bound.InPart,
@@ -128,7 +125,7 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
         _ => throw new InvalidOperationException($"{Good} has no worse"),
     };
 
-    /// <summary>Whether a positive difference of compared figures is good; null if neither sign is.</summary>
+    /// <summary>Whether a positive difference of compared values is good; null if neither sign is.</summary>
     public bool? IsHigherGood => Good switch
     {
         Good.Neither => null,
@@ -138,13 +135,12 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
     };
 }
 
-/// <summary>The largest difference that does not matter.</summary>
-/// <param name="Width">How far from equal still counts as equal, to either side: in the metric's unit, or a share.
-/// </param>
+/// <summary>Equivalence margin: the largest difference that does not matter.</summary>
+/// <param name="Width">The margin on either side of zero: in the metric's unit, or a share.</param>
 /// <param name="IsRelative">Whether it is a share of the baseline's mean.</param>
 public readonly record struct Margin(double Width, bool IsRelative)
 {
-    /// <summary>The margin in the metric's unit; null for a share of nothing.</summary>
+    /// <summary>The margin in the metric's unit; null if relative to a zero baseline.</summary>
     public double? InUnit(double baseline) =>
         !IsRelative ? Width : baseline == 0 ? null : Width * Math.Abs(baseline);
 
@@ -154,7 +150,7 @@ public readonly record struct Margin(double Width, bool IsRelative)
         : FormattableString.Invariant($"±{Width:0.######} {unit}");
 }
 
-/// <summary>Reasons that margins of several metrics share.</summary>
+/// <summary>Margin rationales shared by several metrics.</summary>
 internal static class MarginReasons
 {
     public const string OnePercent = "scenarios are expected to keep the mean view time within 1 % of its target";
@@ -167,7 +163,7 @@ internal static class MarginReasons
     public const string Chosen = "chosen by judgement, not from measurements";
 }
 
-/// <summary>What a run must have by its plan so that something can be measured in it.</summary>
+/// <summary>A precondition that a run's spec must meet for a metric to be measured.</summary>
 /// <param name="Text">For instance <c>a pipeline</c>.</param>
 /// <param name="IsMet">Whether a run has it.</param>
 public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
@@ -188,26 +184,26 @@ public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
         spec => spec.Epochs[0].FinalView < spec.Stop.View);
 }
 
-/// <summary>What a metric makes of work that was still going on when the run ended.</summary>
+/// <summary>Censoring policy: how a metric counts work still unfinished when the run ends.</summary>
 public sealed class Unfinished
 {
-    /// <summary>Events are counted, or a state is read off: there is nothing to wait for.</summary>
+    /// <summary>The metric counts events or reads a state, so nothing is pending.</summary>
     public static readonly Unfinished Nothing = new("not applicable");
 
-    /// <summary>The figure is of the whole time of the run, however the chain ended.</summary>
+    /// <summary>The value covers the whole run, however the chain ended.</summary>
     public static readonly Unfinished UpToTheEnd = new("counted up to the end of the run");
 
-    /// <summary>A quantile that falls among such durations is a bound.</summary>
+    /// <summary>A quantile that falls among unfinished durations is censored.</summary>
     public static readonly Unfinished Longer = new("censored: counted once it exceeds the quantile");
 
-    /// <summary>What is not due yet tells nothing.</summary>
+    /// <summary>Unfinished work counts only once overdue.</summary>
     public static readonly Unfinished Overdue = new("counted up to the end of the run if overdue");
 
     public static readonly Unfinished Failed = new("counted as failed");
 
     private Unfinished(string text) => Text = text;
 
-    /// <summary>As reports say it, for instance <c>counted as failed</c>.</summary>
+    /// <summary>The wording in reports, for instance <c>counted as failed</c>.</summary>
     public string Text { get; }
 
     public override string ToString() => Text;

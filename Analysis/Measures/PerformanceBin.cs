@@ -1,14 +1,14 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>Finalization time and sealing lag in one slice of a run. Sums, so that slices add up to periods.</summary>
+/// <summary>Finalization time and sealing lag in one time bin. Values are sums, so bins add up to periods.</summary>
 /// <param name="Timed">Blocks that more than half of the consensus weight had first finalized in it.</param>
 /// <param name="FinalityMicroseconds">Their times from publication until then.</param>
 /// <param name="Finalized">Blocks that were first finalized in it; 0 without a pipeline.</param>
 /// <param name="SealingLag">The finalized height minus the sealed height, summed over those blocks.</param>
-/// <param name="LastTimed">When the last of the timed blocks got there; zero without any.</param>
+/// <param name="LastTimed">When the last timed block reached that majority; zero without any.</param>
 public readonly record struct PerformanceBin(
     int Timed, long FinalityMicroseconds, int Finalized, long SealingLag, SimTime LastTimed = default)
 {
-    /// <summary>The length of a slice; the first begins with the run.</summary>
+    /// <summary>The bin width; the first bin begins with the run.</summary>
     public static readonly SimDuration Width = SimDuration.FromSeconds(5);
 }

@@ -3,31 +3,28 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>How long some things took, and how long others had been going on when the run ended.</summary>
-/// <remarks>
-/// An open wait counts once it is longer than the figure asked for: until then it may still end in time, or not. So the
-/// end of a run that goes well changes nothing, and one that goes badly cannot hide it.
-/// </remarks>
-/// <param name="over">Those that ended.</param>
+/// <summary>A latency distribution with right-censored samples: waits still open when the run ended.</summary>
+/// <remarks>An open wait counts only once it exceeds the requested statistic: until then it may end on either side. So
+/// the end of a healthy run changes nothing, and the end of an unhealthy one hides nothing.</remarks>
+/// <param name="over">The completed waits.</param>
 public sealed class Waits(DurationHistogram over)
 {
     private readonly List<SimDuration> open = [];
     private double seconds;
 
-    /// <summary>Those that ended.</summary>
     public DurationHistogram Over => over;
 
-    /// <summary>One was over after a time.</summary>
+    /// <summary>Adds a completed wait.</summary>
     public void Add(SimDuration took)
     {
         over.Add(took);
         seconds += took.TotalSeconds;
     }
 
-    /// <summary>One was still going on after a time.</summary>
+    /// <summary>Adds a censored wait, by its age.</summary>
     public void AddOpen(SimDuration age) => open.Add(age);
 
-    /// <summary>Whether something that is still going on has taken longer than any that ended.</summary>
+    /// <summary>Whether an open wait's age exceeds every completed wait.</summary>
     public bool IsLongest(SimDuration age) => over.Total == 0 || age > over.Longest;
 
     /// <summary>The mean in seconds; open waits count once they are longer than any that ended.</summary>
@@ -42,8 +39,8 @@ public sealed class Waits(DurationHistogram over)
         }
     }
 
-    /// <summary>The duration that a share q does not exceed, in seconds; a bound if it falls among the open ones or
-    /// beyond the last bin, null without any.</summary>
+    /// <summary>The q-quantile in seconds; censored if it falls among the open waits or beyond the last bin, null
+    /// without samples.</summary>
     public Bounded? Quantile(double q)
     {
         DurationHistogram ages = new();
@@ -72,25 +69,25 @@ public sealed class Waits(DurationHistogram over)
     }
 }
 
-/// <summary>How long those wait who arrive at a random moment: each second weighs the same, whatever happened in it.
-/// </summary>
+/// <summary>The latency distribution for an arrival at a uniformly random time: every second has the same
+/// weight.</summary>
 /// <remarks>
-/// All who arrive between two blocks are served together, and who arrives a second later waits a second less. So a
-/// stretch of time adds waits that are spread evenly from its last arrival's to its first one's. Only the ends of these
-/// ranges are kept, to the millisecond: memory grows with the number of different waits, not with the run.
+/// All arrivals between two blocks are served together, so arriving a second later means waiting a second less. Each
+/// period thus adds latencies spread uniformly from its last arrival's to its first one's. Only the ends of these
+/// ranges are stored, to the millisecond: memory grows with the number of distinct latencies, not with the run.
 /// </remarks>
 public sealed class WaitingTimes
 {
     private const double PerSecond = 1000;
 
-    /// <summary>By how much the number of ranges changes at a wait, in milliseconds.</summary>
+    /// <summary>The change in the number of overlapping ranges at each latency, in milliseconds.</summary>
     private readonly Dictionary<long, int> changes = [];
     private long total;
     private long shortestOpen = long.MaxValue;
 
-    /// <summary>Adds a stretch of arrivals.</summary>
-    /// <param name="shortest">What the last one waits.</param>
-    /// <param name="longest">What the first one waits.</param>
+    /// <summary>Adds a period of arrivals.</summary>
+    /// <param name="shortest">The last arrival's latency.</param>
+    /// <param name="longest">The first arrival's latency.</param>
     public void Add(SimDuration shortest, SimDuration longest)
     {
         long low = shortest.Nanoseconds / SimDuration.NanosecondsPerMillisecond;
@@ -100,15 +97,15 @@ public sealed class WaitingTimes
         total += high - low;
     }
 
-    /// <summary>Adds a stretch of arrivals who still wait: these are the least that they will have waited.</summary>
+    /// <summary>Adds a period of arrivals that still wait; their latencies are lower bounds.</summary>
     public void AddOpen(SimDuration shortest, SimDuration longest)
     {
         Add(shortest, longest);
         shortestOpen = Math.Min(shortestOpen, shortest.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
     }
 
-    /// <summary>What a share q waits at most, in seconds; a bound if it falls among those who still wait. Null if
-    /// nobody arrived.</summary>
+    /// <summary>The q-quantile in seconds; censored if it falls among arrivals that still wait. Null without
+    /// arrivals.</summary>
     public Bounded? Quantile(double q)
     {
         double rank = q * total;
@@ -150,8 +147,8 @@ public sealed class WaitingTimes
         return found;
     }
 
-    /// <summary>The share who wait longer; null if nobody arrived.</summary>
-    /// <remarks>It is exact if those who still wait have waited so long already.</remarks>
+    /// <summary>The share of arrivals that wait longer; null without arrivals.</summary>
+    /// <remarks>Exact if every arrival that still waits has already waited that long.</remarks>
     public Bounded? ShareBeyond(SimDuration wait)
     {
         if (total == 0) return null;

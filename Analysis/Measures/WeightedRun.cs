@@ -1,5 +1,5 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>A term of the expected downtime of one arm and seed: its run under a condition, and that one's chance.
-/// </summary>
+/// <summary>One term of an arm's expected downtime for one seed: its run under a condition, and that condition's
+/// probability.</summary>
 public sealed record WeightedRun(string Condition, double Chance, Measurement Run);
