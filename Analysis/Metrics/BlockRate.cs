@@ -15,8 +15,8 @@ public sealed class BlockRate(ObservedCommittee committee)
         Relative(Good.Higher, 0.01, OnePercent), Unfinished.UpToTheEnd, 4)
     { FlowGo = "consensus_compliance_finalized_blocks_per_second", Headline = "block rate" };
 
-    /// <summary>A node that waits for its first block or for its second is judged only after so many planned views.
-    /// </summary>
+    /// <summary>A node still waiting for its first or second block counts only after this many target view
+    /// times.</summary>
     private const int PatienceViews = 10;
 
     private readonly long[] entered = NodeTimes.Unset(committee.Population);
@@ -26,13 +26,11 @@ public sealed class BlockRate(ObservedCommittee committee)
     private readonly long[] blocks = new long[committee.Population];
     private SimTime newestAt;
 
-    /// <summary>A node entered a view.</summary>
     public void Entered(int node, View view, SimTime at)
     {
         if (view.Value >= committee.FirstCounted && entered[node] == NodeTimes.None) entered[node] = at.Nanoseconds;
     }
 
-    /// <summary>A block became final at a node.</summary>
     public void Finalized(int node, Block block, SimTime at)
     {
         newestAt = at;
@@ -56,7 +54,7 @@ public sealed class BlockRate(ObservedCommittee committee)
         sheet.Put(Rate, (rates[(rates.Length - 1) / 2] + rates[rates.Length / 2]) / 2);
     }
 
-    /// <summary>Whether finality ended before the views that count began.</summary>
+    /// <summary>Whether finalization halted before the warm-up ended.</summary>
     private bool IsStillborn(SimTime end) => Array.TrueForAll(entered, at => at == NodeTimes.None)
         && (end - newestAt).TotalSeconds >= PatienceSeconds;
 
@@ -82,14 +80,14 @@ public sealed class BlockRate(ObservedCommittee committee)
         committee.CruiseControl.Enabled ? committee.CruiseControl.MinViewDuration.TotalSeconds : 0);
 }
 
-/// <summary>What comes in steps, per second of a run.</summary>
+/// <summary>The per-second rate of a quantity that arrives in discrete steps.</summary>
 public static class SteadyRate
 {
     /// <summary>The rate from the first step to the end of the run.</summary>
-    /// <remarks>The next step is under way at the end. As long as it takes no longer than the others did on average, it
-    /// changes nothing; from then on the whole time counts, so that a chain that stopped gets ever slower.</remarks>
-    /// <param name="amount">What came after the first step.</param>
-    /// <param name="steps">In how many steps; at least one.</param>
+    /// <remarks>The next step is pending at the end. It has no effect until it takes longer than the average step;
+    /// after that the whole time counts, so a halted chain's rate keeps falling.</remarks>
+    /// <param name="amount">The total after the first step.</param>
+    /// <param name="steps">The number of steps after the first; at least one.</param>
     /// <param name="first">When the first step was.</param>
     /// <param name="last">When the last was.</param>
     /// <param name="end">When the run ended.</param>

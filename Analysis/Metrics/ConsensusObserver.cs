@@ -11,9 +11,8 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures consensus on the main chain and the block-time controllers; its memory does not grow with
 /// simulated time.</summary>
-/// <remarks>
-/// Notices are many and most are of no interest here, so each kind is told apart once and handed to its parts.
-/// </remarks>
+/// <remarks>Most notices are irrelevant here, so each is matched by type once and dispatched to the component
+/// metrics.</remarks>
 public sealed class ConsensusObserver : IMeter
 {
     public static readonly MeterKind Kind = new(
@@ -34,8 +33,8 @@ public sealed class ConsensusObserver : IMeter
         ],
     };
 
-    /// <summary>A node that observes a block so many views late is catching up: by then the block is final if all is
-    /// well.</summary>
+    /// <summary>A node that observes a block this many views late is catching up: a healthy chain has finalized it by
+    /// then.</summary>
     internal const ulong CatchingUpViews = 3;
 
     private readonly Cast directory;
@@ -76,16 +75,16 @@ public sealed class ConsensusObserver : IMeter
         BeginFirstView(spec);
     }
 
-    /// <summary>The newest view that any node entered, of those that are not measured too.</summary>
+    /// <summary>The highest view entered by any node, including unmeasured nodes.</summary>
     public ulong HighestView => halt.Entered.Value;
 
-    /// <summary>Times from publication to finality, over blocks and nodes.</summary>
+    /// <summary>Times from publication to finalization, over blocks and nodes.</summary>
     public DurationHistogram Finality => finality.Waits.Over;
 
-    /// <summary>The run view by view, the warm-up included.</summary>
+    /// <summary>The per-view series, including the warm-up.</summary>
     public ViewSeries Views => series.Build() with { Settings = controller.Settings };
 
-    /// <summary>How the chain stood still at the end of the run; null if it did not.</summary>
+    /// <summary>The halt or stall at the end of the run; null if none.</summary>
     public Halt? Halted(SimTime end) => halt.At(end);
 
     /// <inheritdoc cref="HaltWatch.LongestStall"/>
@@ -97,14 +96,14 @@ public sealed class ConsensusObserver : IMeter
     /// <inheritdoc cref="Cast.ToleratesFaults"/>
     public bool ToleratesFaults => directory.ToleratesFaults;
 
-    /// <summary>When a second block of one height became final; null if none did.</summary>
+    /// <summary>When a second block was finalized at one height; null if never.</summary>
     public SimTime? ForkedSince => fork.Since;
 
     public void On(in TraceEvent entry)
     {
         directory.On(entry);
         int node = entry.Node.Index;
-        // The second process of a twin is not measured, but where it gets the chain has got.
+        // A twin's second process is not measured, but its views count as chain progress.
         if (entry.Notice is Notice.EnteredView ahead) halt.Enter(ahead, entry.At);
         if (!committee.Contains(node)) return;
         switch (entry.Notice)
@@ -167,7 +166,7 @@ public sealed class ConsensusObserver : IMeter
         recovery.Report(sheet, end);
     }
 
-    /// <summary>Members of the first epoch are in its first view from the start, and do not say so.</summary>
+    /// <summary>Members of the first epoch start in its first view without emitting a notice.</summary>
     private void BeginFirstView(RunSpec spec)
     {
         View first = directory.FirstView;
@@ -193,10 +192,8 @@ public sealed class ConsensusObserver : IMeter
         controller.Entered(entered);
     }
 
-    /// <remarks>
-    /// A node that catches up observes blocks long after the others and takes the time that it was away for its error.
-    /// It steers nothing by that, and the error of a view would say nothing with hours of two nodes in its mean.
-    /// </remarks>
+    /// <remarks>A node that catches up observes blocks late, and mistakes its downtime for controller error. That error
+    /// steers nothing, and hours from two such nodes would swamp a view's mean error.</remarks>
     private void Observed(int node, in ControllerObservation observation)
     {
         newestObserved = ulong.Max(newestObserved, observation.View.Value);
@@ -227,9 +224,9 @@ public sealed class ConsensusObserver : IMeter
 /// The finalized chain as a whole: each block counts once, when the first node finalizes it.
 /// </summary>
 /// <remarks>
-/// Nodes finalize in ascending order and agree, so a block is new exactly when its view is above all before.
-/// Views above the newest finalized one are not decided yet. The last ten count neither way, as it takes a few views to
-/// decide one; older ones are lost, whatever may still become of them.
+/// Nodes finalize in ascending order and agree, so a block is new exactly when its view exceeds all earlier ones. Views
+/// above the latest finalized one are undecided. The last ten are ignored, as deciding takes a few views; older ones
+/// count as lost, even if they could still be finalized.
 /// </remarks>
 public sealed class FinalizedChain(ObservedCommittee committee)
 {
@@ -261,7 +258,6 @@ public sealed class FinalizedChain(ObservedCommittee committee)
     private long newestAt;
     private long longestGap;
 
-    /// <summary>A block became final at some node.</summary>
     public void Finalized(Block block, SimTime at)
     {
         ulong view = block.View.Value;
@@ -273,7 +269,7 @@ public sealed class FinalizedChain(ObservedCommittee committee)
         lastAt = at.Nanoseconds;
     }
 
-    /// <summary>Some node entered a view: the first counted one starts the clock of the first gap.</summary>
+    /// <summary>The first entry into a view after the warm-up starts the first gap.</summary>
     public void Entered(View view, SimTime at)
     {
         if (view.Value >= committee.FirstCounted && lastAt == NodeTimes.None) lastAt = at.Nanoseconds;
@@ -281,7 +277,7 @@ public sealed class FinalizedChain(ObservedCommittee committee)
 
     public void Report(MetricSheet sheet, ulong newestEntered, SimTime end)
     {
-        // Where nobody gets to the views that count, the gap began with the last block before them, or with the run.
+        // If no node gets past the warm-up, the gap starts at the last finalized block, or the run's start.
         long open = end.Nanoseconds - (lastAt == NodeTimes.None ? newestAt : lastAt);
         sheet.Put(LongestGap, open > longestGap
             ? new Bounded(new SimDuration(open).TotalSeconds, Bound.AtLeast)
@@ -295,13 +291,13 @@ public sealed class FinalizedChain(ObservedCommittee committee)
     }
 }
 
-/// <summary>Tells that two blocks became final at one height.</summary>
+/// <summary>Detects a safety violation: two blocks finalized at one height.</summary>
 /// <remarks>
-/// <para>Only where more nodes forget what they signed, or lie, than the protocol tolerates: then a second chain is a
-/// result. Everywhere else it is a mistake of FlowSim, and the oracle <see cref="Agreement"/> ends the run. Keeps eight
-/// bytes per height, if any node is at fault.</para>
-/// <para>A height that is made final anew, after a quorum lost its disks and nobody who is up remembers it, has a
-/// second block too, whatever its id says: without a payload, the same leader builds the same block again.</para>
+/// <para>A fork is a valid result only if more nodes are Byzantine, or forget what they signed, than the protocol
+/// tolerates. Otherwise it is a FlowSim bug, and the oracle <see cref="Agreement"/> ends the run. Keeps eight bytes per
+/// height, if any node is faulty.</para>
+/// <para>A height that is finalized again, after a quorum lost its disks and no online node remembers it, is also a
+/// fork, even with the same id: without a payload, the same leader builds the same block again.</para>
 /// </remarks>
 public sealed class ForkWatch
 {
@@ -310,10 +306,10 @@ public sealed class ForkWatch
     private readonly bool[] mayLie;
     private readonly bool[] isUp;
 
-    /// <summary>The newest height that each node has made final, as far as its disk knows.</summary>
+    /// <summary>Each node's highest finalized height, according to its disk.</summary>
     private readonly Height[] known;
 
-    /// <summary>The newest that it has ever made final and then lost.</summary>
+    /// <summary>The highest height that each node finalized and then lost.</summary>
     private readonly Height[] forgotten;
 
     public ForkWatch(Cast cast)
@@ -330,10 +326,10 @@ public sealed class ForkWatch
         }
     }
 
-    /// <summary>When the second block of a height became final; null if none did.</summary>
+    /// <summary>When a second block was finalized at one height; null if never.</summary>
     public SimTime? Since { get; private set; }
 
-    /// <summary>A node's process begins or ends.</summary>
+    /// <summary>Handles a process start or stop.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Stopped) isUp[node] = false;
@@ -345,7 +341,6 @@ public sealed class ForkWatch
         known[node] = cast.Root.Height;
     }
 
-    /// <summary>A block became final at some node.</summary>
     public void Finalized(int node, Block block, SimTime at)
     {
         if (chain is null || Since is not null || mayLie[node]) return;

@@ -5,11 +5,11 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>How far from schedule the controllers believed the network to be, view by view.</summary>
+/// <summary>The block-time controllers' error (their estimated deviation from the epoch schedule), per view.</summary>
 /// <remarks>
-/// Each observed view's mean error holds until the next observation, so the time of skipped views is not lost
-/// from the integral. Views come in ascending order once nothing more is expected about them. They belong to epochs as
-/// the chain decided, which may have extended one.
+/// Each observed view's mean error holds until the next observation, so the integral includes the time of skipped
+/// views. Views arrive in ascending order, once complete. They are assigned to epochs as committed on chain, including
+/// extensions.
 /// </remarks>
 public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends)
 {
@@ -47,7 +47,6 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
     private double previousError;
     private double previousAt;
 
-    /// <summary>A node's controller took an observation.</summary>
     public static void Observed(ref ViewSlot slot, in ControllerObservation observation)
     {
         slot.Observations++;
@@ -58,7 +57,7 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
         slot.ErrorMax = Math.Max(slot.ErrorMax, observation.ErrorSeconds);
     }
 
-    /// <summary>A view is complete.</summary>
+    /// <summary>Adds a completed view.</summary>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0 || slot.View < committee.FirstCounted) return;
@@ -98,7 +97,7 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
         if (ended > 0) sheet.Put(Integral, new Bounded(sum / ended, bound));
     }
 
-    /// <summary>Whether the network was off schedule at the end, and had never been further off to that side.</summary>
+    /// <summary>Whether the run ended off schedule at this extreme, so the error may still be growing.</summary>
     private bool IsLeaving(double extreme) =>
         Math.Abs(extreme) > Recovery.BandSeconds && extreme.Equals(previousError);
 
@@ -113,7 +112,7 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
     }
 }
 
-/// <summary>How long the controller wanted views to be, and how often its limits stood in the way.</summary>
+/// <summary>The controller's target view duration, and how often it saturates at its limits.</summary>
 public sealed class ControllerLimits(ObservedCommittee committee)
 {
     public static readonly MetricDefinition Target = new("target-view-duration", "s",
@@ -139,13 +138,12 @@ public sealed class ControllerLimits(ObservedCommittee committee)
     private long atMin;
     private double targetSeconds;
 
-    /// <summary>A node's controller took an observation.</summary>
     public void Observed(in ControllerObservation observation)
     {
         if (observation.View.Value < committee.FirstCounted) return;
         observations++;
         targetSeconds += observation.Target.TotalSeconds;
-        // Nodes may have limits of their own: what these cut off tells.
+        // Nodes may have their own limits, so detect saturation from the clamping.
         if (observation.Target < observation.Unconstrained) atMax++;
         if (observation.Target > observation.Unconstrained) atMin++;
     }
@@ -159,7 +157,7 @@ public sealed class ControllerLimits(ObservedCommittee committee)
     }
 }
 
-/// <summary>How long ready proposals wait for the time the controller set: its headroom.</summary>
+/// <summary>Publication delay: how long the controller holds back ready proposals, which is its slack.</summary>
 public sealed class PublicationDelays(ObservedCommittee committee)
 {
     private const string FlowGoName = "consensus_cruisectl_proposal_publication_delay_s";
@@ -196,7 +194,6 @@ public sealed class PublicationDelays(ObservedCommittee committee)
     private long sum;
     private long undelayed;
 
-    /// <summary>A leader sent a block.</summary>
     public void Published(Notice.Published notice, SimTime at)
     {
         if (notice.Block.View.Value < committee.FirstCounted) return;
@@ -218,12 +215,12 @@ public sealed class PublicationDelays(ObservedCommittee committee)
     }
 }
 
-/// <summary>How long after the last fault the controllers were back on schedule.</summary>
+/// <summary>Settling time: how long the controllers take to get back on schedule after the last fault.</summary>
 /// <remarks>
-/// That is the first observed view from which on the mean error over nodes stays small for <see cref="HoldViews"/>
-/// views: an error that crosses zero leaves again sooner. What comes later says nothing of the fault, so that the
-/// figure does not depend on when the run ends. A run that ends before that took at least as long as it was off
-/// schedule. Faults that never end belong to the world.
+/// Recovery is the first observed view from which the mean error over nodes stays small for <see cref="HoldViews"/>
+/// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the value does not
+/// depend on when the run ends. A run that ends earlier gives a censored value: its time off schedule. Permanent faults
+/// count as part of the environment.
 /// </remarks>
 public sealed class Recovery(ObservedCommittee committee)
 {
@@ -243,17 +240,18 @@ public sealed class Recovery(ObservedCommittee committee)
     { Needs = Faults, Headline = "share of unrecovered runs", IsOccasional = true };
 
     /// <summary>Largest |mean error| that counts as on schedule, seconds.</summary>
-    /// <remarks>With flow-go's gains an undisturbed network of 94 nodes swings by up to 1.1 s within an hour.</remarks>
+    /// <remarks>With flow-go's gains, a fault-free network of 94 nodes oscillates by up to 1.1 s within an
+    /// hour.</remarks>
     public const double BandSeconds = 1.25;
 
-    /// <summary>Fewest views on schedule: as many as the shipped integrator remembers (N_itg).</summary>
+    /// <summary>Required consecutive views on schedule: the memory of flow-go's default integrator (N_itg).</summary>
     public const int HoldViews = 50;
 
     private readonly double faultEnd = committee.LastFaultEnd?.TotalSeconds ?? double.PositiveInfinity;
     private double since;
     private int views;
 
-    /// <summary>A view is complete; views come in ascending order.</summary>
+    /// <summary>Adds a completed view; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0 || views == HoldViews) return;

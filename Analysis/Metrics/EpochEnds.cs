@@ -7,11 +7,11 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>When epochs ended, against when they should have.</summary>
+/// <summary>Epoch end times, compared with their targets.</summary>
 /// <remarks>
-/// An epoch ends when half of its members have incorporated a block of a later view. No more than a third can be away
-/// while blocks come, so that who fetches the block afterwards does not move the end. An epoch that should have ended
-/// ten views ago and has not is late by at least the time since. One that a spork cuts short has no end error.
+/// An epoch ends when half of its members have incorporated a block of a later view. At most a third can be offline
+/// while blocks are certified, so nodes that sync later do not move the end. An epoch that is ten views overdue gets a
+/// censored error: the time since its target. One cut short by a spork has no error.
 /// </remarks>
 public sealed class EpochEnds(ObservedCommittee committee)
 {
@@ -35,7 +35,6 @@ public sealed class EpochEnds(ObservedCommittee committee)
     /// <summary>The epoch that a spork began; 0 without one.</summary>
     private int sporked;
 
-    /// <summary>A block joined a node's tree.</summary>
     public void Incorporated(int node, View view, SimTime at)
     {
         while (epochOf[node] < committee.Epochs.Count && view > committee.Epochs[epochOf[node]].Timing.FinalView)
@@ -47,8 +46,8 @@ public sealed class EpochEnds(ObservedCommittee committee)
         }
     }
 
-    /// <summary>A node begins in the midst of the chain, or again at a root behind what it had seen: an epoch ends for
-    /// it once.</summary>
+    /// <summary>A node bootstraps mid-chain, or again from a root below its earlier progress; it still counts once per
+    /// epoch end.</summary>
     public void Joined(int node, Block head)
     {
         int epoch = (int)ulong.Min(head.State?.EpochCounter ?? 0, (ulong)arrivals.Length);
@@ -58,8 +57,8 @@ public sealed class EpochEnds(ObservedCommittee committee)
 
     public bool HasEnded(int epoch) => 2 * arrivals[epoch] >= committee.Epochs[epoch].Committee.Size;
 
-    /// <summary>Whether an epoch should have ended long ago and has not. Only the one under way may be, and only if the
-    /// run was to pass it.</summary>
+    /// <summary>Whether an epoch is long past its target end. Only the current epoch can be, and only if the run was
+    /// planned to complete it.</summary>
     public bool IsOverdue(int epoch, SimTime end)
     {
         EpochTiming timing = committee.Epochs[epoch].Timing;
@@ -91,17 +90,16 @@ public sealed class EpochEnds(ObservedCommittee committee)
     }
 }
 
-/// <summary>How early nodes that join are ready for their first epoch.</summary>
+/// <summary>How long before their first epoch joining nodes have caught up.</summary>
 public sealed class Joins
 {
-    /// <summary>Below that many heights behind, synchronisation is silent (module/chainsync, Tolerance).</summary>
+    /// <summary>A node fewer heights behind than this does not sync (module/chainsync, Tolerance).</summary>
     private const ulong Near = 10;
 
     private readonly RunSpec spec;
     private readonly double[] readyAt;
 
-    /// <summary>By node, when the first epoch began that it is a member of: later than planned after a recovery.
-    /// </summary>
+    /// <summary>When each node's first epoch as a member began; later than planned after a recovery.</summary>
     private readonly double[] beganAt;
     private readonly List<int> joined = [];
     private ulong highest;
@@ -122,7 +120,6 @@ public sealed class Joins
         highest = ulong.Max(highest, head.Height.Value);
     }
 
-    /// <summary>A block became final at a node.</summary>
     public void Finalized(int node, Block block, SimTime at)
     {
         if (block.Height.Value > highest)
@@ -164,13 +161,12 @@ public sealed class Joins
     }
 }
 
-/// <summary>An instant per node, in nanoseconds, of something that may not have happened yet.</summary>
+/// <summary>Optional per-node timestamps, in nanoseconds.</summary>
 public static class NodeTimes
 {
-    /// <summary>It has not happened.</summary>
+    /// <summary>The event has not happened.</summary>
     public const long None = -1;
 
-    /// <summary>Nothing has happened at any node.</summary>
     public static long[] Unset(int population)
     {
         long[] times = new long[population];

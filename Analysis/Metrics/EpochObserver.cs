@@ -8,8 +8,8 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures the epochs that nodes prepare on the chain.</summary>
-/// <remarks>What a block changes counts once, when the first node finalizes it.</remarks>
+/// <summary>Measures epoch preparation and transitions on the chain.</summary>
+/// <remarks>A block's state changes count once, when the first node finalizes it.</remarks>
 public sealed class EpochObserver(RunSpec spec) : IMeter
 {
     public static readonly MeterKind Kind = new(EpochMetrics.All,
@@ -101,7 +101,7 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
                     break;
                 case EpochChange.FallbackTriggered:
                     fallbackSince = at;
-                    // An epoch whose keys were being made is given up.
+                    // Entering EFM abandons the DKG in progress, which counts as failed.
                     if (before.Phase == EpochPhase.Setup) setUp.Add(before.Next!.Counter);
                     break;
                 case EpochChange.FallbackExited:
@@ -126,8 +126,8 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
         fallbackSince = null;
     }
 
-    /// <summary>Who is not done by now has no share in the epoch, as a key that comes later is not safe to use; nor has
-    /// who lost it since.</summary>
+    /// <summary>Counts key share holders. A node that has not finished the DKG by now has no share, as a later key is
+    /// unsafe to use; nor has one that lost it.</summary>
     private void CountShares(ServiceEvent.EpochSetup setup, ulong key, SimTime now)
     {
         keys++;
@@ -146,7 +146,7 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
             && fault.Nodes.Contains(node) && after < at && at <= until);
 }
 
-/// <summary>The metrics of epochs that nodes prepare on the chain; all count the whole run.</summary>
+/// <summary>The metrics of on-chain epoch preparation; all cover the whole run.</summary>
 public static class EpochMetrics
 {
     public static readonly MetricDefinition Switchovers = new("epoch-switchovers", "epochs",
@@ -211,7 +211,7 @@ public static class EpochMetrics
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, Label = "ejection delay" };
 
-    /// <summary>All of them, in the order of reports.</summary>
+    /// <summary>All metrics, in report order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
         Switchovers, ViewsWithoutLeader, FallbackTime, Extensions, DkgSuccess, DkgShares, JoinerMargin, LateJoiners,
@@ -219,16 +219,16 @@ public static class EpochMetrics
     ];
 }
 
-/// <summary>How long ejected consensus nodes are still heard: from the event's first emission by the contracts to the
-/// time at which the last block of theirs became final.</summary>
+/// <summary>Ejection delay: the time from the contracts' first emission of a consensus node's ejection to the
+/// finalization of that node's last block.</summary>
 public sealed class EjectionWatch
 {
     private readonly SortedDictionary<NodeId, SimTime> emitted = [];
     private readonly Dictionary<NodeId, SimTime> last = [];
     private Height highest;
 
-    /// <summary>The longest among them, seconds; negative when the last came before. Null when nobody was ejected who
-    /// ever had a block.</summary>
+    /// <summary>The maximum in seconds; negative if the last block came first. Null if no ejected node has a finalized
+    /// block.</summary>
     public double? Heard
     {
         get

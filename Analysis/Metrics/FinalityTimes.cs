@@ -7,11 +7,11 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Time from a block's publication to its finality, over blocks and nodes.</summary>
+/// <summary>Finalization latency: from a block's publication to its finalization, over blocks and nodes.</summary>
 /// <remarks>
-/// Two blocks of one view are told apart. A finality whose publication has left the window cannot be timed;
-/// it is certain to be long, so leaving it out would flatter: then the quantiles are not reported at all. What a node
-/// missed while it was down says how long it was away, not how long finality takes, and does not count.
+/// Two blocks of one view are timed separately. A block whose publication has left the view window cannot be timed. Its
+/// latency is certainly long, so omitting it would bias the quantiles; they are then not reported at all. Blocks that a
+/// node missed while offline measure its downtime, not finalization latency, and are excluded.
 /// </remarks>
 public sealed class FinalityTimes(ObservedCommittee committee)
 {
@@ -54,17 +54,15 @@ public sealed class FinalityTimes(ObservedCommittee committee)
     private readonly ulong[] newest = new ulong[committee.Population];
     private long untimed;
 
-    /// <summary>All times so far.</summary>
     public Waits Waits { get; } = new(new DurationHistogram());
 
-    /// <summary>A node's process begins or ends.</summary>
+    /// <summary>Handles a process start or stop.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Started) (isUp[node], upSince[node]) = (true, at.Nanoseconds);
         if (notice is Notice.Stopped) isUp[node] = false;
     }
 
-    /// <summary>A leader sent a block.</summary>
     public static void Published(ref ViewSlot slot, Notice.Published notice, SimTime at)
     {
         ulong block = notice.Block.Id.Value;
@@ -83,7 +81,6 @@ public sealed class FinalityTimes(ObservedCommittee committee)
         }
     }
 
-    /// <summary>A block became final at a node.</summary>
     public void Finalized(int node, ref ViewSlot slot, Block block, SimTime at)
     {
         newest[node] = Math.Max(newest[node], block.View.Value);
@@ -104,7 +101,7 @@ public sealed class FinalityTimes(ObservedCommittee committee)
         }
     }
 
-    /// <summary>The run is over: blocks wait for finality at some nodes, or at all.</summary>
+    /// <summary>At the end of the run, adds pending finalizations as censored samples.</summary>
     public void End(ViewWindow window, ulong newestEntered, SimTime at)
     {
         ulong final = newest.Max();
@@ -141,10 +138,10 @@ public sealed class FinalityTimes(ObservedCommittee committee)
     }
 }
 
-/// <summary>How many views finality is behind: from the newest final block to the newest view that any consensus node
+/// <summary>Finalization lag: the views from the latest finalized block to the highest view that any consensus node
 /// entered.</summary>
-/// <remarks>A lag counts for as long as it lasts, so that it does not matter in which order a node says that it entered
-/// a view and that a block became final, if it does both at once.</remarks>
+/// <remarks>Lags are weighted by duration, so the order of a node's simultaneous notices of view entry and finalization
+/// does not matter.</remarks>
 public sealed class FinalityLag : IMeter
 {
     private const string Lag = "number of views from the latest finalized block to the highest view of any consensus "
@@ -170,7 +167,7 @@ public sealed class FinalityLag : IMeter
     private ulong final;
     private SimTime since;
 
-    /// <summary>The longest since the newest final block, which may still grow.</summary>
+    /// <summary>The maximum lag since the latest finalized block; it may still grow.</summary>
     private ulong open;
     private ulong longest;
 
@@ -208,7 +205,7 @@ public sealed class FinalityLag : IMeter
         sheet.Put(Max, open > longest ? new Bounded(open, Bound.AtLeast) : longest);
     }
 
-    /// <summary>The lag was the same until now.</summary>
+    /// <summary>Credits the elapsed time to the current lag.</summary>
     private void Pass(SimTime now)
     {
         if (now > since && newest >= committee.FirstCounted)

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Notes the first split mesh and the first oversized message of a run. It has no metrics.</summary>
+/// <summary>Records a run's first partitioned mesh and first oversized message. It has no metrics.</summary>
 internal sealed class GossipWatch : IMeter
 {
     public static readonly MeterKind Kind = new([], (_, _) => new GossipWatch()) { Frequent = [] };

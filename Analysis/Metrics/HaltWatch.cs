@@ -5,26 +5,26 @@ using FlowSim.Oracles;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Tells a chain that has stopped from one that takes long.</summary>
+/// <summary>Distinguishes a halted chain from a slow one.</summary>
 /// <remarks>
-/// <para>A chain that lives may wait long for its next final block: leaders are away, and timeouts grow. Three things
-/// tell that it stopped for good.</para>
-/// <para>No view passes, although a quorum that is there leaves a view within about two timeouts; or the nodes that
-/// run at the end are no quorum, as they stop again after each start.</para>
-/// <para>And if faults without an end leave no quorum that can hear each other, nothing more becomes final, and three
-/// timeouts or ten seconds are patience enough.</para>
-/// <para>A run that is given as views ends before the last of them only if its chain stands still for good.</para>
-/// <para>Or views pass, and none of their blocks becomes final: for that, three leaders in a row must do their part.
-/// If a share h of the leaders does, that takes (1 + h + h²) / h³ views on average. A chain that lives waits more
-/// than 9.2 times as long once in 10,000 times; h is the weight of the nodes that run. If no block gets votes enough
-/// meanwhile, it stopped. If some do, it drew absent leaders: it stands still, and may go on by itself.</para>
-/// <para>To users, a chain that lives and waits for a day stands still too, whatever it waits for. So it does if no
-/// block became final in the last half of the run, or if no view passed for three minutes, or for the last tenth of a
-/// shorter run. Three minutes are three of the longest timeouts that flow-go ships.</para>
-/// <para>A run in which no block ever became final measured nothing, so it stands still whatever held it up.</para>
-/// <para>All but lost quorums count from the last block that became final, or from the end of the fault or of the
-/// planned stop that held it up: a network needs some time to get going. Who ends a run in the middle of a spork is
-/// told that nothing was decided since.</para>
+/// <para>A live chain may take long to finalize its next block: leaders are offline, and timeouts grow. Three signs
+/// indicate a permanent halt.</para>
+/// <para>First, no view ends, although an online quorum leaves a view within about two timeouts; or the nodes running
+/// at the end are no quorum, as they stop again after each start.</para>
+/// <para>Second, permanent faults leave no connected quorum. Nothing more can be finalized, so waiting three timeouts
+/// or ten seconds, whichever is shorter, suffices.</para>
+/// <para>A run whose length is given in views ends early only if its chain has halted permanently.</para>
+/// <para>Third, views advance without finalization, which needs three consecutive successful leaders. If a share h of
+/// the leaders succeeds, that takes (1 + h + h²) / h³ views on average. A live chain takes over 9.2 times as long once
+/// in 10,000 times; h is the online share of the weight. If no block gets a QC meanwhile, the chain has halted.
+/// Otherwise it drew offline leaders: it is stalled, and may resume by itself.</para>
+/// <para>To users, a live chain that waits for a day is stalled too, whatever the cause. So a stall is also reported if
+/// no block was finalized in the last half of the run, or if no view ended for three minutes, or for the last 10 % of a
+/// shorter run. Three minutes is three times flow-go's default maximum timeout.</para>
+/// <para>A run that never finalized a block measured nothing, so it counts as stalled whatever the cause.</para>
+/// <para>Except for lost quorums, time counts from the last finalized block, or from the end of the fault or planned
+/// stop that blocked progress: a network needs time to resume. A run that ends during a spork reports that nothing was
+/// finalized since.</para>
 /// </remarks>
 public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directory)
 {
@@ -32,10 +32,10 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     private const double Timeouts = 3;
     private const double LongestViewSeconds = 180;
 
-    /// <summary>Views after which a chain has its first final block, unless something is wrong.</summary>
+    /// <summary>Views within which a healthy chain finalizes its first block.</summary>
     private const double FirstViews = 4;
 
-    /// <summary>Votes that were sent before the quorum was lost have arrived after this time.</summary>
+    /// <summary>Votes sent before the quorum was lost arrive within this time.</summary>
     private const double OnTheWaySeconds = 10;
 
     private readonly bool[] isDown = new bool[committee.Population];
@@ -58,11 +58,9 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     /// <summary>The longest stall of finalization that ended.</summary>
     internal SimDuration LongestStall { get; private set; }
 
-    /// <summary>Whether a run that is given as views ended before the last of them, as nothing more would come.
-    /// </summary>
+    /// <summary>Whether a run whose length is given in views ended early, as no progress was possible.</summary>
     public bool IsGivenUp => directory.Spec.Stop.Time == SimTime.Never && Entered < directory.Spec.Stop.View;
 
-    /// <summary>A block became final at some node.</summary>
     public void Finalized(View view, SimTime at)
     {
         if (view <= finalized) return;
@@ -70,9 +68,8 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         (finalized, finalizedAt) = (view, at);
     }
 
-    /// <summary>A node entered a view.</summary>
-    /// <remarks>Timeouts differ from node to node, as some counted more failures; the longest holds the chain up.
-    /// </remarks>
+    /// <remarks>Timeouts differ between nodes, as some have counted more failed views; the longest delays the
+    /// chain.</remarks>
     public void Enter(Notice.EnteredView view, SimTime at)
     {
         if (!view.ByTc && view.View > certified) certified = view.View;
@@ -80,7 +77,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         if (view.View > Entered) (Entered, enteredAt, timeout) = (view.View, at, view.Timeout);
     }
 
-    /// <summary>A node's process begins or ends, or will not begin.</summary>
+    /// <summary>Handles a process start, stop or refused start.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         switch (notice)
@@ -106,7 +103,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         }
     }
 
-    /// <summary>Since when no block became final, if the chain has stopped or stands still; otherwise null.</summary>
+    /// <summary>The halt or stall, dated from the last finalization; null if the chain is live.</summary>
     public Halt? At(SimTime end)
     {
         var stopped = new Halt(finalizedAt, null);
@@ -129,7 +126,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         if (end - from <= patience) return null;
         double inView = (end - SimTime.Max(from, enteredAt)).TotalSeconds;
         bool isInVain = Entered.Value > finalized.Value + MostViews(present);
-        // The second view after the last final block was certified for that one to become final.
+        // Finalizing the last block required a QC for the second view after it.
         if (present * epoch.Committee.TotalWeight < epoch.Committee.WeightToCertify
             || inView > Timeouts * timeout.TotalSeconds || (isInVain && certified.Value <= finalized.Value + 3))
             return stopped;
@@ -139,7 +136,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         return standsStill ? new Halt(finalizedAt, timeout) : null;
     }
 
-    /// <summary>Views that a chain may need for its next final block if this share of its leaders is there.</summary>
+    /// <summary>Views that a live chain may need to finalize a block if this share of leaders is online.</summary>
     private static double MostViews(double present) =>
         WaitsOfTheUnlucky * (1 + present + present * present) / (present * present * present);
 
@@ -162,7 +159,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
             [.. directory.Spec.LinkFaults.Where(fault => IsForGood(fault.During))]) < of.WeightToCertify;
     }
 
-    /// <summary>The end of the last fault that is over, had begun by some time, and can keep votes away.</summary>
+    /// <summary>The latest end of the finished faults that began by a given time and can block votes.</summary>
     private SimTime HeldUpUntil(SimTime begun, SimTime end)
     {
         IEnumerable<Window> faults =

@@ -5,10 +5,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Whom and what part of a run is measured.</summary>
-/// <remarks>
-/// The consensus nodes with weight above zero, members in any epoch; second twins are not counted.
-/// </remarks>
+/// <summary>The nodes and views that are measured.</summary>
+/// <remarks>Measures the consensus nodes with positive weight in any epoch, except second twins.</remarks>
 public sealed class ObservedCommittee
 {
     private readonly bool[] members;
@@ -51,13 +49,13 @@ public sealed class ObservedCommittee
     /// <summary>The view that ends the run.</summary>
     public View StopView { get; }
 
-    /// <summary>When the last fault that ends does so; null without one.</summary>
+    /// <summary>When the last temporary fault ends; null without one.</summary>
     public SimTime? LastFaultEnd { get; }
 
     /// <summary>Whether a node is measured.</summary>
     public bool Contains(int node) => members[node];
 
-    /// <summary>When the last fault of a run ends, of those that do; null for none.</summary>
+    /// <summary>When a run's last temporary fault ends; null without one.</summary>
     public static SimTime? LastEnd(RunSpec spec)
     {
         SimTime? last = null;

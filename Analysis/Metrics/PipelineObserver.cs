@@ -141,10 +141,10 @@ public sealed class PipelineObserver : IMeter
     }
 }
 
-/// <summary>Tells whether sealing stood still when the run ended.</summary>
-/// <remarks>The chain can go on without execution or verification. To users nothing is certain then, and nothing in
-/// the figures of consensus shows it. So it is told like a chain that stands still: if nothing was sealed for three
-/// minutes, or for the last tenth of a shorter run.</remarks>
+/// <summary>Detects whether sealing was stalled when the run ended.</summary>
+/// <remarks>The chain can stay live without execution or verification. Users then get no sealed results, and no
+/// consensus metric shows it. So it is reported like a finalization stall: if nothing was sealed for three minutes, or
+/// for the last 10 % of a shorter run.</remarks>
 public sealed class SealingWatch
 {
     private const double LongestSeconds = 180;
@@ -159,7 +159,7 @@ public sealed class SealingWatch
     /// </summary>
     internal SimDuration LongestStall { get; private set; }
 
-    /// <summary>A block became final, by which the chain is sealed up to a height.</summary>
+    /// <summary>Handles a finalized block, given its sealed height.</summary>
     public void Finalized(Height lastSeal, SimTime at)
     {
         if (at - finalizedAt >= EndedOutages.Shortest) unfinalized += at - finalizedAt;
@@ -170,7 +170,7 @@ public sealed class SealingWatch
         (newest, sealedAt, unfinalized) = (lastSeal, at, SimDuration.Zero);
     }
 
-    /// <summary>Since when nothing was sealed, if sealing stood still; otherwise null.</summary>
+    /// <summary>When the last seal was finalized, if sealing is stalled; otherwise null.</summary>
     public SimTime? At(SimTime end)
     {
         double run = (end - SimTime.Zero).TotalSeconds;
@@ -179,12 +179,12 @@ public sealed class SealingWatch
     }
 }
 
-/// <summary>How long execution pauses at the version boundaries that governance asks for.</summary>
+/// <summary>How long execution pauses at the version boundaries that governance requests.</summary>
 /// <remarks>
-/// It begins when the highest height executed below the boundary rises for the last time: who is behind and executes
-/// there what others have executed before is no progress. With two nodes beyond it sealing can go on, as a seal needs
-/// two receipts. A boundary that is passed without a pause counts with the time that execution took anyway; one that
-/// two nodes never pass counts with its time up to the end of the run, if execution came up to it.
+/// A pause begins when the highest executed height below the boundary last rises; a lagging node that repeats others'
+/// work is no progress. It ends when two nodes pass the boundary, as a seal needs two receipts. A boundary passed
+/// without a pause counts with the normal execution time. One that execution reached but two nodes never pass counts
+/// until the end of the run.
 /// </remarks>
 public sealed class ExecutionPauses : IMeter
 {
@@ -211,7 +211,6 @@ public sealed class ExecutionPauses : IMeter
         if (entry.Notice is Notice.Executed executed) Executed(entry.Node.Index, executed.Result.Height, entry.At);
     }
 
-    /// <summary>An execution node executed a block.</summary>
     public void Executed(int node, Height height, SimTime at)
     {
         foreach (Boundary boundary in boundaries) boundary.Executed(node, height, at);
@@ -233,7 +232,7 @@ public sealed class ExecutionPauses : IMeter
 
         private SimDuration? pause;
 
-        /// <summary>How long it lasted, or has lasted; null if execution never came up to it.</summary>
+        /// <summary>The pause's length, possibly censored; null if execution never reached the boundary.</summary>
         public Bounded? Until(SimTime end) => pause is { } over ? over.TotalSeconds
             : beyond is not null || highestBelow?.Next == first
                 ? new Bounded((end - lastProgress).TotalSeconds, Bound.AtLeast)

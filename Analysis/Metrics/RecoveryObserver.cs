@@ -4,8 +4,7 @@ using static FlowSim.Analysis.Metrics.RecoveryMetrics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures what operators who follow the runbook had to do, and how long the network was down for it.
-/// </summary>
+/// <summary>Measures the runbook steps that operators needed, and the downtime of those outages.</summary>
 /// <param name="alert">How long sealing stalls before operators are alerted.</param>
 internal sealed class RecoveryObserver(SimDuration alert) : IMeter
 {
@@ -57,8 +56,8 @@ internal sealed class RecoveryObserver(SimDuration alert) : IMeter
         sheet.Put(CalledOff, isCalledOff ? 1 : 0);
     }
 
-    /// <summary>Whether operators acted during a stall that was known by then. A stall that ends before any step, or
-    /// that a step causes itself, needed no recovery.</summary>
+    /// <summary>Whether operators acted during a stall that they had detected. A stall that ends before any step, or
+    /// that a step itself causes, needed no recovery.</summary>
     private bool NeededSteps(Outage stall) => steps.Exists(step => !(stall.Until <= step) && (stall.From + alert < step
         || diagnoses.Exists(found => stall.From + Layer.Tolerance < found && found <= step)));
 }

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Measures.Criterion;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Which stage of the pipeline does not keep up, and by how much.</summary>
+/// <summary>Estimates which pipeline stage is overloaded, and by how much.</summary>
 public sealed class StageLoads
 {
     public static readonly MetricDefinition Collection = DefinitionOf("collection-load",
@@ -15,7 +15,7 @@ public sealed class StageLoads
     public static readonly MetricDefinition Sealing = DefinitionOf("sealing-load",
         "Load on verification and sealing");
 
-    /// <summary>All of them, in the order of the pipeline.</summary>
+    /// <summary>All metrics, in pipeline order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All = [Collection, Execution, Sealing];
 
     private readonly StageLoad[] loads = [new(), new(), new()];
@@ -24,10 +24,10 @@ public sealed class StageLoads
     private readonly Dictionary<ulong, SimTime> executedAt = [];
     private ulong lastSealed;
 
-    /// <summary>A transaction came into a final block.</summary>
+    /// <summary>A transaction was included in a finalized block.</summary>
     public void Ordered(SimTime submitted, SimTime at) => loads[0].Add(submitted, at);
 
-    /// <summary>A block became final for the first time, with seals up to a height.</summary>
+    /// <summary>A block was first finalized, with seals up to a height.</summary>
     public void Finalized(Height height, Height newestSealed, SimTime at)
     {
         if (executedAt.TryGetValue(height.Value, out SimTime executed)) loads[1].Add(at, executed);
@@ -41,7 +41,7 @@ public sealed class StageLoads
         }
     }
 
-    /// <summary>An execution node executed a block; a seal needs two of them.</summary>
+    /// <summary>Records a block's execution; a seal needs two executors.</summary>
     public void Executed(int node, Height height, SimTime at)
     {
         if (height.Value <= lastSealed) return;
@@ -50,8 +50,7 @@ public sealed class StageLoads
         if (finalAt.TryGetValue(height.Value, out SimTime final)) loads[1].Add(final, at);
     }
 
-    /// <summary>Writes the loads down, and that what waits for a stage that does not keep up waits ever longer.
-    /// </summary>
+    /// <summary>Reports the loads, and marks the metrics that grow without bound behind an overloaded stage.</summary>
     public void Report(MetricSheet sheet)
     {
         for (int stage = 0; stage < loads.Length; stage++)
@@ -62,7 +61,7 @@ public sealed class StageLoads
         }
     }
 
-    /// <summary>Figures that a stage prolongs.</summary>
+    /// <summary>The metrics that a stage's backlog increases.</summary>
     private static IEnumerable<MetricDefinition> WaitingFor(int stage)
     {
         MetricDefinition[] executing = [.. PipelineMetrics.TimeToExecution, .. PipelineMetrics.TimeToSoftFinality];
@@ -89,12 +88,11 @@ public sealed class StageLoads
     { IsOccasional = true, Label = name.Replace('-', ' ') };
 }
 
-/// <summary>How much a stage of the pipeline is asked for, of what it can do.</summary>
+/// <summary>Estimates a pipeline stage's load as a multiple of its capacity.</summary>
 /// <remarks>
-/// A stage that keeps up makes everybody wait alike. One that is asked for 1 + x of what it can do makes each wait
-/// longer than the one before, by x seconds per second of the run. So the slope of waits over time, by least squares,
-/// tells the load. It counts if it is there in both halves of the run, which it is not after a passing outage, and
-/// adds up to half a second.
+/// A stable stage has constant latency. At a load of 1 + x, latency grows by x seconds per second of the run, so the
+/// least-squares slope of latency over time gives the load. The slope counts only if both halves of the run show it,
+/// which excludes transient outages, and it adds up to over half a second.
 /// </remarks>
 public sealed class StageLoad
 {
@@ -104,10 +102,10 @@ public sealed class StageLoad
 
     private readonly List<(double At, double Wait)> waits = [];
 
-    /// <summary>What came at a time waited until another.</summary>
+    /// <summary>Adds an item's arrival and completion times.</summary>
     public void Add(SimTime at, SimTime until) => waits.Add((at.TotalSeconds, (until - at).TotalSeconds));
 
-    /// <summary>The load: 1 for a stage that keeps up; null if too little came to tell.</summary>
+    /// <summary>The load: 1 for a stable stage; null with too few samples.</summary>
     public double? Share
     {
         get

@@ -2,22 +2,20 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>How long transactions take, from when an access node took them.</summary>
-/// <remarks>
-/// A transaction is judged when it is <see cref="Horizon"/> old, so that the fast ones among the last do not flatter;
-/// the memory is what is younger, and what is still open, for <see cref="Kept"/> at most.
-/// </remarks>
-/// <param name="loads">Hears how long transactions wait for a final block.</param>
+/// <summary>Transaction latencies, measured from submission to an access node.</summary>
+/// <remarks>A transaction counts only once it is <see cref="Horizon"/> old, so that fast ones near the end do not bias
+/// the result. Memory holds younger transactions, and unsealed ones for at most <see cref="Kept"/>.</remarks>
+/// <param name="loads">Receives each transaction's finalization latency.</param>
 public sealed class TransactionTimes(StageLoads loads)
 {
-    /// <summary>Age at which a transaction counts. About three times what a seal takes on mainnet.</summary>
+    /// <summary>Age at which a transaction counts: about three times mainnet's sealing latency.</summary>
     public static readonly SimDuration Horizon = SimDuration.FromSeconds(30);
 
-    /// <summary>Beyond it the histograms tell nothing apart.</summary>
+    /// <summary>The upper limit of the histograms.</summary>
     private static readonly SimDuration Limit =
         SimDuration.FromMilliseconds(DurationHistogram.Bins);
 
-    /// <summary>An open transaction is given up when it is so old: it expired long ago.</summary>
+    /// <summary>An unsealed transaction is dropped at this age: it expired long ago.</summary>
     private static readonly SimDuration Kept = SimDuration.FromSeconds(600);
 
     private readonly Dictionary<TransactionId, Life> lives = [];
@@ -35,8 +33,8 @@ public sealed class TransactionTimes(StageLoads loads)
     private long refused;
     private long counted;
 
-    /// <summary>A client called an access node with a transaction that counts; if the node was down, it calls again.
-    /// </summary>
+    /// <summary>A client submitted a measured transaction; if the access node was offline, the client
+    /// retries.</summary>
     public void Submitted(TransactionId transaction, SimTime at)
     {
         var life = new Life(transaction, at);
@@ -44,7 +42,6 @@ public sealed class TransactionTimes(StageLoads loads)
         Ripen(at);
     }
 
-    /// <summary>Its status has changed.</summary>
     public void Changed(Notice.StatusChanged changed, SimTime at)
     {
         if (!lives.TryGetValue(changed.TransactionId, out Life? life)) return;
@@ -87,7 +84,7 @@ public sealed class TransactionTimes(StageLoads loads)
         sheet.Put(PipelineMetrics.Refused, refused / (double)counted);
     }
 
-    /// <summary>Counts who is old enough and done; who is not done waits.</summary>
+    /// <summary>Counts sealed transactions that are old enough; unsealed ones stay queued.</summary>
     private void Ripen(SimTime now)
     {
         while (byAge.TryPeek(out Life? oldest) && oldest.At + Horizon <= now)
@@ -135,7 +132,7 @@ public sealed class TransactionTimes(StageLoads loads)
             sheet.Put(metrics[i], times.Quantile(PipelineMetrics.Probabilities[i]));
     }
 
-    /// <summary>One transaction; what has not come is null.</summary>
+    /// <summary>One transaction's latencies; null for stages not yet reached.</summary>
     private sealed class Life(TransactionId id, SimTime at)
     {
         public TransactionId Id { get; } = id;
@@ -156,28 +153,28 @@ public sealed class TransactionTimes(StageLoads loads)
     }
 }
 
-/// <summary>When a client learns how far its transaction is: it asks, waits for the answer, and asks again.</summary>
+/// <summary>Models when a polling client learns its transaction's status.</summary>
 /// <remarks>
-/// As Flow's JavaScript client does, and with it the public hourly probe of mainnet. While a final block has fewer than
-/// two receipts, an access node looks again after 0.1, 0.3 and 0.7 s before it answers; here the second receipt comes
+/// Follows Flow's JavaScript client, which mainnet's public hourly probe uses. While a finalized block has fewer than
+/// two receipts, an access node rechecks after 0.1, 0.3 and 0.7 s before it responds; here the second receipt arrives
 /// with the first.
 /// </remarks>
 public static class PollingClient
 {
-    /// <summary>From an answer to the next question (fcl: the default of fcl.tx's polling rate).</summary>
+    /// <summary>From a response to the next request (fcl: fcl.tx's default polling rate).</summary>
     private static readonly SimDuration Pause = SimDuration.FromMilliseconds(1_000);
 
-    /// <summary>A question and its answer on the line: the probe's answers come 1.04 s apart.</summary>
+    /// <summary>The round-trip time: the probe's responses arrive 1.04 s apart.</summary>
     private static readonly SimDuration Trip = SimDuration.FromMilliseconds(40);
 
     private static readonly SimDuration[] Looks =
         [SimDuration.Zero, .. new[] { 100, 300, 700 }.Select(ms => SimDuration.FromMilliseconds(ms))];
 
-    /// <summary>When it is told of a status, all times counted from the same moment.</summary>
-    /// <param name="accepted">When the client knows that its transaction was taken, and begins to ask.</param>
-    /// <param name="final">When the access node knows the transaction to be in a final block.</param>
-    /// <param name="executed">When it knows the block to be executed too.</param>
-    /// <param name="status">When it has the status in question: executed, or later.</param>
+    /// <summary>When the client learns of a status; all times share one origin.</summary>
+    /// <param name="accepted">When the client learns that its transaction was accepted, and begins polling.</param>
+    /// <param name="final">When the access node learns that the transaction is finalized.</param>
+    /// <param name="executed">When it learns that the block is executed.</param>
+    /// <param name="status">When it has the requested status: executed, or later.</param>
     public static SimDuration Told(
         SimDuration accepted, SimDuration final, SimDuration executed, SimDuration status)
     {

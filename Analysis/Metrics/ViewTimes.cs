@@ -5,11 +5,11 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>How long views take, and how they are left.</summary>
+/// <summary>View durations, local timeouts, and views ended by a TC.</summary>
 /// <remarks>
-/// The mean telescopes: each node's time between its first and last entry into a counted view, over the views
-/// between, skipped ones included. Nodes are pooled by views, so one that fell silent early weighs little. If the
-/// newest view takes longer than that when the run ends, the whole time over all views is the mean.
+/// The mean telescopes: each node's time from its first to its last measured view entry, divided by the views between,
+/// including skipped ones. Nodes are weighted by views, so one that stopped early weighs little. If the last view takes
+/// longer than that mean, the mean is the total time divided by all views.
 /// </remarks>
 public sealed class ViewTimes(ObservedCommittee committee)
 {
@@ -59,7 +59,6 @@ public sealed class ViewTimes(ObservedCommittee committee)
     /// <summary>The newest view any node entered.</summary>
     public ulong Newest { get; private set; } = committee.FirstView;
 
-    /// <summary>A node entered a view.</summary>
     public void Entered(int node, Notice.EnteredView entry, SimTime at, ViewWindow window)
     {
         Leave(node, entry.ByTc, at, window);
@@ -78,14 +77,13 @@ public sealed class ViewTimes(ObservedCommittee committee)
         firstAt[node] = at.Nanoseconds;
     }
 
-    /// <summary>A node sent a timeout object.</summary>
     public void TimedOut(int node, Message.Timeout timeout)
     {
         givenUp[node] = timeout.View.Value;
         if (timeout.Tick == 0 && timeout.View.Value >= committee.FirstCounted) localTimeouts++;
     }
 
-    /// <summary>The run is over: every node is still in a view.</summary>
+    /// <summary>At the end of the run, adds each node's current view as a censored sample.</summary>
     public void End(SimTime at)
     {
         for (int node = 0; node < view.Length; node++)
@@ -151,7 +149,7 @@ public sealed class ViewTimes(ObservedCommittee committee)
     }
 }
 
-/// <summary>What is known so far about one view; sums are over nodes.</summary>
+/// <summary>Accumulated measurements of one view; sums are over nodes.</summary>
 public struct ViewSlot
 {
     public ulong View;
@@ -205,27 +203,23 @@ public struct ViewSlot
         Offline = Entries == 0 ? null : Offline,
     };
 
-    /// <remarks>Whole microseconds halve its length in a record. Adding 0 turns -0 into 0.</remarks>
+    /// <remarks>Rounding to microseconds halves its size in a record. Adding 0 turns -0 into 0.</remarks>
     private readonly double MeanTerm(double sum) =>
         Observations == 0 ? double.NaN : Math.Round(sum / Observations * 1e6) / 1e6 + 0.0;
 
     private static double Mean(int count, long nanoseconds) =>
         count == 0 ? double.NaN : nanoseconds / (double)count / SimDuration.NanosecondsPerSecond;
 
-    /// <summary>How long nodes stayed; the first to leave are not typical, so it waits for all who entered.</summary>
+    /// <summary>Mean time in the view; NaN until every node has left, as early leavers would bias it.</summary>
     private readonly double MeanStay => Stays == Entries ? Mean(Stays, StaySum) : double.NaN;
 }
 
-/// <summary>Takes a view that has left the window.</summary>
+/// <summary>Receives a view evicted from the window.</summary>
 public delegate void ViewRetired(in ViewSlot slot);
 
-/// <summary>
-/// The newest views of a run in a ring; views leave it in ascending order, each exactly once.
-/// </summary>
-/// <remarks>
-/// What is said about a view that has left goes to a spare slot nobody reads. The ring outlasts the views a
-/// chain can stay without finality before flow-go stops proposing (FinalizationSafetyThreshold, 1000).
-/// </remarks>
+/// <summary>A ring buffer of the latest views; views are evicted in ascending order, each exactly once.</summary>
+/// <remarks>Updates to an evicted view go to an unread spare slot. The ring holds more views than a chain can go
+/// without finalization before flow-go stops proposing (FinalizationSafetyThreshold, 1000).</remarks>
 public sealed class ViewWindow
 {
     public const int DefaultCapacity = 8192;
@@ -261,7 +255,7 @@ public sealed class ViewWindow
         return ref ring[view % (ulong)ring.Length];
     }
 
-    /// <summary>Retires every view left.</summary>
+    /// <summary>Evicts all remaining views.</summary>
     public void Close()
     {
         while (oldest < end) RetireOldest();

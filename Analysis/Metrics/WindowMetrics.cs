@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>The metrics by which an upgrade study decides. They are counted within its divergence window.</summary>
+/// <summary>The decision metrics of an upgrade study, counted within its divergence window.</summary>
 public static class WindowMetrics
 {
     /// <summary>The default equivalence margin of a share.</summary>
@@ -42,7 +42,7 @@ public static class WindowMetrics
     public static readonly IReadOnlyList<MetricDefinition> All =
         [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime];
 
-    /// <summary>What decides a study that has no <c>decides</c> and no runbook.</summary>
+    /// <summary>The primary metrics of a study without <c>decides</c> or a runbook.</summary>
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
     private static MetricDefinition Share(string name, string label, string meaning) =>
