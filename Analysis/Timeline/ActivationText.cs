@@ -19,7 +19,7 @@ internal sealed class ActivationText(RunSpec spec)
                 ? $"by {Rules(active)}, which apply from {TimeText.Absolute(active.Time)}."
                 : $"by the old rules; {Rules(changes[0])} apply from {TimeText.Absolute(changes[0].Time)}.");
 
-    /// <summary>The lines of a timeline for a finalized block, if it is the first under new rules.</summary>
+    /// <summary>Timeline lines for a finalized block, if it is the first under new rules.</summary>
     public IEnumerable<string> Finalized(Block block)
     {
         for (; passed < changes.Length && block.Timestamp >= changes[passed].Time; passed++)

@@ -3,14 +3,15 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Tells of governance transactions that the version beacon contract reverts: no node reports them.</summary>
-/// <param name="protocol">The run's protocol; null in worlds without contracts.</param>
+/// <summary>Describes governance transactions that the version beacon contract reverts, which no node
+/// reports.</summary>
+/// <param name="protocol">The run's protocol; null if contracts are not modelled.</param>
 internal sealed class ContractRefusals(ProtocolSpec? protocol)
 {
     private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
     private Height final;
 
-    /// <summary>A line for each such transaction in a block that is final for the first time.</summary>
+    /// <summary>One line per reverted transaction in a newly finalized block.</summary>
     public IReadOnlyList<string> In(Notice notice)
     {
         if (notice is not Notice.Finalized { Block: var block } || block.Height <= final) return [];

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Why a view went as it did, in plain sentences; times count from its first entry.</summary>
+/// <summary>Explains a view's outcome in plain sentences; times are relative to its first entry.</summary>
 public sealed class Explanation
 {
     private readonly ViewFacts facts;
@@ -8,7 +8,7 @@ public sealed class Explanation
 
     private Explanation(ViewFacts facts) => this.facts = facts;
 
-    /// <summary>The sentences about a view, one a line.</summary>
+    /// <summary>The sentences about a view, one per line.</summary>
     public static IReadOnlyList<string> Of(ViewFacts facts)
     {
         var explanation = new Explanation(facts);
@@ -46,7 +46,8 @@ public sealed class Explanation
         _ => "The run ended before its block could be finalized.",
     };
 
-    /// <remarks>Its leader alone usually gives up too, as it waits for its own delayed proposal and the next.</remarks>
+    /// <remarks>A lone timeout is normal for the leader, which waits for its own delayed proposal and the
+    /// next.</remarks>
     private bool IsLate => facts.Reached(node => node.GaveUp, facts.Committee.WeightToTimeout) is not null;
 
     private string Cause(SimTime start)
@@ -114,7 +115,7 @@ public sealed class Explanation
             + FormattableString.Invariant($"the last of {all.Count} does at {TimeText.Since(start, all[^1].At)}."));
     }
 
-    /// <summary>How a step spread over the members: the first, two thirds of the weight, the last.</summary>
+    /// <summary>When members completed a step: the first, two thirds of the weight, the last.</summary>
     public static string Spread(ViewFacts facts, Func<NodeFacts, SimTime?> step, SimTime start)
     {
         IReadOnlyList<(int Node, SimTime At)> order = facts.InOrder(step);
@@ -125,7 +126,7 @@ public sealed class Explanation
             + $"the last at {TimeText.Since(start, order[^1].At)}";
     }
 
-    /// <summary>When a node was down or stood still; empty if it could act all through the view.</summary>
+    /// <summary>When a node was offline or paused; empty if it could act throughout the view.</summary>
     public static string Absence(ViewFacts facts, int node, SimTime start)
     {
         if (node < 0) return "";
@@ -142,12 +143,11 @@ public sealed class Explanation
     }
 }
 
-/// <summary>What is said of a view's leader and its proposal.</summary>
+/// <summary>Describes a view's leader and its proposal.</summary>
 public static class ProposalText
 {
     private const int SlowestNamed = 3;
 
-    /// <summary>The sentences.</summary>
     public static IEnumerable<string> Of(ViewFacts facts, SimTime start)
     {
         yield return Leader(facts, start);
@@ -169,7 +169,7 @@ public static class ProposalText
         foreach (string sentence in HopText.Of(facts)) yield return sentence;
     }
 
-    /// <summary>The links of most latency among some ways, as text; empty if nothing arrived.</summary>
+    /// <summary>The deliveries with the highest latency, as text; empty if nothing arrived.</summary>
     public static string Slowest(ViewFacts facts, IEnumerable<int> nodes, Func<NodeFacts, Way> way) =>
         string.Join(", ", nodes.Where(node => way(facts[node]).Latency is not null)
             .OrderByDescending(node => way(facts[node]).Latency!.Value.Nanoseconds).ThenBy(node => node)
@@ -201,7 +201,7 @@ public static class ProposalText
             : $"{who}, and never publishes it.";
     }
 
-    /// <summary>A leader that is in the view and does not build may lack the parent.</summary>
+    /// <summary>A leader that enters the view but builds no block may lack the parent.</summary>
     private static string Lacking(ViewFacts facts)
     {
         NodeFacts leader = facts[facts.Leader];
@@ -218,10 +218,9 @@ public static class ProposalText
     };
 }
 
-/// <summary>What is said of a view's votes, which in flow-go only the next leader can count.</summary>
+/// <summary>Describes a view's votes, which in flow-go only the next leader collects.</summary>
 public static class VoteText
 {
-    /// <summary>The sentences.</summary>
     public static IEnumerable<string> Of(ViewFacts facts, SimTime start)
     {
         if (facts.Published is null) yield break;
@@ -264,7 +263,7 @@ public static class VoteText
                 + $"{TimeText.Since(start, took[^1].At)}.");
     }
 
-    /// <summary>What the votes weigh that came together, and what a QC takes.</summary>
+    /// <summary>The weight of the collected votes, and the QC threshold.</summary>
     /// <remarks>The proposal is its leader's vote.</remarks>
     private static string Weighed(ViewFacts facts)
     {
@@ -275,7 +274,8 @@ public static class VoteText
             + FormattableString.Invariant($"{facts.Committee.WeightToCertify} of {facts.Committee.TotalWeight}.");
     }
 
-    /// <summary>Whose votes the next leader had not got when it had the QC, or when the first member went on.</summary>
+    /// <summary>The votes that the next leader lacked when it built the QC, or when the first member left the
+    /// view.</summary>
     private static IEnumerable<string> Missing(ViewFacts facts)
     {
         SimTime? built = facts[facts.NextLeader].BuiltQc?.At;
@@ -305,7 +305,7 @@ public static class VoteText
     }
 }
 
-/// <summary>What is said of a view's timeouts.</summary>
+/// <summary>Describes a view's timeouts.</summary>
 public static class TimeoutText
 {
     /// <summary>The sentences; none if no member timed out.</summary>
@@ -334,8 +334,8 @@ public static class TimeoutText
     }
 }
 
-/// <summary>Where the time of a certified view went: what the controller chose, what the protocol took.</summary>
-/// <remarks>It is counted from the leader's entry to the QC, which is the next leader's entry.</remarks>
+/// <summary>Splits a certified view's duration into publication delay and protocol runtime.</summary>
+/// <remarks>Measured from the leader's entry to the QC, which is the next leader's entry.</remarks>
 public static class BudgetText
 {
     /// <summary>The sentence; null if the view has no QC.</summary>

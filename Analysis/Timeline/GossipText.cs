@@ -2,7 +2,7 @@ using FlowSim.Network;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Failures of gossip in words.</summary>
+/// <summary>Describes gossip failures.</summary>
 public static class GossipText
 {
     private const double Mebibyte = 1 << 20;

@@ -6,7 +6,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>How timelines speak of nodes. A node is its index in the population; -1 is no node.</summary>
+/// <summary>Formats nodes for timelines. A node is its index in the population; -1 means none.</summary>
 internal static class NodeText
 {
     private const int MostNames = 8;
@@ -16,7 +16,7 @@ internal static class NodeText
         ? "nobody"
         : $"{directory.Spec.Nodes[node].Name} ({RegionOf(directory.Spec, node)})";
 
-    /// <summary>Names with regions; of many only the first are named.</summary>
+    /// <summary>Names with regions; long lists are truncated.</summary>
     public static string Names(this NodeDirectory directory, IReadOnlyList<int> nodes)
     {
         string names = string.Join(", ", nodes.Take(MostNames).Select(directory.Name));
@@ -38,7 +38,7 @@ internal static class NodeText
         return text.ToString();
     }
 
-    /// <summary>When a node's process stands still during a period; null if it does not.</summary>
+    /// <summary>A pause of the node's process that overlaps a period; null if none.</summary>
     public static Window? PauseOf(this NodeDirectory directory, int node, SimTime from, SimTime until)
     {
         foreach (NodeFault fault in directory.Spec.NodeFaults)
@@ -53,20 +53,20 @@ internal static class NodeText
     private static string RegionOf(RunSpec spec, int node) => spec.Network.Regions[spec.Nodes[node].Region];
 }
 
-/// <summary>Times as a reader of a run wants them, the same in every locale.</summary>
+/// <summary>Formats simulated times, independently of the locale.</summary>
 public static class TimeText
 {
     /// <summary>Time since the start of the run, to the microsecond.</summary>
     public static string Absolute(SimTime at) => Seconds(at.Nanoseconds, 1_000, "0.000000");
 
-    /// <summary>A length, to the millisecond.</summary>
+    /// <summary>A duration, to the millisecond.</summary>
     public static string Length(SimDuration length) => Seconds(length.Nanoseconds, 1_000_000, "0.000");
 
     /// <summary>Time since an instant with its sign, to the millisecond.</summary>
     public static string Since(SimTime start, SimTime at) =>
         Seconds((at - start).Nanoseconds, 1_000_000, "+0.000;-0.000;+0.000");
 
-    /// <remarks>Cut, not rounded, in whole numbers: the same digits wherever it is printed.</remarks>
+    /// <remarks>Truncates with integer arithmetic, so the digits are the same wherever it is printed.</remarks>
     private static string Seconds(long nanoseconds, long unit, string format) =>
         ((decimal)(nanoseconds / unit) * unit / SimDuration.NanosecondsPerSecond)
             .ToString(format, CultureInfo.InvariantCulture) + " s";

@@ -5,10 +5,10 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>What a node states, as a sentence without its subject, the node.</summary>
+/// <summary>Formats a node's notice as a sentence without its subject, the node.</summary>
 public static class NoticeText
 {
-    /// <summary>The view that a notice is about, which is its block's; null when it is about neither.</summary>
+    /// <summary>The view of a notice or of its block; null if it has neither.</summary>
     public static View? ViewOf(Notice notice) => notice switch
     {
         Notice.EnteredView entered => entered.View,
@@ -35,7 +35,6 @@ public static class NoticeText
         _ => null,
     };
 
-    /// <summary>What the node did.</summary>
     public static string Of(in TraceEvent entry, NodeDirectory directory) => entry.Notice switch
     {
         Notice.EnteredView entered => $"enters the view {Certificate(entered)}",
@@ -76,7 +75,7 @@ public static class NoticeText
     public static string Certificate(Notice.EnteredView entered) => FormattableString.Invariant(
         $"by the {(entered.ByTc ? "TC" : "QC")} of view {entered.View.Value - 1}");
 
-    /// <summary>A name of the code as words: InvalidQc is "invalid QC".</summary>
+    /// <summary>Splits an identifier into words: InvalidQc becomes "invalid QC".</summary>
     internal static string Words(string name)
     {
         var text = new StringBuilder();
@@ -90,11 +89,11 @@ public static class NoticeText
     }
 }
 
-/// <summary>What nodes state about transactions, execution, sealing and epochs, in words.</summary>
+/// <summary>Formats notices about transactions, execution, sealing and epochs.</summary>
 internal static class PipelineNotices
 {
     /// <summary>The sentence without its subject.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">No words exist for this kind of notice.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">This kind of notice has no text.</exception>
     public static string Of(in TraceEvent entry, NodeDirectory directory) => entry.Notice switch
     {
         Notice.OfCluster { Cluster: var cluster, Inner: var inner } =>
@@ -150,7 +149,7 @@ internal static class PipelineNotices
     private static string Id(ulong value) => FormattableString.Invariant($"{value:x16}");
 }
 
-/// <summary>What happens to a node's process, image and disk, in words.</summary>
+/// <summary>Formats notices about a node's process, image and disk.</summary>
 internal static class ProcessNotices
 {
     /// <summary>The sentence without its subject; null when the notice is about something else.</summary>
@@ -234,7 +233,7 @@ internal static class ProcessNotices
         directory.Spec.Upgrade?.Images[image].Name ?? image.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>What a finalized block changes in the protocol state, in words.</summary>
+/// <summary>Describes a finalized block's changes to the protocol state.</summary>
 internal static class StateText
 {
     public static string Of(Notice.StateChanged changed, NodeDirectory directory)
@@ -281,7 +280,7 @@ internal static class StateText
     };
 }
 
-/// <summary>What a message is, with its article.</summary>
+/// <summary>Names a message kind, with its article.</summary>
 public static class MessageText
 {
     public static string Of(MessageKind kind) => kind switch
@@ -324,10 +323,9 @@ public static class MessageText
     };
 }
 
-/// <summary>Every single thing that a run's digest takes in, as a sentence.</summary>
+/// <summary>Formats each event in a run's digest as a sentence.</summary>
 public static class DeedText
 {
-    /// <summary>Who does what.</summary>
     public static string Of(in Deed deed, NodeDirectory directory) =>
         $"{directory.Name(deed.Node)} " + deed.What switch
         {

@@ -5,8 +5,8 @@ using FlowSim.Oracles;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Writes a run as a timeline: what single nodes do, and how far the steps of each view have spread.</summary>
-/// <remarks>What nodes outside the committee do all the time is left to <see cref="NodeTimeline"/>.</remarks>
+/// <summary>Writes a run's timeline: individual node events, and each view's progress across the committee.</summary>
+/// <remarks>Routine events of nodes outside the committee appear only in <see cref="NodeTimeline"/>.</remarks>
 public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRange range) : IProbe
 {
     private readonly Milestones milestones = new(directory);
@@ -45,7 +45,8 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         or Notice.Submitted or Notice.StatusChanged or Notice.Pledged or Notice.Executed or Notice.Approved
         or Notice.ScriptAnswered or Notice.ScriptExecuted or Notice.Unanswered { Call.Contract: null };
 
-    /// <summary>What many nodes state alike is told of the first, and a full queue once a node and view.</summary>
+    /// <summary>Deduplicates notices: shared events appear for the first node only, full queues once per node and
+    /// view.</summary>
     private bool IsNews(in TraceEvent entry, View view) => entry.Notice switch
     {
         Notice.SealReady ready => told.Add((typeof(Notice.SealReady), ready.Seal.Result.Id.Value, 0)),
@@ -72,7 +73,8 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         };
     }
 
-    /// <summary>A step that every member takes in a view: what the first does, and what some have done.</summary>
+    /// <summary>The wording of a step that every member takes in a view: for the first member, and for
+    /// several.</summary>
     private (string First, string Done)? Step(Notice notice) => notice switch
     {
         Notice.EnteredView entered => ($"enter the view, {NoticeText.Certificate(entered)}; the leader is "
@@ -88,11 +90,11 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
     };
 }
 
-/// <summary>How far a step that every member takes in a view has spread.</summary>
-/// <remarks>Views long past are forgotten; what still happens in them is not told.</remarks>
+/// <summary>Tracks how much of the committee has completed each step of a view.</summary>
+/// <remarks>Old views are pruned; later events in them are not reported.</remarks>
 public sealed class Milestones(NodeDirectory directory)
 {
-    /// <summary>What is said of the first member.</summary>
+    /// <summary>The result for the first member.</summary>
     public const string First = "first";
 
     private const ulong Remembered = 200;
@@ -102,7 +104,8 @@ public sealed class Milestones(NodeDirectory directory)
     private ulong highest;
     private ulong forgotten;
 
-    /// <summary>Counts a member's step once; says which members have taken it now; null if that is no news.</summary>
+    /// <summary>Counts a member's step once. Describes who has now completed it; null unless that is a
+    /// milestone.</summary>
     public string? Count(Notice step, View view, int member)
     {
         if (view.Value < forgotten || directory.CommitteeAt(view) is not { } committee) return null;
@@ -146,7 +149,7 @@ public sealed class Milestones(NodeDirectory directory)
     }
 }
 
-/// <summary>Writes a run as one node lives it: all it states, and every message from and to it.</summary>
+/// <summary>Writes one node's timeline: its notices, and the messages from and to it.</summary>
 public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewRange range, int node) : INetworkProbe
 {
     /// <summary>The gossip paths of the messages that are in flight to the node, by sender and key.</summary>
@@ -195,7 +198,7 @@ public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewR
         return paths.Remove(key, out GossipPath? path) ? path : null;
     }
 
-    /// <summary>A message's view; synchronisation belongs to whatever view the run has reached.</summary>
+    /// <summary>A message's view; sync messages belong to the run's current view.</summary>
     private View ViewOf(Message message) => message switch
     {
         Message.Proposal proposal => proposal.Block.View,

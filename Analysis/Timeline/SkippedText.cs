@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>A skipped operator action in words.</summary>
+/// <summary>Describes a skipped operator action.</summary>
 internal static class SkippedText
 {
     /// <summary>The sentence without its subject, the node.</summary>

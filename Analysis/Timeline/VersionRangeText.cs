@@ -10,7 +10,6 @@ internal sealed class VersionRangeText(RunSpec spec)
     private readonly SealedBeacons beacons = new();
     private Height final;
 
-    /// <summary>A block is finalized at some node.</summary>
     public void Finalized(Block block)
     {
         if (initial is null || block.Height <= final || block.Payload is not Payload.Main payload) return;

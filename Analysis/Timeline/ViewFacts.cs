@@ -3,13 +3,13 @@ using FlowSim.Oracles;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>What became of a view.</summary>
+/// <summary>The outcome of a view.</summary>
 public enum ViewFate : byte
 {
-    /// <summary>The run ended before finality reached it.</summary>
+    /// <summary>The run ended before finalization reached it.</summary>
     Undecided,
 
-    /// <summary>Its block is final.</summary>
+    /// <summary>Its block is finalized.</summary>
     Final,
 
     /// <summary>It had a block, which is not on the finalized chain.</summary>
@@ -19,7 +19,7 @@ public enum ViewFate : byte
     NoBlock,
 }
 
-/// <summary>All that is known of one view.</summary>
+/// <summary>Everything observed about one view.</summary>
 public sealed class ViewFacts
 {
     private readonly NodeFacts[] nodes;
@@ -39,34 +39,34 @@ public sealed class ViewFacts
 
     internal VersionRangeText Versions { get; }
 
-    /// <summary>Who may vote in the view; known once a member has entered it.</summary>
+    /// <summary>The view's committee; known once a member has entered the view.</summary>
     public Committee Committee => Directory.CommitteeAt(View)
         ?? throw new InvalidOperationException($"No epoch with view {View} is committed.");
 
-    /// <summary>Indexes of those who may, ascending.</summary>
+    /// <summary>The members' node indexes, ascending.</summary>
     public IEnumerable<int> Members => Enumerable.Range(0, nodes.Length).Where(IsMember);
 
-    /// <summary>Who leads the view; -1 as long as no epoch with it is committed.</summary>
+    /// <summary>The view's leader; -1 until its epoch is committed.</summary>
     public int Leader => LeaderOf(View);
 
-    /// <summary>Who leads the next view and so gets the votes; -1 as long as no epoch with it is committed.</summary>
+    /// <summary>The next view's leader, which collects the votes; -1 until its epoch is committed.</summary>
     public int NextLeader =>
         Built is { Block: var block } ? Directory.LeaderAfter(block)?.Index ?? -1 : LeaderOf(View.Next);
 
     public NodeFacts this[int node] => nodes[node];
 
-    /// <summary>The leader's block, when it was built, and when the controller wanted it published.</summary>
+    /// <summary>The leader's block, its build time, and the controller's target publication time.</summary>
     public (SimTime At, Block Block, SimTime Target)? Built { get; set; }
 
     public (SimTime At, SimTime Ready)? Published { get; set; }
 
-    /// <summary>When the first QC of the view was assembled, by whom and of how many votes.</summary>
+    /// <summary>When the view's first QC was assembled, by which node and from how many votes.</summary>
     public (SimTime At, int By, int Votes)? Qc { get; set; }
 
     /// <summary>The first known block of a later view that carries the view's QC.</summary>
     public (SimTime At, Block Block)? Child { get; set; }
 
-    /// <summary>The block above the view that was finalized without the view's own block.</summary>
+    /// <summary>The later block that was finalized without this view's block.</summary>
     public Block? FinalInstead { get; set; }
 
     public bool HasTwoBlocks { get; set; }
@@ -92,8 +92,7 @@ public sealed class ViewFacts
     /// <summary>When the first member entered a later view.</summary>
     public SimTime? End => First(node => node.Left)?.At;
 
-    /// <summary>Whether members timed out, and waited as long again without getting anywhere until the run ended.
-    /// </summary>
+    /// <summary>Whether a member timed out, and was still in the view after as long again when the run ended.</summary>
     public bool IsStuck => Members.Select(node => nodes[node]).Any(node => node is
     {
         Left: null, Entered: { } entered,
@@ -141,8 +140,8 @@ public sealed class ViewFacts
     private int LeaderOf(View view) => Directory.LeaderOf(view)?.Index ?? -1;
 }
 
-/// <summary>What one member did in one view, and what became of the messages it was sent or sent.</summary>
-/// <remarks>Null is: it never happened.</remarks>
+/// <summary>One member's steps in one view, and the delivery of its messages.</summary>
+/// <remarks>Null means that it never happened.</remarks>
 public sealed class NodeFacts
 {
     private readonly List<(SimTime From, SimTime Until)> down = [(SimTime.Zero, SimTime.Never)];
@@ -156,33 +155,33 @@ public sealed class NodeFacts
 
     public bool LeftByTc { get; set; }
 
-    /// <summary>When the view's block joined its tree.</summary>
+    /// <summary>When it incorporated the view's block.</summary>
     public SimTime? Incorporated { get; set; }
 
     public SimTime? Voted { get; set; }
 
     public SimTime? GaveUp { get; set; }
 
-    /// <summary>The newest QC it knew when it gave up.</summary>
+    /// <summary>The view of its newest QC when it timed out.</summary>
     public View KnewWhenGivingUp { get; set; }
 
-    /// <summary>When it had taken timeout objects of more than a third of the weight.</summary>
+    /// <summary>When it had processed timeout objects from more than a third of the weight.</summary>
     public SimTime? PartialTc { get; set; }
 
-    /// <summary>The weight of the timeout objects that it had taken in the end.</summary>
+    /// <summary>The total weight of the timeout objects that it processed.</summary>
     public ulong TimeoutWeight { get; set; }
 
     public SimTime? Tc { get; set; }
 
     public SimTime? Finalized { get; set; }
 
-    /// <summary>The way of the view's proposal to it.</summary>
+    /// <summary>The delivery of the view's proposal to it.</summary>
     public Way Proposal { get; } = new();
 
-    /// <summary>The way of its vote to the next leader.</summary>
+    /// <summary>The delivery of its vote to the next leader.</summary>
     public Way Vote { get; } = new();
 
-    /// <summary>The way of its vote to the view's own leader, under <c>broadcast-qc</c>.</summary>
+    /// <summary>The delivery of its vote to the view's own leader, under <c>broadcast-qc</c>.</summary>
     internal Way VoteToLeader { get; } = new();
 
     /// <summary>When it built the view's QC, and from how many votes.</summary>
@@ -191,16 +190,14 @@ public sealed class NodeFacts
     /// <summary>When it had checked the QC that the leader broadcast.</summary>
     internal SimTime? TookQc { get; set; }
 
-    /// <summary>The process is up.</summary>
     public void Started(SimTime at)
     {
         if (down[^1].Until == SimTime.Never) down[^1] = (down[^1].From, at);
     }
 
-    /// <summary>The process is down.</summary>
     public void Stopped(SimTime at) => down.Add((at, SimTime.Never));
 
-    /// <summary>Its last absence that overlaps a period; null if there is none.</summary>
+    /// <summary>Its last downtime that overlaps a period; null if there is none.</summary>
     public (SimTime From, SimTime Until)? DownDuring(SimTime from, SimTime until)
     {
         for (int i = down.Count - 1; i >= 0; i--)
@@ -212,12 +209,12 @@ public sealed class NodeFacts
     }
 }
 
-/// <summary>The way of a message to one receiver.</summary>
+/// <summary>The delivery of a message to one receiver.</summary>
 public sealed class Way
 {
     public SimTime? Sent { get; set; }
 
-    /// <summary>When it arrives; null if it is lost or its receiver is down.</summary>
+    /// <summary>When it arrives; null if it is lost or its receiver is offline.</summary>
     public SimTime? Arrival { get; set; }
 
     public SimTime? Taken { get; set; }
@@ -227,6 +224,6 @@ public sealed class Way
     /// <summary>Its path through the gossip mesh; null if it was sent directly.</summary>
     public Network.GossipPath? Path { get; set; }
 
-    /// <summary>Time on the way; null if it never got there.</summary>
+    /// <summary>Time in transit; null if it never arrived.</summary>
     public SimDuration? Latency => IsLost ? null : Arrival - Sent;
 }

@@ -3,7 +3,7 @@ using FlowSim.Oracles;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Collects the facts of one view while a run goes by.</summary>
+/// <summary>Collects the facts of one view during a run.</summary>
 public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkProbe
 {
     private readonly SignerSet[] gaveUp = System.Array.ConvertAll(
@@ -81,7 +81,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
         facts.LeftByTc = entered.ByTc;
     }
 
-    /// <summary>A node does not state that it enters the view in which it begins.</summary>
+    /// <summary>A node emits no notice for entering the view in which it starts.</summary>
     private void BeginsIn(View first, NodeFacts facts, SimTime at)
     {
         if (first == view) facts.Entered ??= at;
@@ -158,9 +158,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
     }
 }
 
-/// <summary>The views that a reader asked for.</summary>
-/// <param name="First">The first.</param>
-/// <param name="Last">The last.</param>
+/// <summary>An inclusive range of views to report.</summary>
 public sealed record ViewRange(View First, View Last)
 {
     /// <summary>All views of any run.</summary>
