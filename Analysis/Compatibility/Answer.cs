@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-// All of this file is replaced by the Statement that ResultText.Of makes of a ScenarioResult.
+// This whole file is superseded by the Statement that ResultText.Of builds from a ScenarioResult.
 
 /// <summary>The sentences of a study's <see cref="Statement"/>, without its failures and tables.</summary>
 /// <param name="Sentences">The answer, then its details; none if the scenario has no primary metric or limit.</param>
@@ -16,7 +16,6 @@ public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
     /// <summary>The same as lines of text.</summary>
     public IEnumerable<string> Lines => Against is null ? Sentences : [.. Sentences, Against];
 
-    /// <summary>The answer of a judged study.</summary>
     public static Answer Of(JudgedStudy judged)
     {
         if (judged is { Decisive: 0, Shortlist: null }) return new Answer([], null);
@@ -43,7 +42,7 @@ public static class RankingText
                 .Sentences[0];
 }
 
-/// <summary>How the sets of a scenario relate to its limits.</summary>
+/// <summary>Describes whether a scenario's sets meet its limits.</summary>
 public static class ShortlistText
 {
     /// <summary>The decision between the sets that meet the limits.</summary>
@@ -55,11 +54,9 @@ public static class ShortlistText
     public static string Reason(SetStanding set, bool isShort) => LimitText.Cell(set, isShort);
 }
 
-/// <summary>The statement of a search whose sets are known by name only.</summary>
+/// <summary>The result text of a parameter search whose sets are known by name only.</summary>
 public static class TuneAnswer
 {
-    /// <summary>The answer.</summary>
-    /// <param name="study">The study.</param>
     public static Answer Of(TuneStudy study)
     {
         Statement statement = StatementOf(study);
@@ -77,7 +74,7 @@ public static class TuneAnswer
         ResultText.Of(TuneStudy.OfNames(study.Worlds[0].Judged));
 }
 
-/// <summary>What a map says before its table.</summary>
+/// <summary>The summary sentence above a map's table.</summary>
 public static class MapAnswer
 {
     /// <summary>The first sentence of the map's statement.</summary>
@@ -108,7 +105,7 @@ public static partial class AnswerTable
 {
     /// <summary>The first table of the study's statement.</summary>
     /// <param name="judged">The study.</param>
-    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
+    /// <param name="named">Metrics that the scenario names besides its primary metrics.</param>
     public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>
         ResultTables.Of(SetEvaluation.Of(judged, named), isShort: true)[0];
 }

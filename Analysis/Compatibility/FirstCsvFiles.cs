@@ -8,9 +8,9 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The CSV files as the first release wrote them: names were codes, nodes and images numbers, and every
-/// figure was a plain number, also where the end of the run left a bound only.</summary>
-/// <param name="nodes">The scenario's nodes, in the order of their numbers.</param>
+/// <summary>The first release's CSV format: names were codes, nodes and images were indexes, and every value was a
+/// plain number, even if censored.</summary>
+/// <param name="nodes">The scenario's nodes, in index order.</param>
 /// <param name="images">Its images, likewise.</param>
 public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<string> images) : CsvFiles
 {
@@ -103,7 +103,7 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
             row.Score.Conditions.Select(condition => $"{condition.Case}: {Then(condition.Outcome)}")))]),
         GridCsv.Rows(grid));
 
-    /// <summary>Columns of today that were the same then, but for some.</summary>
+    /// <summary>The current columns, with some replaced by their first-release versions.</summary>
     private static IReadOnlyList<Column<TRow>> But<TRow>(
         IEnumerable<Column<TRow>> columns, IReadOnlyList<Column<TRow>> others) =>
     [
@@ -111,7 +111,7 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
             string.Equals(other.Name, column.Name, StringComparison.Ordinal)) ?? column),
     ];
 
-    /// <summary>What a comparison said of the mean difference; empty for the baseline.</summary>
+    /// <summary>The columns of a paired mean difference; empty for the baseline.</summary>
     private static string[] Difference(JudgedMetric metric, Judged? other)
     {
         if (other is null) return [.. Enumerable.Repeat("", 10)];

@@ -7,16 +7,16 @@ namespace FlowSim.Analysis.Report;
 // Replaced by the tables of ResultText.Of.
 public static partial class GridTables
 {
-    /// <summary>More strategies do not fit beside each other on a terminal.</summary>
+    /// <summary>More strategies do not fit side by side on a terminal.</summary>
     private const int MostAcross = 4;
 
-    /// <summary>What a terminal shows: the scoreboard, or else who comes to a wrong result.</summary>
+    /// <summary>The terminal's table: the scoreboard, or else the starts with incorrect results.</summary>
     public static SummaryTable Headline(GridStudy grid) =>
         grid.Scoreboard.Count == 0 ? Manifest(grid, grid.Sensitivities[0])
         : grid.Strategies.Count > MostAcross ? ScoresByNumber(grid)
         : Scores(grid);
 
-    /// <summary>A line per strategy; criteria have numbers, as their names do not fit beside each other.</summary>
+    /// <summary>One row per strategy; criteria are numbered, as their names do not fit side by side.</summary>
     private static SummaryTable ScoresByNumber(GridStudy grid)
     {
         string[] criteria = [.. grid.Scoreboard.Select(score => score.Criterion).Distinct(StringComparer.Ordinal)];
@@ -43,11 +43,11 @@ public static partial class GridTables
 }
 
 // Replaced by ResultText.Of.
-/// <summary>What a grid says of its strategies, before any table: by what they differ in first.</summary>
-/// <remarks>It counts what happened and tests nothing; intervals are in the tables.</remarks>
+/// <summary>Summarizes a grid's strategies before its tables, differences first.</summary>
+/// <remarks>Descriptive only, without significance tests; confidence intervals are in the tables.</remarks>
 public static class GridAnswer
 {
-    /// <summary>A sentence for the scoreboard, for wrong results and for the time until all was normal again.</summary>
+    /// <summary>One sentence each for the scoreboard, incorrect results and recovery time.</summary>
     public static IReadOnlyList<string> Of(GridStudy grid)
     {
         (string Text, bool IsAlike)?[] all =
@@ -88,11 +88,11 @@ public static class GridAnswer
     private static int Met(GridStudy grid, string strategy) =>
         grid.Scoreboard.Count(score => IsOf(score.Strategy, strategy) && score.Verdict is "met");
 
-    /// <remarks>Cases and not starts: strategies differ in how many starts each case has.</remarks>
+    /// <remarks>Counts cases, not starts: strategies differ in how many starts each case has.</remarks>
     private static int Wrong(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Manifest?.Value > 0);
 
-    /// <remarks>A case without the starts that it is about says nothing of the strategy.</remarks>
+    /// <remarks>A case without relevant starts says nothing about the strategy.</remarks>
     private static int WithStarts(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Starts > 0);
 

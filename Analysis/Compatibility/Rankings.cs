@@ -13,9 +13,9 @@ public sealed partial record JudgedStudy
         return IsIt(Study.Sets[0]) ? this : Of([.. Runs.OrderBy(run => IsIt(run.Key.Set) ? 0 : 1)], Criteria);
     }
 
-    /// <summary>The set that is ahead by the metric that decides first, and whether no other is shown to be as good, or
-    /// all that may be are shown to be equal; null if
-    /// that has no good direction or fewer than two sets can be held against each other.</summary>
+    /// <summary>The leading set by the first primary metric, and whether every other set is significantly worse or all
+    /// contenders are equivalent; null if that metric has no preferred direction or fewer than two sets are
+    /// comparable.</summary>
     public (SetFigure Set, bool IsShown)? Ahead
     {
         get
@@ -31,17 +31,17 @@ public sealed partial record JudgedStudy
 // Replaced by Decision.Leader and Decision.Ranking.
 public sealed partial record Shortlist
 {
-    /// <summary>Those within the limits, best first; null if there is none, or no good direction.</summary>
+    /// <summary>The sets within the limits, best first; null if there are none, or no preferred direction.</summary>
     public Ranking? Order => Kept is null ? null : Ranking.Of(Kept, Kept.Metrics[0]);
 
-    /// <summary>The best of them so far; null if there is none.</summary>
+    /// <summary>The best of them by point estimate; null if none.</summary>
     public SetFigure? Ahead => Order is { Groups.Count: > 0 } order ? order.Front(Metric.Criterion)[0] : null;
 }
 
 // Replaced by RobustnessResult.WorstCases.
 public sealed partial record RobustnessStudy
 {
-    /// <summary>By how much a set is at most behind another in one world, so far.</summary>
+    /// <summary>A set's largest deficit to another set in any model variant, by point estimate.</summary>
     public double FarthestBehind(SetInWorlds set)
     {
         int sign = Metric.Criterion.IsHigherGood is true ? -1 : 1;
@@ -55,29 +55,28 @@ public sealed partial record RobustnessStudy
 }
 
 // Replaced by Decision.Ranking.
-/// <summary>Sets in the order that verdicts show by one metric, the best first.</summary>
-/// <remarks>Every set of a group is shown to be better than every set of a later group. Within a group some pair is
-/// open.</remarks>
-/// <param name="Groups">The groups.</param>
-/// <param name="LeftOut">Sets without a place: a chain that stopped is not fast, whatever its figures say, and a set
-/// that lacks runs may lack its worst.</param>
+/// <summary>Sets ranked by their verdicts on one metric, best first.</summary>
+/// <remarks>Every set of a group is significantly better than every set of a later group. Within a group, some pair is
+/// unordered.</remarks>
+/// <param name="LeftOut">Unranked sets: a halted chain is not fast, whatever its metrics say, and a set with missing
+/// runs may lack its worst.</param>
 public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<SetFigure> LeftOut)
 {
-    /// <summary>The sets of the first group, the best so far first.</summary>
+    /// <summary>The first group's sets, best point estimate first.</summary>
     public IReadOnlyList<SetFigure> Front(Criterion criterion)
     {
         int sign = criterion.IsHigherGood is true ? -1 : 1;
         return [.. Groups[0].Sets.OrderBy(set => sign * criterion.Compared(new(set.Estimate!.Value)).Value)];
     }
 
-    /// <summary>The order by a metric that decides; null if it has no good direction.</summary>
+    /// <summary>The ranking by a primary metric; null if it has no preferred direction.</summary>
     public static Ranking? Of(JudgedStudy judged, JudgedMetric metric)
     {
         if (metric.Criterion.IsHigherGood is null) return null;
         SetFigure[] sets = [metric.Baseline, .. metric.Others.Select(other => other.Figure)];
         int[] ranked = [.. Enumerable.Range(0, sets.Length).Where(set => judged.Broken[set].All == 0
             && sets[set].Runs == judged.Study.Seeds && sets[set].Estimate is not null)];
-        // A set of an earlier group beats all of the later ones, so that this order never takes groups apart.
+        // A set of an earlier group beats all later sets, so this order keeps groups contiguous.
         int[] order = [.. ranked.OrderBy(set => ranked.Sum(other => metric.Lead(other, set)))];
         List<RankedGroup> groups = [];
         int from = 0;
@@ -101,9 +100,9 @@ public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<Se
     }
 }
 
-/// <summary>Sets that are shown in no order as a whole.</summary>
-/// <param name="Sets">The sets; one has a place of its own.</param>
-/// <param name="Claims">What is shown of each pair.</param>
-/// <param name="Shown">Pairs of which the first is shown to be better.</param>
+/// <summary>A tier of sets that the verdicts cannot rank completely.</summary>
+/// <param name="Sets">The sets; a single set has its own rank.</param>
+/// <param name="Claims">Each pair's verdict.</param>
+/// <param name="Shown">Pairs whose first set is significantly better.</param>
 public sealed record RankedGroup(
     IReadOnlyList<SetFigure> Sets, IReadOnlyList<Claim> Claims, IReadOnlyList<(string Better, string Worse)> Shown);

@@ -18,9 +18,8 @@ public sealed partial record PageScenario
 // Replaced by the overload that takes a TuneResult.
 public sealed partial record Trades
 {
-    /// <summary>The sets that a search found; null if only one metric decides, which trades nothing.</summary>
-    /// <param name="study">The sets.</param>
-    /// <param name="told">What a set is.</param>
+    /// <summary>The trade-offs between the sets that a search found; null with only one primary metric.</summary>
+    /// <param name="told">Describes a set, given its name.</param>
     public static Trades? Of(TuneStudy study, Func<string, string> told) =>
         Of(study.Worlds[0].Judged, TuneStudy.OfNames(study.Worlds[0].Judged).Tune!, told);
 }

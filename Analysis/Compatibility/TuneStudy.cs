@@ -4,19 +4,19 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Sets that a search found beside the one that they may replace, by everything that decides.</summary>
+/// <summary>A parameter search's result: the sets found, compared with the baseline on all primary metrics.</summary>
 /// <remarks>A released view of <see cref="TuneResult"/>, which commands use instead.</remarks>
-/// <param name="Worlds">The sets in calm, and under each condition.</param>
-/// <param name="Sets">The sets; the first is the one that may be replaced.</param>
+/// <param name="Worlds">The results in the base case and under each condition.</param>
+/// <param name="Sets">The sets; the first is the baseline.</param>
 public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<FoundSet> Sets)
 {
-    /// <summary>The set that is there already.</summary>
+    /// <summary>The baseline set.</summary>
     public FoundSet Home => Sets[0];
 
-    /// <summary>The recommended set; today's if no change is recommended.</summary>
+    /// <summary>The recommended set; the baseline if no change is recommended.</summary>
     public FoundSet ToTake => Advised(TuneAdvice.Change) ?? Home;
 
-    /// <summary>The set that is ahead of today's without a significant verdict; null if there is none.</summary>
+    /// <summary>The set that leads the baseline without a significant verdict; null if there is none.</summary>
     public FoundSet? Candidate => Advised(TuneAdvice.Inconclusive);
 
     /// <summary>Compares the sets.</summary>
@@ -59,7 +59,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
             ? Sets.FirstOrDefault(set => set.Set.Equals(choice.Set, StringComparison.Ordinal))
             : null;
 
-    /// <summary>A set's value, the less the better; null if it was not measured.</summary>
+    /// <summary>A set's value, signed so that lower is better; null if not measured.</summary>
     private static double? Figure(JudgedStudy judged, JudgedMetric metric, string set) =>
         judged.FigureOf(metric, set)?.Estimate is { } estimate
             ? (metric.Criterion.IsHigherGood is true ? -1 : 1) * metric.Criterion.Compared(estimate.Value).Value
@@ -76,44 +76,42 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
                 - there.Study.Sets.Select(other => Figure(there, metric, other)).Min()) / metric.Margin ?? 0).Sum();
 }
 
-/// <summary>A set that a search found, or the one that it may replace.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="IsOut">Whether it breaks a limit, or chains stop with it that go on without.</param>
-/// <param name="BeatenBy">A set that is better somewhere and nowhere worse; null for none.</param>
-/// <param name="Better">Where it is shown to be better than the set that is there already.</param>
-/// <param name="Worse">Where it is worse, be it only so far.</param>
-/// <param name="Behind">By how many margins it is behind the best so far, in all together.</param>
+/// <summary>A candidate set from a parameter search, or the baseline.</summary>
+/// <param name="IsOut">Whether it breaks a limit, or halts chains that otherwise stay live.</param>
+/// <param name="BeatenBy">A set that dominates it (better somewhere, nowhere worse); null for none.</param>
+/// <param name="Better">Where it is significantly better than the baseline.</param>
+/// <param name="Worse">Where it is worse, even if not significantly.</param>
+/// <param name="Behind">Its total deficit to the best point estimates, in equivalence margins.</param>
 public sealed record FoundSet(string Set, bool IsOut, string? BeatenBy, IReadOnlyList<AimThere> Better,
     IReadOnlyList<AimThere> Worse, double Behind)
 {
-    /// <summary>Whether it keeps to the limits, and no other set is better in some and worse in nothing.</summary>
+    /// <summary>Whether it meets the limits and is Pareto-optimal.</summary>
     public bool IsOpen => !IsOut && BeatenBy is null;
 
-    /// <summary>Where it is better than the set that is there already by more than what counts as equal, but not shown
-    /// to be.</summary>
+    /// <summary>Where it leads the baseline by more than the equivalence margin, but not significantly.</summary>
     public IReadOnlyList<AimThere> Ahead { get; init; } = [];
 
     /// <summary>Where single runs break a limit.</summary>
     public IReadOnlyList<RareBreach> Rare { get; init; } = [];
 
-    /// <summary>What a single step in one parameter changes at worst; null if none was tried.</summary>
+    /// <summary>The worst effect of one step in one parameter; null if none was tried.</summary>
     public StepOff? Step { get; init; }
 
-    /// <summary>The set in worlds in which an assumption is otherwise; null if none was tried.</summary>
+    /// <summary>The set's results under varied model assumptions; null if none was tried.</summary>
     public SetInWorlds? Elsewhere { get; init; }
 }
 
-/// <summary>Something that decides, in calm or under a condition.</summary>
+/// <summary>An objective: a primary metric in the base case or under a condition.</summary>
 public sealed record AimThere(MetricDefinition Metric, string Condition)
 {
-    /// <summary>Whether it is shown, and not only so far so.</summary>
+    /// <summary>Whether the difference is significant.</summary>
     public bool IsShown { get; init; } = true;
 }
 
-/// <summary>A step in one parameter, and what it changes.</summary>
+/// <summary>Local sensitivity: the effect of one step in one parameter.</summary>
 /// <param name="Change">The step, for instance <c>KI 0.1</c>.</param>
-/// <param name="Metric">By which metric it changes the most.</param>
+/// <param name="Metric">The most affected metric.</param>
 /// <param name="By">How much worse the set gets, in the metric's unit.</param>
-/// <param name="Margins">The same in margins.</param>
+/// <param name="Margins">The same in equivalence margins.</param>
 /// <param name="IsOut">Whether the set then breaks a limit in most runs.</param>
 public sealed record StepOff(string Change, MetricDefinition Metric, double By, double Margins, bool IsOut);
