@@ -6,15 +6,12 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>What people wait for: <c>run</c> of a file of <c>new</c>, from the start of a process to its report.
-/// </summary>
-/// <param name="plan">How much to do.</param>
-/// <param name="cancel">Gives up.</param>
+/// <summary>End-to-end benchmark: <c>run</c> on a template of <c>new</c>, from process start to report.</summary>
 public sealed class Answers(BenchPlan plan, CancellationToken cancel)
 {
-    /// <summary>Measures each file with a new process each time, in turn.</summary>
+    /// <summary>Measures the files in turn, each time in a new process.</summary>
     /// <exception cref="WorkerLostException">A process ended.</exception>
-    /// <exception cref="WorkFailedException">There was no answer.</exception>
+    /// <exception cref="WorkFailedException">The run failed.</exception>
     public BenchTable Table()
     {
         (string File, List<double> Seconds)[] files = [.. plan.AnswerFiles.Select(file => (file, new List<double>()))];
@@ -50,11 +47,11 @@ public sealed class Answers(BenchPlan plan, CancellationToken cancel)
     }
 }
 
-/// <summary>Answers as work: a piece is a scenario file in a folder that whoever asks clears away.</summary>
-/// <param name="order">Says how many seeds of each set are run; nothing for all.</param>
+/// <summary>Worker task for end-to-end runs: each item is a scenario file in a folder that the caller
+/// deletes.</summary>
+/// <param name="order">The number of seeds per set; empty for all.</param>
 public sealed class AnswerWork(WorkOrder order) : IWork
 {
-    /// <summary>The kind of this work.</summary>
     public const string Kind = "answers";
 
     public string Do(string piece, CancellationToken cancel)

@@ -5,11 +5,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>All measurements on one thread.</summary>
-/// <remarks>Every figure is taken once per repeat, so that a slow spell of the machine hits all alike.</remarks>
-/// <param name="plan">How much to do.</param>
-/// <param name="tell">Told what is measured now.</param>
-/// <param name="cancel">Gives up.</param>
+/// <summary>The single-threaded benchmarks.</summary>
+/// <remarks>Repeats are interleaved, so that a temporary slowdown of the machine affects all values equally.</remarks>
+/// <param name="tell">Receives progress messages.</param>
 public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken cancel)
 {
     private const int MemoryNodes = 64;
@@ -219,9 +217,7 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
     private readonly record struct Point(Setup Setup, int Nodes, bool IsWatched);
 }
 
-/// <summary>What whole networks cost: all five roles with transactions, oracles on.</summary>
-/// <param name="plan">How much to do.</param>
-/// <param name="cancel">Gives up.</param>
+/// <summary>Benchmarks whole networks: all five roles with transactions, oracles on.</summary>
 public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
 {
     private const int LargestKinds = 5;
@@ -229,7 +225,7 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
 
     private readonly List<string> notes = [];
 
-    /// <summary>Measures every world at two lengths, so that what grows with simulated time shows.</summary>
+    /// <summary>Measures each profile at two run lengths, to expose growth with simulated time.</summary>
     public BenchTable Table()
     {
         // Without this, the first row would include compiling the four other roles.
@@ -273,7 +269,7 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
         ];
     }
 
-    /// <summary>The kinds that make most of the messages.</summary>
+    /// <summary>The most frequent message kinds.</summary>
     private static string Mix(RunCost run) => string.Join(", ",
         Enum.GetValues<MessageKind>().OrderByDescending(kind => run.ByKind[(int)kind]).Take(LargestKinds)
             .Select(kind => string.Create(CultureInfo.InvariantCulture,
@@ -299,14 +295,14 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
         Spread.Of(runs.Select(figure));
 }
 
-/// <summary>The engine with nothing around it: one event is taken, one is put in (the HOLD model).</summary>
+/// <summary>Event queue benchmark: one dequeue and one enqueue per event (the HOLD model).</summary>
 public static class HoldLoop
 {
     private const long MeanDelay = 100 * SimDuration.NanosecondsPerMillisecond;
 
     /// <summary>Events per CPU-second of the timing wheel.</summary>
-    /// <param name="pending">Events in the queue all the time.</param>
-    /// <param name="events">Events to take; delays are exponential with a mean of 100 ms.</param>
+    /// <param name="pending">The constant queue length.</param>
+    /// <param name="events">Events to dequeue; delays are exponential with a mean of 100 ms.</param>
     /// <param name="seed">Decides the delays.</param>
     public static double EventsPerSecond(int pending, long events, ulong seed)
     {

@@ -5,11 +5,11 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>What the user asked of <c>flowsim bench</c>.</summary>
-/// <param name="IsQuick">Only show that it works.</param>
-/// <param name="WithWeek">Run a week of mainnet whole.</param>
+/// <summary>The options of <c>flowsim bench</c>.</summary>
+/// <param name="IsQuick">Run only a smoke test.</param>
+/// <param name="WithWeek">Simulate a full week of mainnet.</param>
 /// <param name="WithParallel">Compare one worker with two.</param>
-/// <param name="Json">Where the figures go besides, or null.</param>
+/// <param name="Json">The JSON report's path, or null.</param>
 public sealed record BenchOptions(bool IsQuick, bool WithWeek, bool WithParallel, string? Json)
 {
     /// <summary>Use long runs and repeat every measurement.</summary>
@@ -20,7 +20,7 @@ public sealed record BenchOptions(bool IsQuick, bool WithWeek, bool WithParallel
 internal sealed record BenchReport(
     Machine Machine, IReadOnlyList<string> Method, bool IsQuick, IReadOnlyList<BenchTable> Sections, bool IsFull);
 
-/// <remarks>A cell of a table is a text, a whole number or a spread.</remarks>
+/// <remarks>A table cell is a string, an integer or a spread.</remarks>
 [JsonSourceGenerationOptions(
     WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(BenchReport))]
@@ -30,8 +30,8 @@ internal sealed record BenchReport(
 [JsonSerializable(typeof(Spread))]
 internal sealed partial class BenchJson : JsonSerializerContext;
 
-/// <summary>The verb <c>bench</c>: the speed of FlowSim with the method, so that others can repeat it.</summary>
-/// <param name="options">What was asked.</param>
+/// <summary>The <c>bench</c> command: reports FlowSim's speed and the method, so that others can reproduce
+/// it.</summary>
 /// <param name="output">Gets the report.</param>
 /// <param name="error">Gets progress.</param>
 public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWriter error)
@@ -51,7 +51,7 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
 
     /// <summary>Measures and reports.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">The JSON file has no place; nothing was measured.</exception>
+    /// <exception cref="ScenarioException">The JSON file is not writable; nothing was measured.</exception>
     public int Run(CancellationToken cancel)
     {
         if (options.IsQuick && options.IsFull)
@@ -82,18 +82,19 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
     private void Tell(string stage) => error.Write($"bench: {stage}\n");
 }
 
-/// <summary>How much a benchmark does: what is measured is the same, only shorter in a smoke test.</summary>
-/// <param name="Sizes">Committees without faults.</param>
-/// <param name="OfflineSizes">Committees with a share of nodes off; each lost view costs the square of these.</param>
-/// <param name="ShippedSizes">Committees without faults and with the timeout as shipped.</param>
-/// <param name="Repeats">Measurements of each figure, each under a seed of its own.</param>
-/// <param name="Messages">Deliveries a measurement aims at; views follow from it.</param>
-/// <param name="FewestViews">Views of a measurement at least.</param>
+/// <summary>A benchmark's sizes and lengths; a smoke test measures the same things with shorter runs.</summary>
+/// <param name="Sizes">Committee sizes without faults.</param>
+/// <param name="OfflineSizes">Committee sizes with offline nodes; a failed view's cost is quadratic in the
+/// size.</param>
+/// <param name="ShippedSizes">Committee sizes without faults, with flow-go's default timeout.</param>
+/// <param name="Repeats">Measurements per value, each with its own seed.</param>
+/// <param name="Messages">Target deliveries per measurement; determines the views.</param>
+/// <param name="FewestViews">Minimum views per measurement.</param>
 /// <param name="MemoryViews">Views of the shorter of the two runs whose memory is compared.</param>
 /// <param name="WeekViews">Views of mainnet from which its week is extrapolated.</param>
-/// <param name="HoldEvents">Events of the bare loop.</param>
+/// <param name="HoldEvents">Events of the queue-only loop.</param>
 /// <param name="RolesViews">Views of the shorter of two runs of all five roles.</param>
-/// <param name="Rounds">Rounds of one worker, both, the other.</param>
+/// <param name="Rounds">Rounds of the parallel benchmark: one worker, both, the other.</param>
 /// <param name="AnswerFiles">Files of <c>new</c> that are run as a user would.</param>
 /// <param name="AnswerSeeds">Seeds of each of their sets; null for all.</param>
 public sealed record BenchPlan(
@@ -107,7 +108,7 @@ public sealed record BenchPlan(
     /// <inheritdoc cref="MainnetNodes"/>
     public const long WeekOfViews = 756_000;
 
-    /// <summary>The share of nodes that are off in the measurements with faults.</summary>
+    /// <summary>The share of offline nodes in the measurements with faults.</summary>
     public const double OfflineShare = 0.15;
 
     /// <summary>The plan of <c>--full</c>: several minutes.</summary>
@@ -126,7 +127,7 @@ public sealed record BenchPlan(
         RepeatsOfLongRuns = 1,
     };
 
-    /// <summary>Seconds; shows that everything works, says little about speed.</summary>
+    /// <summary>The smoke test: takes seconds, and says little about speed.</summary>
     public static readonly BenchPlan Quick = new(
         [16, 32, 64], [16, 32], [16], 2, 5_000, 20, 100, 100, 100_000, 10, 2, ["compare.yaml"], AnswerSeeds: 1);
 
@@ -135,11 +136,12 @@ public sealed record BenchPlan(
 
     private int? RepeatsOfLongRuns { get; init; }
 
-    /// <summary>Views of a measurement of so many nodes.</summary>
+    /// <summary>Views per measurement for a committee size.</summary>
     public long ViewsOf(int nodes, bool withFaults) =>
         Math.Max(FewestViews, (long)(Messages / MessagesPerView(nodes, withFaults)));
 
-    /// <summary>A view costs a proposal to all and a vote from all; a lost one a timeout from all to all.</summary>
+    /// <summary>A view takes one proposal broadcast and a vote per node; a failed view takes all-to-all
+    /// timeouts.</summary>
     private static double MessagesPerView(int nodes, bool withFaults)
     {
         double online = withFaults ? 1 - OfflineShare : 1;
@@ -192,12 +194,12 @@ public sealed record BenchTable(
     }
 }
 
-/// <summary>What a benchmark ran on.</summary>
+/// <summary>The machine that ran a benchmark.</summary>
 /// <param name="Cpu">The processor's model.</param>
 /// <param name="Cores">Processors the process may use.</param>
 /// <param name="MemoryGiB">Memory the process may use.</param>
 /// <param name="System">Operating system and architecture.</param>
-/// <param name="Runtime">.NET and how it collects garbage.</param>
+/// <param name="Runtime">The .NET version and GC mode.</param>
 /// <param name="Program">FlowSim's version and build.</param>
 public sealed record Machine(
     string Cpu, int Cores, double MemoryGiB, string System, string Runtime, string Program)
@@ -213,7 +215,6 @@ public sealed record Machine(
             + (global::System.Runtime.GCSettings.IsServerGC ? "server" : "workstation") + " collector",
         Build.Name);
 
-    /// <summary>The machine in lines of a report.</summary>
     public void Write(TextWriter output)
     {
         output.Write($"{Program}\n");
@@ -221,7 +222,8 @@ public sealed record Machine(
         output.Write($"{System}; {Runtime}\n");
     }
 
-    /// <summary>Linux tells in a file, Windows in the environment; elsewhere the architecture must do.</summary>
+    /// <summary>Read from a file on Linux and the environment on Windows; elsewhere only the architecture is
+    /// known.</summary>
     private static string CpuModel()
     {
         if (File.Exists(CpuInfo))
@@ -237,14 +239,12 @@ public sealed record Machine(
     }
 }
 
-/// <summary>A figure measured several times.</summary>
-/// <param name="Median">The middle one; the mean of two for an even number.</param>
-/// <param name="Min">The smallest.</param>
-/// <param name="Max">The largest.</param>
-/// <param name="N">How many.</param>
+/// <summary>Median and range of a repeated measurement.</summary>
+/// <param name="Median">For an even count, the mean of the middle two.</param>
+/// <param name="N">The sample size.</param>
 public sealed record Spread(double Median, double Min, double Max, int N)
 {
-    /// <summary>The spread of at least one figure.</summary>
+    /// <summary>Requires at least one value.</summary>
     public static Spread Of(IEnumerable<double> figures)
     {
         double[] sorted = [.. figures.Order()];

@@ -7,13 +7,11 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>Makes one run as <c>flowsim run</c> would, and says what it cost.</summary>
+/// <summary>Simulates one run as <c>flowsim run</c> would, and measures its CPU time and memory.</summary>
 public static class MeasuredRun
 {
-    /// <summary>Runs a world on this thread while nothing else does.</summary>
-    /// <param name="spec">The world.</param>
-    /// <param name="isWatched">Whether the oracles watch; the metrics are taken either way.</param>
-    /// <param name="cancel">Gives up.</param>
+    /// <summary>Simulates on this thread; nothing else may run meanwhile.</summary>
+    /// <param name="isWatched">Whether the oracles are on; metrics are collected either way.</param>
     public static RunCost Of(RunSpec spec, bool isWatched, CancellationToken cancel)
     {
         GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
@@ -25,7 +23,7 @@ public static class MeasuredRun
             witness.Memory);
     }
 
-    /// <summary>The run alone, for measurements of several at a time.</summary>
+    /// <summary>Simulates without timing, for parallel measurements.</summary>
     public static RunResult Run(RunSpec spec, bool isWatched, IProbe? more, CancellationToken cancel)
     {
         var observer = new RunObserver(new RunKey("bench", "bench", spec.Seed), spec, 0);
@@ -37,7 +35,7 @@ public static class MeasuredRun
         return result;
     }
 
-    /// <summary>Counts decisions and looks at the memory now and then.</summary>
+    /// <summary>Counts finalized blocks and samples memory use.</summary>
     private sealed class Witness : IProbe
     {
         private const long Every = 64;
@@ -48,7 +46,7 @@ public static class MeasuredRun
 
         public long Decisions { get; private set; }
 
-        /// <summary>What the collection at the end took: it is not the run's.</summary>
+        /// <summary>CPU time of the final garbage collection, excluded from the run's.</summary>
         public TimeSpan OwnCost { get; private set; }
 
         public MemoryReading Memory => new(managed, live, resident);
@@ -77,13 +75,13 @@ public static class MeasuredRun
     }
 }
 
-/// <summary>What one measured run cost.</summary>
-/// <param name="CpuSeconds">User and system time of the process, so that compiling and collecting count.</param>
+/// <summary>The resource use of one run.</summary>
+/// <param name="CpuSeconds">User and system time of the process, including JIT compilation and garbage
+/// collection.</param>
 /// <param name="ByKind">Deliveries by kind: one message handed to one node.</param>
 /// <param name="Events">Events taken from the queue.</param>
-/// <param name="Decisions">Blocks that became final somewhere.</param>
+/// <param name="Decisions">Blocks finalized by any node.</param>
 /// <param name="SimulatedSeconds">Simulated time.</param>
-/// <param name="Memory">Bytes it held.</param>
 public sealed record RunCost(
     double CpuSeconds, IReadOnlyList<long> ByKind, long Events, long Decisions, double SimulatedSeconds,
     MemoryReading Memory)
@@ -105,24 +103,20 @@ public sealed record RunCost(
 /// <param name="ResidentPeak">Largest resident set of the process seen.</param>
 public readonly record struct MemoryReading(long ManagedPeak, long Live, long ResidentPeak);
 
-/// <summary>The worlds that are measured: mainnet-2024, consensus nodes only.</summary>
-/// <remarks>
-/// Without faults the timeout is 2.5 s: with the shipped 1,045 ms the farthest nodes of a large committee give up on
-/// some of the longest views, each at the cost of a message to everybody, and growth would measure that.
-/// </remarks>
+/// <summary>The benchmark scenarios: mainnet-2024, consensus nodes only.</summary>
+/// <remarks>Without faults the timeout is 2.5 s. With flow-go's default of 1,045 ms, a large committee's farthest nodes
+/// time out in some of the longest views; their broadcasts would distort the measured scaling.</remarks>
 public static class BenchWorld
 {
-    /// <summary>A committee of so many nodes for so many views, in an epoch not much longer.</summary>
+    /// <summary>A run of a given committee size and length, in a slightly longer epoch.</summary>
     /// <param name="nodes">Consensus nodes.</param>
-    /// <param name="views">Views to pass.</param>
-    /// <param name="seed">Decides everything else.</param>
-    /// <param name="offline">Share of nodes that are off all the time.</param>
-    /// <param name="isPatient">Whether the timeout is 2.5 s, else the shipped one.</param>
+    /// <param name="offline">Share of permanently offline nodes.</param>
+    /// <param name="isPatient">Whether the timeout is 2.5 s, instead of flow-go's default.</param>
     public static RunSpec Of(int nodes, long views, ulong seed, double offline = 0, bool isPatient = false) =>
         Plan.Of(File(nodes, views, FormattableString.Invariant($"[{seed}]"), offline, isPatient))[0].Spec;
 
     /// <summary>The same under several seeds, as a scenario.</summary>
-    /// <param name="seeds">Seeds as a scenario has them.</param>
+    /// <param name="seeds">Seeds in scenario syntax.</param>
     public static ScenarioFile File(int nodes, long views, string seeds, double offline = 0, bool isPatient = false)
     {
         string faults = offline == 0
@@ -147,10 +141,9 @@ public static class BenchWorld
     }
 }
 
-/// <summary>A week of mainnet, run whole on one thread with oracles on.</summary>
+/// <summary>Benchmarks a full week of mainnet on one thread with oracles on.</summary>
 public static class WholeWeek
 {
-    /// <summary>Runs it once.</summary>
     public static BenchTable Measure(CancellationToken cancel)
     {
         RunCost run = MeasuredRun.Of(

@@ -6,21 +6,21 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>The same work on each of two cores alone and on both at once: what a second core is worth.</summary>
+/// <summary>Parallel efficiency benchmark: the same work on each of two cores alone, and on both at once.</summary>
 /// <remarks>
-/// Two cores of a machine that others share may differ by half, and change places in minutes. So each worker is kept
-/// to its core and compared with itself alone there, rather than two workers with twice whichever core one worker was
-/// given. Cores may also share caches, memory or the very execution units: the bare loop shares nothing and allocates
-/// nothing, so what it loses is the machine's doing.
+/// Two cores of a shared machine may differ in speed by half, and swap ranks within minutes. So each worker is pinned
+/// to a core and compared with itself alone there, not with whichever core a single worker gets. Cores may also share
+/// caches, memory or execution units. The queue-only loop shares and allocates nothing, so its slowdown is due to the
+/// machine.
 /// </remarks>
 public static class ParallelRuns
 {
     private const int Workers = 2;
 
-    /// <summary>The bare loop is that much shorter than a run.</summary>
+    /// <summary>The queue-only loop's length, as a multiple of the plan's events.</summary>
     private const int BareLoops = 4;
 
-    /// <summary>Measures; wall-clock time decides here, so another load on the machine shows.</summary>
+    /// <summary>Uses wall-clock time, so other load on the machine affects the result.</summary>
     /// <exception cref="WorkerLostException">A worker ended.</exception>
     public static BenchTable Measure(BenchPlan plan, CancellationToken cancel)
     {
@@ -68,7 +68,7 @@ public static class ParallelRuns
         return FormattableString.Invariant($"workers are kept to cores {Cores.Usable[0]} and {Cores.Usable[1]}");
     }
 
-    /// <summary>One job, again and again, by each worker alone and by all at once.</summary>
+    /// <summary>Repeats one job on each worker alone and on all at once.</summary>
     private sealed class Rounds
     {
         private readonly Worker[] workers;
@@ -77,14 +77,15 @@ public static class ParallelRuns
         private readonly List<Speed>[] alone = [.. Enumerable.Range(0, Workers).Select(_ => new List<Speed>())];
         private readonly List<Speed>[] atOnce = [.. Enumerable.Range(0, Workers).Select(_ => new List<Speed>())];
 
-        /// <summary>Has everybody do it once, so that compiling does not count.</summary>
+        /// <summary>Warms up every worker, to exclude JIT compilation.</summary>
         public Rounds(Worker[] workers, BenchJob job, CancellationToken cancel)
         {
             (this.workers, this.job, this.cancel) = (workers, job, cancel);
             Together();
         }
 
-        /// <summary>Units per second at once in percent of the sum of those alone, round by round.</summary>
+        /// <summary>Parallel throughput as a percentage of the summed solo throughputs; the median over
+        /// rounds.</summary>
         public string Efficiency =>
             Text(Median.Of([.. Enumerable.Range(0, alone[0].Count).Select(EfficiencyIn)], "%")!);
 
@@ -95,7 +96,7 @@ public static class ParallelRuns
                 Rates(alone[i]), Rates(atOnce[i]), Costs(alone[i]), Costs(atOnce[i]),
             });
 
-        /// <summary>Who begins alternates, so that a machine that slows down favours nobody.</summary>
+        /// <summary>The first worker alternates, so that a slowing machine favours neither.</summary>
         public void Next()
         {
             int first = alone[0].Count % Workers;
@@ -135,19 +136,19 @@ public static class ParallelRuns
     }
 }
 
-/// <summary>The cores that this process may use, where the system tells.</summary>
+/// <summary>CPU affinity: the cores that this process may use, if the system reports them.</summary>
 public static class Cores
 {
     private const int MostTold = 64;
 
-    /// <summary>Whether a process can be kept to a core here.</summary>
+    /// <summary>Whether this system can pin a process to a core.</summary>
     public static bool CanBeChosen { get; } = OperatingSystem.IsLinux() || OperatingSystem.IsWindows();
 
     /// <summary>Numbers of cores, ascending; none where they cannot be chosen.</summary>
     public static IReadOnlyList<int> Usable { get; } = Told();
 
-    /// <summary>Keeps a worker to one of <see cref="Usable"/>.</summary>
-    /// <param name="worker">One that has just begun: threads that it has already may stay elsewhere.</param>
+    /// <summary>Pins a worker to one of <see cref="Usable"/>.</summary>
+    /// <param name="worker">A newly started worker: its existing threads may stay on other cores.</param>
     /// <param name="core">The number of the core.</param>
     public static void Keep(Worker worker, int core)
     {
@@ -164,15 +165,13 @@ public static class Cores
     }
 }
 
-/// <summary>Work that takes a worker seconds, the same each time.</summary>
-/// <param name="RunViews">Views of a run of mainnet's committee, oracles on; 0 for the bare loop.</param>
-/// <param name="HoldEvents">Events of the bare loop, if it is that.</param>
-/// <param name="Seed">Decides everything else.</param>
+/// <summary>A repeatable benchmark job that takes a worker seconds.</summary>
+/// <param name="RunViews">Views of a run of mainnet's committee, oracles on; 0 for the queue-only loop.</param>
+/// <param name="HoldEvents">Events of the queue-only loop, if selected.</param>
 public sealed record BenchJob(long RunViews, long HoldEvents, ulong Seed)
 {
     private const int BarePending = 1000;
 
-    /// <summary>Does it, and tells what it came to.</summary>
     public Speed Do(CancellationToken cancel)
     {
         GC.Collect();
@@ -193,9 +192,8 @@ public sealed record BenchJob(long RunViews, long HoldEvents, ulong Seed)
     }
 }
 
-/// <summary>What a job came to, by the worker's own clock.</summary>
+/// <summary>A job's throughput, timed by the worker.</summary>
 /// <param name="Units">Messages or events.</param>
-/// <param name="WallSeconds">Time that passed.</param>
 /// <param name="CpuSeconds">Processor time of the worker's process.</param>
 public sealed record Speed(long Units, double WallSeconds, double CpuSeconds)
 {
@@ -206,16 +204,15 @@ public sealed record Speed(long Units, double WallSeconds, double CpuSeconds)
     public double Cost => CpuSeconds * 1e9 / Units;
 }
 
-/// <summary>Jobs as work: a piece is a job, its result the speed.</summary>
+/// <summary>Worker task for benchmarks: each item is a job, and its result a speed.</summary>
 public sealed partial class BenchWork : IWork
 {
-    /// <summary>The kind of this work.</summary>
     public const string Kind = "jobs";
 
-    /// <summary>By this a worker does jobs.</summary>
+    /// <summary>The order that makes a worker accept jobs.</summary>
     public static WorkOrder Order { get; } = WorkOrder.Of(Kind, "");
 
-    /// <summary>Has a worker do a job.</summary>
+    /// <summary>Runs a job on a worker.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     /// <exception cref="WorkerLostException">The worker ended.</exception>
     /// <exception cref="WorkFailedException">The job failed.</exception>

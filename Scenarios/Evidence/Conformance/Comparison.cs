@@ -1,12 +1,11 @@
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Compares answers field by field and keeps count; says where the first differences are, and what cannot be
+/// <summary>Compares results field by field and counts the outcomes; reports the first mismatches, and what cannot be
 /// replayed.</summary>
-/// <remarks>Numbers with a fraction are compared bit by bit, so a signed zero or a last digit
-/// counts.</remarks>
+/// <remarks>Floating-point numbers are compared bitwise, so a zero's sign or a last digit counts.</remarks>
 internal sealed class Comparison(TextWriter output, TextWriter error)
 {
-    /// <summary>Mismatches, and refusals, that are told one by one.</summary>
+    /// <summary>How many mismatches, and replay errors, are reported individually.</summary>
     private const int MostTold = 20;
 
     private string recording = "";
@@ -16,13 +15,12 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     private int compared;
     private bool insideCase;
 
-    /// <summary>What the replay has come to so far.</summary>
     public Tally Tally { get; private set; }
 
-    /// <summary>Turns to a family or file, whose name messages begin with.</summary>
+    /// <summary>Sets the family or file name that prefixes messages.</summary>
     public void Enter(string name) => recording = name;
 
-    /// <summary>Replays something. If that is impossible, says why and counts it; the caller goes on.</summary>
+    /// <summary>Runs a replay. If it cannot run, reports and counts the error; the caller continues.</summary>
     public void Attempt(Action replay)
     {
         try
@@ -41,9 +39,9 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     }
 
     /// <summary>Replays one case, if it can be.</summary>
-    /// <param name="name">What messages call the case.</param>
+    /// <param name="name">The case's name in messages.</param>
     /// <param name="replay">Compares its values.</param>
-    /// <param name="steps">What messages call its steps; any other word than "step" is left out at zero.</param>
+    /// <param name="steps">The word for its steps in messages; any but "step" is omitted at step zero.</param>
     public void Case(string name, Action replay, string steps = "step")
     {
         (this.name, this.steps) = (name, steps);
@@ -59,8 +57,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         insideCase = false;
     }
 
-    /// <summary>Replays the elements of a file that is a list, each as a case with its name or
-    /// number.</summary>
+    /// <summary>Replays each element of a JSON array as a case, identified by name or index.</summary>
     public void EachCase(JsonElement file, Action<JsonElement> replay)
     {
         if (file.ValueKind != JsonValueKind.Array) throw new RecordingException("expected a JSON array of test cases");
@@ -76,7 +73,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         }
     }
 
-    /// <summary>Turns to a step of the case, counted from one; zero is the case as a whole.</summary>
+    /// <summary>Sets the current step, counted from one; zero is the whole case.</summary>
     public void Step(int number) => step = number;
 
     public void Same(string field, long expected, long actual) =>
@@ -131,7 +128,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     /// <summary>Reports something about the case that is no mismatch.</summary>
     public void Remark(string what) => output.Write($"note: {recording}: case {name}: {what}\n");
 
-    /// <summary>Where the replay stands, for a message.</summary>
+    /// <summary>The replay's current position, for messages.</summary>
     private string Place => !insideCase ? recording
         : step == 0 && steps is not "step" ? $"{recording}: case {name}"
         : string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} {steps} {step}");
@@ -147,7 +144,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     }
 }
 
-/// <summary>What a replay came to.</summary>
+/// <summary>A replay's outcome counts.</summary>
 /// <param name="Cases">Cases that were replayed to their end.</param>
 /// <param name="Mismatches">Answers that differ.</param>
 /// <param name="Refusals">Cases, files and folders that cannot be replayed.</param>
@@ -162,5 +159,5 @@ internal readonly record struct Tally(int Cases, int Mismatches, int Refusals, i
         + (Refusals > 0 ? FormattableString.Invariant($", {Refusals} not replayed") : "");
 }
 
-/// <summary>A recording cannot be replayed: it is missing, malformed or says nothing.</summary>
+/// <summary>A recording cannot be replayed: it is missing, malformed or empty.</summary>
 internal sealed class RecordingException(string message) : Exception(message);

@@ -2,12 +2,12 @@ using System.IO.Compression;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Asks the simulator's protocol types what flow-go was asked, and compares every recorded
-/// answer.</summary>
+/// <summary>Conformance test: replays flow-go's recorded inputs on the simulator's protocol types, and compares every
+/// recorded output.</summary>
 /// <remarks>
-/// A case is a file with one trajectory, or one element of a file that is a list. Everything recorded is
-/// compared, except the wording of error messages and what merely repeats an input. The types are the ones a
-/// run uses. What cannot be replayed is reported and counted, and hides nothing after it.
+/// A case is a file with one trajectory, or one element of a JSON array. Everything recorded is compared, except the
+/// wording of error messages and echoed inputs. The types are those that runs use. What cannot be replayed is reported
+/// and counted, and the replay continues.
 /// </remarks>
 public static class ConformCommand
 {
@@ -27,7 +27,7 @@ public static class ConformCommand
     /// <param name="directory">The folder; or a ZIP archive of families, or a folder of such archives.</param>
     /// <param name="output">Gets differences, a line per family, and the total.</param>
     /// <param name="error">Gets one line for each thing that cannot be replayed.</param>
-    /// <param name="rules">Flow-go's; a test passes others to show that it is noticed.</param>
+    /// <param name="rules">flow-go's by default; a test passes others to check that mismatches are detected.</param>
     /// <returns>0 when all agrees, 1 when something differs, 2 when something cannot be replayed.</returns>
     public static int Run(string directory, TextWriter output, TextWriter error,
         RecordedRules? rules = null)
@@ -118,14 +118,14 @@ public static class ConformCommand
     }
 }
 
-/// <summary>The recordings of one family, as they lie on disk.</summary>
+/// <summary>The files of one family of recordings.</summary>
 /// <param name="Family">How they are replayed.</param>
 /// <param name="Files">Their paths, in order of name.</param>
 internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> Files)
 {
     /// <summary>The folders of families in a folder, in order of name; the folder itself if it has none.</summary>
     /// <param name="directory">The folder.</param>
-    /// <param name="isFamily">Whether a folder is one family, whatever folders it has.</param>
+    /// <param name="isFamily">Whether a folder is one family, regardless of its subfolders.</param>
     /// <exception cref="RecordingException">The folder is missing, or recordings lie beside folders.</exception>
     public static string[] PartsOf(string directory, Predicate<string> isFamily)
     {
@@ -183,8 +183,7 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
     }
 }
 
-/// <summary>A kind of recording: what was asked of flow-go, and how to ask the simulator's types the
-/// same.</summary>
+/// <summary>A kind of recording of flow-go's inputs and outputs, and its replay on the simulator's types.</summary>
 internal interface IRecordings
 {
     /// <summary>The name of its folder.</summary>

@@ -3,10 +3,8 @@ using FlowSim.HotStuff;
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
 /// <summary>Trajectories of the block-time controller: one per file, with open or closed loop.</summary>
-/// <remarks>
-/// With a closed loop, each block's time follows from the controller's own answer to the one before, by the
-/// recorded rule; the recorded times are then answers to compare, not inputs.
-/// </remarks>
+/// <remarks>In a closed loop, each block's time follows from the controller's previous output, by the recorded rule;
+/// the recorded times are then outputs to compare, not inputs.</remarks>
 internal sealed class CruiseTrajectories(string name) : IRecordings
 {
     private static readonly BlockId UnknownBlock = new(ulong.MaxValue);
@@ -150,8 +148,7 @@ internal sealed class CruiseTrajectories(string name) : IRecordings
     };
 }
 
-/// <summary>The recorded world around a controller: turns its target for one block into the next block's
-/// time.</summary>
+/// <summary>A controller's recorded environment: turns its target for one block into the next block's time.</summary>
 internal sealed class ClosedLoop(JsonElement rule, View initialView)
 {
     private int index;
@@ -161,8 +158,8 @@ internal sealed class ClosedLoop(JsonElement rule, View initialView)
 
     public View View { get; private set; } = initialView.Next;
 
-    /// <summary>Goes on to the next block.</summary>
-    /// <param name="target">When the controller wants it published if it extends the current one.</param>
+    /// <summary>Advances to the next block.</summary>
+    /// <param name="target">Its target publication time if it extends the current block.</param>
     public void Advance(SimTime target)
     {
         SimTime wanted = rule.Get("parentMatches")[index].GetBoolean() ? target : Time;
@@ -211,7 +208,7 @@ internal sealed class CruiseFilters : IRecordings
         }
         catch (ArgumentException)
         {
-            // The comparison below says so.
+            // Checked by the comparison below.
         }
 
         comparison.Same("constructorError", c.Flag("constructorError"), built is null);

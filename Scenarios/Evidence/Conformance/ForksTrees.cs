@@ -2,11 +2,10 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Block trees fed to forks block by block: events, finality, what is known, and evidence.</summary>
-/// <remarks>
-/// flow-go reports a final block twice, to storage and to listeners; the simulator has one event for both,
-/// which is compared with the pair.
-/// </remarks>
+/// <summary>Replays block trees on <c>Forks</c>, block by block, comparing events, finality, known blocks and finality
+/// proofs.</summary>
+/// <remarks>flow-go reports a finalized block twice, to storage and to listeners; the simulator has one event for both,
+/// which is compared with the pair.</remarks>
 internal sealed class ForksTrees(string name) : IRecordings
 {
     public string Name => name;
@@ -120,7 +119,7 @@ internal sealed class RecordedTree
         return string.Join(' ', known);
     }
 
-    /// <summary>Events as the recording spells them.</summary>
+    /// <summary>Events in the recording's notation.</summary>
     public string Names(List<ForksEvent> events)
     {
         List<string> texts = [];
@@ -146,7 +145,7 @@ internal sealed class RecordedTree
         return block;
     }
 
-    /// <summary>A block's place in the list; the root's parent is not in it.</summary>
+    /// <summary>A block's index in the list, which lacks the root's parent.</summary>
     private BlockId IdOf(string name) => new(unchecked((ulong)names.IndexOf(name)));
 }
 
@@ -177,7 +176,7 @@ internal sealed class LeaderSequences : IRecordings
             comparison.Same("viewsOutOfRange", true, epochs.Leader(new View(view.GetUInt64())) is null);
     }
 
-    /// <summary>One epoch whose members are numbered as the weights are; null if there is none.</summary>
+    /// <summary>An epoch whose members are numbered in the recorded weights' order; null if invalid.</summary>
     private static KnownEpochs? Built(JsonElement c, byte[] source)
     {
         View first = c.View("firstView");

@@ -2,7 +2,7 @@ using FlowSim.Assignment;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>The protocol's generator, each kind of draw from a fresh stream.</summary>
+/// <summary>The protocol's PRG; each kind of draw uses a fresh stream.</summary>
 internal sealed class GeneratorOutputs : IRecordings
 {
     public string Name => "prg";
@@ -79,7 +79,7 @@ internal sealed class VerifierAssignments : IRecordings
         }
         catch (ArgumentException)
         {
-            // flow-go refuses too, as the flag compared below says.
+            // Compared with flow-go's error flag below.
         }
 
         comparison.Same("error", c.Flag("error"), assigned is null);

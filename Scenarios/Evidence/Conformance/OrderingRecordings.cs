@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Embedding;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>What became of one of flow-go's execution nodes in the orderings of a height-coordinated upgrade.</summary>
+/// <summary>The recorded outcomes of a flow-go execution node in the event orderings of a height-coordinated
+/// upgrade.</summary>
 /// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
 internal sealed class OrderingRecordings : IRunRecordings
 {

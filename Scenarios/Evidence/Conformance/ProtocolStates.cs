@@ -2,11 +2,11 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Trees of blocks with service events: each block's protocol state, and what became of the events.</summary>
+/// <summary>Block trees with service events: each block's protocol state, and each event's outcome.</summary>
 /// <remarks>
-/// Recorded without epochs, which therefore never end here, and without storage, so that whatever was made can be read.
-/// Events that flow-go's machines passed over have no content in the recording; a beacon, which no machine looks at,
-/// stands for them.
+/// Recorded without epochs, so the epoch never ends here, and without storage, so every state version can be read.
+/// Events that flow-go's state machines ignored have no content in the recording; a version beacon, which no state
+/// machine reads, replaces them.
 /// </remarks>
 internal sealed class ProtocolStates(string name, VersionSupport support) : IRecordings
 {
@@ -123,7 +123,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
     }
 }
 
-/// <summary>Which protocol states a chain can start with, and to which versions a state can be taken.</summary>
+/// <summary>Which protocol states a chain can bootstrap from, and which versions a state can upgrade to.</summary>
 internal sealed class VersionReplications(VersionSupport support) : IRecordings
 {
     public string Name => "kvstore-replicate";
@@ -168,7 +168,7 @@ internal sealed class VersionReplications(VersionSupport support) : IRecordings
     }
 }
 
-/// <summary>An epoch's planned length and end after views were appended.</summary>
+/// <summary>An epoch's target duration and end time after an extension.</summary>
 internal sealed class EpochExtensions : IRecordings
 {
     public string Name => "epoch-extension-timing";

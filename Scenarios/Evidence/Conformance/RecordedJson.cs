@@ -2,7 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>How recordings spell the simulator's values.</summary>
+/// <summary>Parses the recordings' JSON into simulator values.</summary>
 internal static class RecordedJson
 {
     public static JsonElement Get(this JsonElement json, string field) =>

@@ -2,19 +2,19 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>How recordings spell what concerns the protocol state.</summary>
+/// <summary>The recordings' notation for protocol state values.</summary>
 internal static class RecordedProtocol
 {
     private static readonly View Never = new(ulong.MaxValue / 2);
 
-    /// <summary>Epochs in which nothing ever falls due.</summary>
+    /// <summary>An epoch state whose deadlines never arrive.</summary>
     public static readonly EpochState EndlessEpoch = new(null, EpochEntry.Of(new ServiceEvent.EpochSetup(
         0, new EpochViews(new View(0), Never, Never, Never, Never), [], [], [], 0, 0)), null, IsFallback: false);
 
     /// <summary>A fault, as the recording names it.</summary>
     public static string Spelled(ProtocolStateFault fault) => Lower(fault.ToString());
 
-    /// <summary>What a machine said of an event: that it had come, and what became of it.</summary>
+    /// <summary>A state machine's telemetry for an event: its receipt and its outcome.</summary>
     public static string Spelled(EventOutcome outcome)
     {
         string verdict = outcome.Verdict == EventVerdict.Processed

@@ -27,7 +27,7 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
         ? cells[at]
         : throw Wrong($"column {column} is missing; the first line must name the columns, separated by commas");
 
-    /// <summary>The number with the digits that are written; null for an empty cell.</summary>
+    /// <summary>The number, with its written precision; null for an empty cell.</summary>
     /// <exception cref="RecordingException">The cell holds something else.</exception>
     public decimal? Number(string column) => Text(column) is not { Length: > 0 } text ? null
         : decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) ? number

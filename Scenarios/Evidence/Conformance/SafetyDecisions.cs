@@ -2,7 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>What a replica may sign, given its memory and the committee's answers.</summary>
+/// <summary>Safety rules: what a replica may sign, given its safety data and the committee.</summary>
 internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
 {
     private static readonly BlockId SomeBlock = new(1);
@@ -62,7 +62,7 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
 
     private static Message.Proposal Proposal(JsonElement op, RecordedNodes names)
     {
-        // A proposal without a QC is unknown to the simulator's types, but the rule must stand it.
+        // The simulator's types disallow a proposal without a QC, but the rule must handle one.
         QuorumCertificate? qc = Qc(op.UnsignedOrNull("qcView"));
         var block = new Block(SomeBlock, op.View("blockView"), default, qc!,
             names.Named(op.Text("proposer")));
@@ -113,7 +113,7 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
     }
 }
 
-/// <summary>The replicas of a recorded safety case, numbered as their names turn up.</summary>
+/// <summary>The replicas of a recorded safety case, numbered in order of appearance.</summary>
 internal sealed class RecordedNodes(string self)
 {
     private readonly List<string> names = [self];
@@ -128,7 +128,7 @@ internal sealed class RecordedNodes(string self)
         return new NodeId(names.Count - 1);
     }
 
-    /// <summary>The committee's answers during a step; no leader's name means an unknown epoch.</summary>
+    /// <summary>The committee's state during a step; an empty leader name means an unknown epoch.</summary>
     public SafetyContext Context(JsonElement op)
     {
         string leader = op.Text("leaderForView");
@@ -141,8 +141,7 @@ internal sealed class RecordedNodes(string self)
     }
 }
 
-/// <summary>The pacemaker fed with certificates: which of them change the view, and what is
-/// written.</summary>
+/// <summary>Replays certificates on the pacemaker, comparing view changes and liveness data writes.</summary>
 internal sealed class ViewChanges : IRecordings
 {
     public string Name => "pacemaker-view";

@@ -17,8 +17,8 @@ internal sealed class SealingRecordings : IRunRecordings
     /// <summary>The height whose chunk is affected.</summary>
     private const ulong Affected = 40;
 
-    /// <summary>The two programs draw leaders and verifiers independently, so heights agree within some blocks.
-    /// </summary>
+    /// <summary>FlowSim and flow-go draw leaders and verifiers independently, so heights agree only within this
+    /// tolerance.</summary>
     private const decimal Blocks = 3;
 
     public string Name => "sealing";
@@ -104,8 +104,8 @@ internal sealed class SealingRecordings : IRunRecordings
         Behaviour OfKind(Behaviour behaviour) => behaviour with { Difference = difference };
     }
 
-    /// <summary>How far a run got, what it sealed at the affected height, and who exited on an execution fork.
-    /// </summary>
+    /// <summary>Records a run's final heights, its seal at the affected height, and the nodes that exited on an
+    /// execution fork.</summary>
     private sealed class SealLog(RunSpec spec) : IProbe
     {
         /// <summary>In a run without images, the original rules are the correct ones.</summary>

@@ -47,7 +47,7 @@ internal sealed class StopControls(string name) : IRecordings
     }
 }
 
-/// <summary>The world around a stop control: the recorded blocks, which of them are final or executed, and the
+/// <summary>A stop control's environment: the recorded blocks, which of them are finalized or executed, and the
 /// beacons.</summary>
 internal sealed class RecordedExecutionNode : IExecutionKnowledge
 {
@@ -75,11 +75,11 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
 
     public bool IsExecuted(BlockId block) => executed.Contains(block);
 
-    /// <summary>A block's name; nothing for none.</summary>
+    /// <summary>A block's name; empty for null.</summary>
     public string NameOf(BlockId? block) => block is { } id ? names[(int)id.Value] : "";
 
     /// <summary>Makes a recorded call.</summary>
-    /// <returns>What came of it, as the recording spells it.</returns>
+    /// <returns>Its result, in the recording's notation.</returns>
     public string Apply(JsonElement op)
     {
         switch (op.Text("op"))

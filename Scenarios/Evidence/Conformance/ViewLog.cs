@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Notes of every view of a run what the consensus recordings hold.</summary>
+/// <summary>Logs, for each view of a run, the values that the consensus recordings contain.</summary>
 internal sealed class ViewLog : IProbe
 {
     private const decimal NanosecondsPerSecond = SimDuration.NanosecondsPerSecond;
@@ -12,7 +12,7 @@ internal sealed class ViewLog : IProbe
         decimal at = entry.At.Nanoseconds / NanosecondsPerSecond;
         switch (entry.Notice)
         {
-            // Nodes that start with the run are in the first view, and do not say so.
+            // Nodes that start with the run enter the first view without a notice.
             case Notice.Started when entry.At == SimTime.Zero:
                 this[1].Entered.Add(at);
                 break;

@@ -3,14 +3,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>How far apart leaders make their blocks, held against blocks of mainnet.</summary>
+/// <summary>Compares the intervals between block timestamps with mainnet's.</summary>
 public sealed class BlockIntervals : IPublishedFigures
 {
     private const string Source = "mainnet, 5 February 2026, n=22";
 
     private const ulong WarmupViews = 100;
 
-    /// <summary>Leaders who publish at once make the next block follow within this.</summary>
+    /// <summary>If leaders publish immediately, the next block follows within this many seconds.</summary>
     private const double Short = 0.6;
 
     private const string NorthAmerica =
@@ -42,7 +42,7 @@ public sealed class BlockIntervals : IPublishedFigures
         return () => Compare([.. worlds.Select(world => (world.World, world.Runs()))]);
     }
 
-    /// <summary>Seconds between neighbouring blocks of mainnet.</summary>
+    /// <summary>Seconds between consecutive mainnet blocks.</summary>
     public static double[] OfMainnet()
     {
         (int Height, double At)[] blocks = [.. OwnFile.Rows("blocks-mainnet.csv")

@@ -13,7 +13,6 @@ internal static class ClosedForms
 {
     private static readonly Dictionary<string, double> Values = Read();
 
-    /// <summary>The value of a row.</summary>
     public static double Value(string id) => Values[id];
 
     private static Dictionary<string, double> Read()
@@ -25,15 +24,16 @@ internal static class ClosedForms
     }
 }
 
-/// <summary>Worlds in which closed forms hold: equal nodes in one place, work that takes no time.</summary>
+/// <summary>Idealized networks in which closed forms hold: equal nodes in one region, without processing
+/// time.</summary>
 internal static class IdealWorld
 {
     private static readonly Quantiles Free = Quantiles.Constant(0);
 
-    /// <summary>A world without latency, jitter, processing or faults.</summary>
+    /// <summary>A network without latency, jitter, processing time or faults.</summary>
     /// <param name="nodes">Consensus nodes.</param>
     /// <param name="seed">Decides the leaders.</param>
-    /// <param name="views">Views to pass.</param>
+    /// <param name="views">The run's length in views.</param>
     /// <param name="epoch">The epoch that the controller steers by; another follows.</param>
     public static RunSpec Of(int nodes, ulong seed, ulong views, EpochTiming epoch) => new()
     {
@@ -63,7 +63,7 @@ internal static class IdealWorld
 
     /// <summary>One region.</summary>
     /// <param name="oneWay">Base latency, nanoseconds.</param>
-    /// <param name="jitterPerMillion">Extra delay in millionths of it.</param>
+    /// <param name="jitterPerMillion">Extra delay in millionths of the base latency.</param>
     public static NetworkSpec Network(long oneWay, Quantiles jitterPerMillion) => new()
     {
         Regions = ["here"],
@@ -79,17 +79,17 @@ internal static class IdealWorld
     /// <param name="nanoseconds">Its quantile function.</param>
     public static NetworkSpec Latency(Func<double, double> nanoseconds)
     {
-        // The base must not be zero, as the rest is given relative to it.
+        // The base must be nonzero, as jitter is relative to it.
         const long Base = 1_000;
         return Network(Base, Quantiles.Of(p => nanoseconds(p) / Base * 1e6));
     }
 
-    /// <summary>The first nodes by name are off all the time.</summary>
+    /// <summary>The first nodes by name are permanently offline.</summary>
     public static NodeFault Off(int nodes, int offline) => new NodeFault.Crash(
         new Window(SimTime.Zero, SimTime.Never), new NodeSet(nodes, Enumerable.Range(0, offline)));
 }
 
-/// <summary>How long a quorum takes when every leg is exponential: order statistics.</summary>
+/// <summary>Time to reach a quorum with exponential link delays, compared with order statistics.</summary>
 internal sealed class QuorumDelays : IPublishedFigures
 {
     private const ulong Views = 1_500;
@@ -143,8 +143,8 @@ internal sealed class QuorumDelays : IPublishedFigures
         "a block that arrives before its parent has to wait for it, which the closed form ignores";
 
     /// <summary>
-    /// The mean of max(L, X): L the next leader's own leg, X the (q-2)-th of n-2 sums of two legs, as proposer and next
-    /// leader vote without more delay; when the same node leads twice, the published form.
+    /// The mean of max(L, X): L is the next leader's one-way delay, and X the (q-2)-th smallest of n-2 two-hop delays,
+    /// as proposer and next leader vote without further delay. If one node leads twice, the published form applies.
     /// </summary>
     private static double OwnLeg(int nodes)
     {
@@ -162,7 +162,7 @@ internal sealed class QuorumDelays : IPublishedFigures
         return mean;
     }
 
-    /// <summary>Chance of so many successes or more.</summary>
+    /// <summary>The binomial upper tail probability.</summary>
     private static double AtLeast(int successes, int trials, double chance)
     {
         double sum = 0;
@@ -195,14 +195,14 @@ internal sealed class QuorumDelays : IPublishedFigures
     }
 }
 
-/// <summary>What nodes that are off cost: closed forms for leaders that are off independently.</summary>
+/// <summary>The impact of offline nodes, compared with closed forms for independently offline leaders.</summary>
 internal sealed class OfflineLeaders : IPublishedFigures
 {
     private const int Nodes = 20;
     private const ulong Views = 3_000;
     private const int Seeds = 20;
 
-    /// <summary>For what is expected to be zero.</summary>
+    /// <summary>The margin for expected values of zero.</summary>
     private const double LeastMargin = 0.001;
 
     private static readonly int[] Offline = [0, 1, 2, 3, 4];
@@ -263,7 +263,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     private static RunSpec Spec(ulong seed, int offline)
     {
-        // The epoch is longer than the run, so that its end plays no part.
+        // The epoch outlasts the run, so that its end has no effect.
         const ulong EpochViews = 10 * Views;
         RunSpec world = IdealWorld.Of(Nodes, seed, Views,
             new EpochTiming(default, new View(EpochViews - 1), EpochViews * 4 / 5, EpochViews * 4 / 5));
@@ -295,7 +295,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
     }
 }
 
-/// <summary>Seconds from a block's publication until it is first final anywhere.</summary>
+/// <summary>Seconds from a block's publication until any node first finalizes it.</summary>
 internal sealed class FirstFinality : IProbe
 {
     private readonly Dictionary<ulong, double> published = [];
@@ -303,7 +303,7 @@ internal sealed class FirstFinality : IProbe
     private long count;
     private Height highest;
 
-    /// <summary>The mean over finalized blocks, the first few left out.</summary>
+    /// <summary>The mean over finalized blocks after the warm-up.</summary>
     public double Mean => sum / count;
 
     public void On(in TraceEvent entry)

@@ -4,14 +4,14 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>The world of the published controller figures: 483,000 views a week, views of 0.47 to 2.01 s.</summary>
+/// <summary>The setup of the published controller plots: 483,000 views a week, views of 0.47 to 2.01 s.</summary>
 /// <remarks>
-/// The limits are those of flow-go's regression test (block_time_controller_test.go); the figures do not print theirs.
-/// The published curves begin at rest; here the first blocks go out at once, so views count from 500 on.
+/// The limits come from flow-go's regression test (block_time_controller_test.go); the plots do not state theirs. The
+/// published curves start in steady state; here the first blocks are published immediately, so views count from 500.
 /// </remarks>
 internal static class CruiseWorld
 {
-    /// <summary>The view that the figures call 0.</summary>
+    /// <summary>The plots' view 0.</summary>
     public const ulong Origin = 500;
 
     /// <summary>τ0 in seconds.</summary>
@@ -26,7 +26,7 @@ internal static class CruiseWorld
         + "published plots do not state the limits; these are from flow-go's regression test. Views are numbered after "
         + "a warm-up of 500.";
 
-    /// <summary>The world; the caller adds trouble.</summary>
+    /// <summary>The fault-free run; the caller adds disturbances.</summary>
     public static RunSpec Of(int nodes, ulong seed, ulong views, double ki)
     {
         RunSpec world = IdealWorld.Of(nodes, seed, Origin + views,
@@ -44,10 +44,9 @@ internal static class CruiseWorld
         };
     }
 
-    /// <summary>Runs a world in which some views are stretched.</summary>
-    /// <param name="spec">The world.</param>
-    /// <param name="milliseconds">Views as the figure counts them, and how long they last.</param>
-    /// <param name="node">Whose controller is looked at.</param>
+    /// <summary>Simulates a run in which some views are stretched.</summary>
+    /// <param name="milliseconds">Views, numbered as in the plot, and their durations.</param>
+    /// <param name="node">The node whose controller is observed.</param>
     public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> milliseconds, int node)
     {
         var script = new Dictionary<ulong, SimDuration>();
@@ -63,10 +62,9 @@ internal static class CruiseWorld
     }
 }
 
-/// <summary>An honest core but for some views, which it makes last as long as a script says.</summary>
+/// <summary>Wraps an honest core, and stretches some views to scripted durations.</summary>
 /// <remarks>A view lasts from one block's publication to the next; the leader of the next one stretches it.</remarks>
-/// <param name="honest">The core.</param>
-/// <param name="script">Views and how long they last at least.</param>
+/// <param name="script">Views and their minimum durations.</param>
 internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : ICore
 {
     private readonly Effects meant = new();
@@ -95,7 +93,6 @@ internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, Si
 }
 
 /// <summary>The controller's error at one node, view by view.</summary>
-/// <param name="node">Whose.</param>
 internal sealed class ErrorCurve(int node) : IProbe
 {
     private readonly List<(ulong View, double Error)> points = [];
@@ -112,7 +109,7 @@ internal sealed class ErrorCurve(int node) : IProbe
     /// <summary>The smallest.</summary>
     public double Min(ulong from, ulong to) => Extreme(from, to, Math.Min);
 
-    /// <summary>The first view from one on whose error is such; the last view if none is.</summary>
+    /// <summary>The first view from a given one whose error matches; the last view if none does.</summary>
     public ulong First(ulong from, Predicate<double> isSuch)
     {
         foreach ((ulong view, double error) in points)
@@ -123,7 +120,7 @@ internal sealed class ErrorCurve(int node) : IProbe
         return points[^1].View;
     }
 
-    /// <summary>Share of views in a range whose error is such.</summary>
+    /// <summary>Share of views in a range whose error matches.</summary>
     public double Share(ulong from, ulong to, Predicate<double> isSuch)
     {
         List<(ulong View, double Error)> inside = points.FindAll(point => point.View >= from && point.View <= to);
@@ -213,7 +210,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     }
 }
 
-/// <summary>Cruise control after a stop of 100 s with some leaders off (figure 000).</summary>
+/// <summary>Cruise control after a 100 s stall with some leaders offline (figure 000).</summary>
 internal sealed class CruisePartition : IPublishedFigures
 {
     private const string Source = "cruise-control figure 000";
@@ -228,7 +225,7 @@ internal sealed class CruisePartition : IPublishedFigures
     private static readonly double LostShare =
         (Recovering - CruiseWorld.ShortestView) / (CruiseWorld.Timeout - CruiseWorld.ShortestView);
 
-    /// <summary>Rounded down, as growing timeouts make lost views dearer than the form says.</summary>
+    /// <summary>Rounded down, as timeout backoff makes failed views longer than the formula assumes.</summary>
     private static readonly int Offline = (int)(Nodes * (1 - Math.Sqrt(1 - LostShare)));
 
     public string Id => "cruise-partition";

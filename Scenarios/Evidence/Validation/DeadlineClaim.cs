@@ -7,7 +7,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Up to which share of bad nodes an epoch still ends on time.</summary>
+/// <summary>Finds the largest share of faulty nodes at which an epoch still ends on time.</summary>
 internal sealed class DeadlineClaim : IPublishedFigures
 {
     private const string Source = "working group, 2024-04-25";
@@ -87,27 +87,26 @@ internal sealed class DeadlineClaim : IPublishedFigures
         + "1 (p = 26 %).";
 }
 
-/// <summary>Epochs with one share of the committee bad in one way.</summary>
+/// <summary>The runs for one share of faulty nodes and one fault type.</summary>
 /// <param name="Percent">The share, rounded to whole nodes.</param>
-/// <param name="How">Off, late, or half and half.</param>
-/// <param name="Cells">A run each.</param>
+/// <param name="How">The fault: <c>off</c>, <c>late</c>, or <c>half and half</c>.</param>
+/// <param name="Cells">One per run.</param>
 public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<DeadlineRow.Cell> Cells)
 {
     private const int Nodes = 94;
 
-    /// <summary>One lost leader close to the end costs two timeouts, 2.09 s, that nothing can make good.</summary>
+    /// <summary>A faulty leader near the end costs two timeouts, 2.09 s, which cannot be recovered.</summary>
     private const double Tolerance = 2.5;
 
     /// <summary>Runs whose epoch ended on time; one that never ended did not.</summary>
     public int OnTime => Cells.Count(cell => Math.Abs(cell.Error) <= Tolerance);
 
-    /// <summary>All runs.</summary>
     public int Runs => Cells.Count;
 
-    /// <summary>Bad nodes, at least as many off as late.</summary>
+    /// <summary>The number of faulty nodes; a mix has at least as many offline as late.</summary>
     private static int Bad(int percent) => (Nodes * percent + 50) / 100;
 
-    /// <summary>Asks for the runs.</summary>
+    /// <summary>Schedules the runs.</summary>
     public static Func<DeadlineRow> Of(Workbench bench, int percent, string how) => Of(bench, percent, how, false);
 
     internal static Func<DeadlineRow> Of(Workbench bench, int percent, string how, bool hasGossip)
@@ -129,7 +128,7 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
             + $"| {Mean(cell => cell.ViewTime, 4)} | {Mean(cell => cell.Timeouts, 0)} |";
     }
 
-    /// <summary>What a series of growing shares says of where the deadline breaks.</summary>
+    /// <summary>Describes at which share the deadline is missed, given ascending shares.</summary>
     public static string Answer(string how, IReadOnlyList<DeadlineRow> series)
     {
         DeadlineRow holds = series.TakeWhile(row => row.OnTime == row.Runs).LastOrDefault(series[0]);
@@ -167,7 +166,8 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
         {{(bad > 0 ? $"faults: [ {{ crash: {{ role: consensus, count: {Count(bad)} }}, during: 0s.. }} ]" : "")}}
         """).Select(spec => late > 0 ? Parted(spec, late) : spec)];
 
-    /// <summary>Some of the nodes drawn to be off lead late instead; neighbours share a region.</summary>
+    /// <summary>Turns some of the offline nodes into late leaders, evenly spaced because neighbours share a
+    /// region.</summary>
     private static RunSpec Parted(RunSpec spec, int late)
     {
         var crash = (NodeFault.Crash)spec.NodeFaults[0];
@@ -189,7 +189,6 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
     /// <param name="Timeouts">Views left by TC, per 1000.</param>
     public sealed record Cell(double Error, double ViewTime, double Timeouts)
     {
-        /// <summary>What a measured run came to.</summary>
         public static Cell Of(Measurement measured) => new(
             measured[EpochEnds.Error.Name] ?? double.PositiveInfinity,
             measured[ViewTimes.Mean.Name]!.Value,

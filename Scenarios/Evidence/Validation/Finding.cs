@@ -2,16 +2,16 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>What a comparison with a figure comes to.</summary>
+/// <summary>The verdict of a comparison with a reference value.</summary>
 public enum FigureVerdict
 {
-    /// <summary>Within the margin (two one-sided tests at 5 %; by value where nothing is drawn).</summary>
+    /// <summary>Within the margin (two one-sided tests at 5 %; by value if deterministic).</summary>
     Agrees,
 
-    /// <summary>The 95 % interval lies outside the margin.</summary>
+    /// <summary>The 95 % CI lies outside the margin.</summary>
     Differs,
 
-    /// <summary>Neither: more runs would tell.</summary>
+    /// <summary>Inconclusive: needs more runs.</summary>
     Undecided,
 
     /// <summary>The model was calibrated on this value or on the same data: no evidence.</summary>
@@ -21,23 +21,21 @@ public enum FigureVerdict
     Unlike,
 }
 
-/// <summary>A published or closed-form figure.</summary>
-/// <param name="Id">Names it; unique.</param>
-/// <param name="What">What it is, with its unit.</param>
-/// <param name="Source">Who says so.</param>
+/// <summary>A reference value, published or from a closed form.</summary>
+/// <param name="Id">A unique name.</param>
+/// <param name="What">The quantity, with its unit.</param>
 /// <param name="Expected">Its value.</param>
-/// <param name="Margin">How far off still counts as mean.</param>
+/// <param name="Margin">The equivalence margin.</param>
 /// <param name="Decimals">Decimals to print.</param>
 public sealed record Target(string Id, string What, string Source, double Expected, double Margin, int Decimals = 3);
 
-/// <summary>A figure beside what FlowSim makes of it.</summary>
-/// <param name="Target">The figure.</param>
-/// <param name="Simulated">The mean over runs; n is 1 where nothing is drawn.</param>
-/// <param name="Verdict">The verdict.</param>
+/// <summary>A validation result: a reference value compared with FlowSim's.</summary>
+/// <param name="Target">The reference value.</param>
+/// <param name="Simulated">The mean over runs; n is 1 if deterministic.</param>
 /// <param name="Explanation">Why there is a gap, or empty.</param>
 public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Verdict, string Explanation)
 {
-    /// <summary>A figure over independent runs.</summary>
+    /// <summary>Compares the mean of independent runs.</summary>
     public static Finding Of(Target figure, double[] runs, string explanation = "")
     {
         Estimate estimate = Estimate.OfMean(runs, "")
@@ -45,7 +43,7 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
         return new Finding(figure, estimate, Judged(figure, runs, estimate), explanation);
     }
 
-    /// <summary>A share of independent runs, judged by its 95 % interval on either side.</summary>
+    /// <summary>Compares a proportion of independent runs, by its two-sided 95 % CI.</summary>
     public static Finding OfShare(Target figure, int successes, int runs, string explanation = "")
     {
         Estimate share = Proportion.Of(successes, runs);
@@ -57,19 +55,19 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
         return new Finding(figure, share, verdict, explanation) { IsShare = true };
     }
 
-    /// <summary>What it is held against; null for what its family says.</summary>
+    /// <summary>The kind of reference; null for its family's.</summary>
     public HeldAgainst? Against { get; init; }
 
-    /// <summary>Its interval is not symmetric.</summary>
+    /// <summary>Whether it is a proportion, with an asymmetric CI.</summary>
     internal bool IsShare { get; init; }
 
-    /// <summary>What was simulated, with its interval and n.</summary>
+    /// <summary>The simulated value, with its CI and n.</summary>
     public string SimulatedText() => IsShare
         ? string.Create(CultureInfo.InvariantCulture,
             $"{Simulated.Value:F2} ({Simulated.Low:F2} to {Simulated.High:F2}, n={Simulated.N})")
         : Simulated.ToText(Target.Decimals);
 
-    /// <summary>A figure of a world without chance.</summary>
+    /// <summary>Compares a deterministic value.</summary>
     public static Finding Exact(Target figure, double value, string explanation = "")
     {
         bool isWithin = Math.Abs(value - figure.Expected) <= figure.Margin;
@@ -77,7 +75,7 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
             isWithin ? FigureVerdict.Agrees : FigureVerdict.Differs, explanation);
     }
 
-    /// <summary>The same, for a figure that the world was calibrated on.</summary>
+    /// <summary>Marks a value that the model was calibrated on.</summary>
     public Finding AsFit() => this with { Verdict = FigureVerdict.Fit };
 
     /// <summary>A value that a constant was fitted on.</summary>
@@ -103,45 +101,43 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
     }
 }
 
-/// <summary>What a figure is held against. Only measurements can show that the model is like a real network.</summary>
+/// <summary>The kind of reference. Only measurements can show that the model matches a real network.</summary>
 public enum HeldAgainst
 {
     /// <summary>Verification: does the program do what it is meant to?</summary>
     Mathematics,
 
-    /// <summary>Conformance: does it give what flow-go's authors drew, claimed or projected?</summary>
+    /// <summary>Conformance: does it reproduce the plots, claims and projections of flow-go's authors?</summary>
     Authors,
 
     /// <summary>Validation: does it give what was measured on a real network?</summary>
     Measurements,
 }
 
-/// <summary>Figures that come out of one setup.</summary>
+/// <summary>A validation family: reference values that share one simulation setup.</summary>
 public interface IPublishedFigures
 {
-    /// <summary>A word to select it by.</summary>
+    /// <summary>The name that selects it.</summary>
     string Id { get; }
 
-    /// <summary>A heading.</summary>
     string Title { get; }
 
-    /// <summary>What its figures are held against, unless one says otherwise.</summary>
+    /// <summary>The default kind of reference of its values.</summary>
     HeldAgainst HeldAgainst { get; }
 
-    /// <summary>The world in which the figures are measured, and what it assumes; Markdown.</summary>
+    /// <summary>The simulated setup and its assumptions, in Markdown.</summary>
     string Setup { get; }
 
-    /// <summary>Asks the bench for its runs.</summary>
-    /// <returns>Compares, once the runs are made.</returns>
+    /// <summary>Schedules its runs on the bench.</summary>
+    /// <returns>The comparison, to call once the runs are done.</returns>
     Func<FamilyResult> Prepare(Workbench bench);
 }
 
-/// <summary>What a family came to.</summary>
-/// <param name="Findings">Its figures.</param>
+/// <summary>A validation family's results.</summary>
 /// <param name="Notes">More lines of Markdown, such as a table without published counterpart.</param>
 public sealed record FamilyResult(IReadOnlyList<Finding> Findings, IReadOnlyList<string> Notes);
 
-/// <summary>All families of figures, in the order of the report.</summary>
+/// <summary>All validation families, in report order.</summary>
 public static class PublishedFigures
 {
     public static IReadOnlyList<IPublishedFigures> All { get; } =

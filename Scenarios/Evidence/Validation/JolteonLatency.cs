@@ -14,7 +14,7 @@ internal sealed class JolteonLatency : IPublishedFigures
     /// <summary>At 20,000, on the branch of the paper.</summary>
     private static readonly (int Nodes, double Seconds)[] OfPaper = [(20, 0.385), (10, 0.373)];
 
-    /// <summary>Ten nodes with some off, at 10,000: mean and standard deviation of five runs.</summary>
+    /// <summary>Ten nodes with some offline, at 10,000: mean and standard deviation of five runs.</summary>
     private static readonly (int Off, double Seconds, double Deviation)[] WithFaults =
         [(1, 1.58, 0.34), (3, 6.82, 2.13)];
 
@@ -122,8 +122,8 @@ internal sealed class JolteonLatency : IPublishedFigures
 
 /// <summary>Consensus latency as Jolteon's testbed averages it: over batches of transactions, from the first block that
 /// has the batch to its first commit anywhere.</summary>
-/// <remarks>Batches come evenly, and a block takes all that came since the last one was made. So a block counts by the
-/// time since then. What an abandoned block took is never committed, and does not count.</remarks>
+/// <remarks>Batches arrive at a constant rate, and a block takes all since the previous block, so it is weighted by
+/// that interval. An orphaned block's batches are never committed, and do not count.</remarks>
 /// <param name="warmupViews">Views at the start that do not count.</param>
 internal sealed class BatchLatency(ulong warmupViews) : IProbe
 {

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>What is published of mainnet, held against the shipped profiles.</summary>
+/// <summary>Compares the built-in profiles with published mainnet values.</summary>
 internal sealed class MainnetFigures : IPublishedFigures
 {
     private const string Source = "working group, 2024";
@@ -124,7 +124,7 @@ internal sealed class MainnetFigures : IPublishedFigures
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>Views that end without a block, held against mainnet's epochs.</summary>
+/// <summary>Compares views without a block with mainnet's epochs.</summary>
 internal sealed class EpochLosses : IPublishedFigures
 {
     private const string Source = "mainnet's epochs, May 2023 to June 2025, n=99";
@@ -222,7 +222,7 @@ internal sealed class EpochLosses : IPublishedFigures
     private static double[] Of(RunFigures[] runs, MetricDefinition metric) => [.. runs.Select(run => run[metric])];
 }
 
-/// <summary>How far below their controllers' own target a small committee's views are.</summary>
+/// <summary>How far a small committee's view time falls below its controllers' target.</summary>
 internal sealed class SevenNodes : IPublishedFigures
 {
     private const string Source = "devnet, August 2024";

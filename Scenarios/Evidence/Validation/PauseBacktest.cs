@@ -5,10 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Each booked pause of mainnet's updates at heights, predicted from the others.</summary>
+/// <summary>Leave-one-out prediction of the recorded pauses of mainnet's height-coordinated upgrades (HCUs).</summary>
 internal sealed class PauseBacktest : IPublishedFigures
 {
-    /// <summary>What should lie within the intervals, and how far off still counts as that.</summary>
+    /// <summary>The prediction intervals' nominal coverage, and its equivalence margin.</summary>
     private const double Promised = 0.8, Margin = 0.1;
 
     public string Id => "hcu-backtest";
@@ -45,7 +45,8 @@ internal sealed class PauseBacktest : IPublishedFigures
         };
     }
 
-    /// <summary>When half of the nodes are back, in minutes, if the median pause is that of all updates.</summary>
+    /// <summary>Median minutes until a node is back, fitted on the median recorded pause without the ledger
+    /// service.</summary>
     private static double Half(double[] byHand) => OperatorSpec.Assumed.SwapDelay.Value(1UL << 63)
         / (60.0 * SimDuration.NanosecondsPerSecond)
         * BookedPauses.Median(BookedPauses.InProcess.Minutes) / BookedPauses.Median([.. byHand.Order()]);
@@ -91,35 +92,35 @@ internal sealed class PauseBacktest : IPublishedFigures
             Promised, Margin, 2), fit.Inside(fit.Booked), fit.Booked.Updates.Count,
         fit.Explanation);
 
-    /// <summary>Pauses that a constant makes longer or shorter, so that a given one is their median.</summary>
+    /// <summary>Shifts the pauses by a constant to a given median.</summary>
     private static Func<double, double[]> Shifted(double[] pauses)
     {
         double median = BookedPauses.Median([.. pauses.Order()]);
         return wanted => [.. pauses.Select(pause => pause + wanted - median)];
     }
 
-    /// <summary>Pauses that all take so many times as long.</summary>
+    /// <summary>Scales the pauses to a given median.</summary>
     private static Func<double, double[]> Scaled(double[] pauses)
     {
         double median = BookedPauses.Median([.. pauses.Order()]);
         return wanted => [.. pauses.Select(pause => pause * wanted / median)];
     }
 
-    /// <summary>A constant that is fitted.</summary>
+    /// <summary>A fitted constant.</summary>
     /// <param name="Name">Its short name.</param>
     /// <param name="Fitted">What it is.</param>
-    /// <param name="Booked">The updates that it matters to.</param>
-    /// <param name="Decimals">Of the minutes as they are booked.</param>
-    /// <param name="Pauses">The simulated pauses with the constant that makes their median a given one.</param>
-    /// <param name="Explanation">Why so many lie outside.</param>
+    /// <param name="Booked">The upgrades that it applies to.</param>
+    /// <param name="Decimals">Decimal places of the recorded minutes.</param>
+    /// <param name="Pauses">The simulated pauses, fitted to a given median.</param>
+    /// <param name="Explanation">Explains the misses.</param>
     private sealed record Fit(string Name, string Fitted, BookedPauses Booked, int Decimals,
         Func<double, double[]> Pauses, string Explanation)
     {
-        /// <summary>How many updates lie within what the others predict.</summary>
+        /// <summary>How many upgrades lie within their leave-one-out prediction interval.</summary>
         public int Inside(BookedPauses updates) =>
             Enumerable.Range(0, updates.Updates.Count).Count(i => Interval(updates, i).IsMet);
 
-        /// <summary>What the other updates predict for one.</summary>
+        /// <summary>One upgrade's prediction interval, fitted on the others.</summary>
         public Interval Interval(BookedPauses updates, int left)
         {
             double[] others = [.. updates.Updates.Where((_, i) => i != left).Select(update => update.Minutes).Order()];
@@ -129,7 +130,7 @@ internal sealed class PauseBacktest : IPublishedFigures
         }
     }
 
-    /// <summary>An interval beside what was booked.</summary>
+    /// <summary>A prediction interval and the recorded value.</summary>
     private readonly record struct Interval(double Low, double High, double Booked)
     {
         public bool IsMet => Low <= Booked && Booked <= High;
@@ -139,31 +140,30 @@ internal sealed class PauseBacktest : IPublishedFigures
     }
 }
 
-/// <summary>An update of mainnet at a height, with the minutes without execution that were booked for it.</summary>
+/// <summary>A mainnet HCU and its recorded execution pause.</summary>
 /// <param name="Date">Its day.</param>
-/// <param name="Minutes">The minutes: whole ones while the state lived in the process, and then hundredths.</param>
+/// <param name="Minutes">Whole minutes while the state was in-process, hundredths since.</param>
 internal sealed record BookedPause(string Date, double Minutes);
 
-/// <summary>Minutes without execution that were booked for mainnet's updates at heights (Scenarios/Data).</summary>
-/// <param name="Updates">The updates, by day.</param>
+/// <summary>The recorded execution pauses of mainnet's HCUs, in minutes (Scenarios/Data).</summary>
+/// <param name="Updates">The upgrades, by date.</param>
 internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
 {
-    /// <summary>As long as execution nodes' state lived in their process, until 2026-02-13.</summary>
+    /// <summary>Upgrades with in-process execution state, until 2026-02-13.</summary>
     public static BookedPauses InProcess { get; } = Read(hasService: false);
 
-    /// <summary>Since a ledger service holds it, from 2026-02-24.</summary>
+    /// <summary>Upgrades with a ledger service, from 2026-02-24.</summary>
     public static BookedPauses Service { get; } = Read(hasService: true);
 
-    /// <summary>Of each update, ascending.</summary>
+    /// <summary>The pauses, ascending.</summary>
     public IReadOnlyList<double> Minutes { get; } = [.. Updates.Select(update => update.Minutes).Order()];
 
     public double Mean => Minutes.Average();
 
-    /// <summary>How far apart single updates are.</summary>
     public double StandardDeviation =>
         Math.Sqrt(Minutes.Sum(minutes => (minutes - Mean) * (minutes - Mean)) / (Minutes.Count - 1));
 
-    /// <summary>Without those that are booked like the one before: a usual value, or a row that was copied.</summary>
+    /// <summary>Excludes pauses equal to the previous one: possibly a customary value, or a copied row.</summary>
     public BookedPauses WithoutRepeats => new([.. Updates.Where((update, i) =>
         i == 0 || update.Minutes != Updates[i - 1].Minutes)]);
 
@@ -180,16 +180,16 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
         .Select(one => new BookedPause(one.Date, one.PauseMinutes!.Value))]);
 }
 
-/// <summary>How long execution stands still at a height-coordinated update, held against what was booked.</summary>
+/// <summary>Compares the execution pause of a height-coordinated upgrade with the recorded pauses.</summary>
 internal sealed class CoordinatedPause : IPublishedFigures
 {
     private const string Booked = "agendas of onflow/flow, mean of ";
     public const double SecondsPerMinute = 60;
 
-    /// <summary>Half of what is booked, as that is rounded to seconds and always the same.</summary>
+    /// <summary>Half the recorded pause, which is rounded to seconds and always the same.</summary>
     private const double ServiceMargin = 0.065;
 
-    /// <summary>A tenth of the median time that an operator takes.</summary>
+    /// <summary>10 % of the median operator delay.</summary>
     private const double ReturnMargin = 0.5;
 
     public string Id => "hcu-pause";
@@ -220,7 +220,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
             new Swap("service-at-once", BookedPauses.Service, reachAtOnce(), Reach, false));
     }
 
-    /// <summary>Asks for the pauses of a scenario of hcu-pause.yaml, by seed.</summary>
+    /// <summary>Schedules a scenario of hcu-pause.yaml; returns its pauses by seed.</summary>
     public static Func<double[]> Minutes(Workbench bench, string scenario)
     {
         IEnumerable<PlannedRun> planned = Plan
@@ -278,7 +278,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
 
-    /// <summary>Mean of the second of so many times to be back, minutes.</summary>
+    /// <summary>The mean of the second smallest of the nodes' operator delays, in minutes.</summary>
     private static double Second(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 
@@ -296,12 +296,12 @@ internal sealed class CoordinatedPause : IPublishedFigures
         return notes;
     }
 
-    /// <summary>A way to update.</summary>
+    /// <summary>An upgrade procedure.</summary>
     /// <param name="Name">The scenario.</param>
-    /// <param name="Booked">What was booked.</param>
-    /// <param name="Minutes">What was simulated, by seed.</param>
+    /// <param name="Booked">The recorded pauses.</param>
+    /// <param name="Minutes">The simulated pauses, by seed.</param>
     /// <param name="Restart">What the restart itself takes, minutes.</param>
-    /// <param name="IsByHand">Whether an operator takes time before.</param>
+    /// <param name="IsByHand">Whether an operator delay precedes the restart.</param>
     private sealed record Swap(string Name, BookedPauses Booked, double[] Minutes, double Restart, bool IsByHand)
     {
         public string ToText()

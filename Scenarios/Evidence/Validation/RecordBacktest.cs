@@ -61,7 +61,7 @@ public sealed class RecordBacktest : IPublishedFigures
             .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))]);
     }
 
-    /// <summary>Asks for a run's metrics, with those that a study counts in its window.</summary>
+    /// <summary>Schedules a run; returns its metrics, including those of the study's window.</summary>
     public static Func<RunFigures> Ask(Workbench bench, PlannedRun run)
     {
         Func<RunFigures[]> values = bench.Each([run.Spec], measured => RunFigures.Of(

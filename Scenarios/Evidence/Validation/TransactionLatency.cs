@@ -4,13 +4,13 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>What a transaction feels, held against a probe of mainnet and the working group's projections.</summary>
+/// <summary>Compares transaction latency with a mainnet probe and the working group's projections.</summary>
 internal sealed class TransactionLatency : IPublishedFigures
 {
     private const string Probe = "mainnet probe, 2025";
     private const string WorkingGroup = "working group, 2024";
 
-    /// <summary>About the spread of the monthly medians, as every margin here.</summary>
+    /// <summary>Roughly the spread of the monthly medians, like every margin here.</summary>
     private const double LargeMargin = 0.3;
 
     /// <summary>Transactions per second, fitted on the median of told-executed (fit-load-2025.yaml).</summary>
@@ -20,7 +20,8 @@ internal sealed class TransactionLatency : IPublishedFigures
     private const string Before = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
         + "cruise-ctl-max-view-duration: 1600ms";
 
-    /// <summary>Measured quantiles, s: p10, p50, p90. The probe asks once a second, so that it hears late.</summary>
+    /// <summary>Measured quantiles, s: p10, p50, p90. The probe polls once a second, so it observes statuses
+    /// late.</summary>
     private static readonly Quantity[] Measured =
     [
         new("submission", PipelineMetrics.TimeToSubmission, [0.369, 0.586, 0.810], 0.06),
@@ -153,7 +154,7 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static string Mean(double[] runs) => Estimate.OfMean(runs, "")!.ToText(3);
 
-    /// <summary>A time and its measured quantiles, s.</summary>
+    /// <summary>A latency and its measured quantiles, s.</summary>
     private sealed record Quantity(
         string Name, IReadOnlyList<MetricDefinition> Metrics, double[] Measured, double Margin);
 }

@@ -6,21 +6,20 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>The verb <c>validate</c>: every published or closed-form figure beside FlowSim's own.</summary>
-/// <remarks>A figure that is not reproduced is a finding, not a failure.</remarks>
-/// <param name="families">What there is to measure.</param>
-/// <param name="output">Gets a line per family and the path of the page.</param>
+/// <summary>The <c>validate</c> command: compares FlowSim with every published or closed-form value.</summary>
+/// <remarks>A value that is not reproduced is a finding, not a failure.</remarks>
+/// <param name="output">Gets a line per finding and the report's path.</param>
 /// <param name="error">Gets progress.</param>
 public sealed class ValidateCommand(IReadOnlyList<IPublishedFigures> families, TextWriter output, TextWriter error)
 {
-    /// <summary>Measures and writes the page.</summary>
+    /// <summary>Measures and writes the report.</summary>
     /// <param name="only">One family's id, or null for all.</param>
-    /// <param name="path">Where the page goes.</param>
-    /// <param name="workers">Runs at a time.</param>
-    /// <param name="cancel">Gives up; nothing is written.</param>
+    /// <param name="path">The report's path.</param>
+    /// <param name="workers">The number of parallel runs.</param>
+    /// <param name="cancel">On cancellation, nothing is written.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">No such family, or no place for the page.</exception>
-    /// <exception cref="InvariantViolation">FlowSim contradicts itself.</exception>
+    /// <exception cref="ScenarioException">No such family, or the path is not writable.</exception>
+    /// <exception cref="InvariantViolation">A FlowSim invariant is violated.</exception>
     public int Run(string? only, string path, int workers, CancellationToken cancel)
     {
         IPublishedFigures[] chosen =
@@ -53,11 +52,10 @@ public sealed class ValidateCommand(IReadOnlyList<IPublishedFigures> families, T
     }
 }
 
-/// <summary>All findings as a Markdown page that is the same whenever and wherever it is made.</summary>
-/// <param name="families">The families with what they came to.</param>
+/// <summary>All findings as a deterministic Markdown report.</summary>
+/// <param name="families">The families and their results.</param>
 public sealed class ValidationReport(IReadOnlyList<(IPublishedFigures Family, FamilyResult Result)> families)
 {
-    /// <summary>Writes the page.</summary>
     public void Write(TextWriter text)
     {
         text.Write($"# FlowSim {Build.Version} compared with published and closed-form values\n\n");
@@ -82,7 +80,7 @@ public sealed class ValidationReport(IReadOnlyList<(IPublishedFigures Family, Fa
         }
     }
 
-    /// <summary>How many figures came to which verdict.</summary>
+    /// <summary>The number of values per verdict.</summary>
     public string Counts()
     {
         Finding[] all = [.. families.SelectMany(family => family.Result.Findings)];

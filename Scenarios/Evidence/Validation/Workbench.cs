@@ -11,11 +11,11 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>The runs that a family of figures asks for, as work: several at a time and all under the oracles.</summary>
-/// <remarks>Worlds and figures are code and cannot be sent, so each process has the family prepare them.</remarks>
+/// <summary>Job queue for a validation family's runs, which execute in parallel under the oracles.</summary>
+/// <remarks>Scenarios and measurements are code and cannot be serialized, so each process has the family prepare
+/// them.</remarks>
 public sealed partial class Workbench : IWork
 {
-    /// <summary>The kind of this work.</summary>
     public const string Kind = "figures";
 
     /// <summary>Views at the start of a run that no metric counts.</summary>
@@ -25,7 +25,7 @@ public sealed partial class Workbench : IWork
     private string[] results = [];
     private CancellationToken cancel;
 
-    /// <summary>The bench of a family, as another process prepares it.</summary>
+    /// <summary>Rebuilds a family's bench in a worker process.</summary>
     public static Workbench Of(WorkOrder order)
     {
         Workbench bench = new();
@@ -34,11 +34,10 @@ public sealed partial class Workbench : IWork
         return bench;
     }
 
-    /// <summary>Asks for runs and a figure of each.</summary>
-    /// <param name="specs">The worlds.</param>
-    /// <param name="figure">Reads a figure off a measured run.</param>
+    /// <summary>Schedules runs, and extracts a value from each.</summary>
+    /// <param name="figure">Extracts the value from a measured run.</param>
     /// <param name="warmupViews">Views at the start that no metric counts.</param>
-    /// <returns>The figures in the order of the worlds, once all runs are made.</returns>
+    /// <returns>The values in spec order, once all runs are done.</returns>
     public Func<T[]> Each<T>(
         IReadOnlyList<RunSpec> specs, Func<Measurement, T> figure, ulong warmupViews = WarmupViews) =>
         Each(specs, spec =>
@@ -48,10 +47,9 @@ public sealed partial class Workbench : IWork
             return figure(observer.Measure(result));
         });
 
-    /// <summary>Asks for the same work on every spec.</summary>
-    /// <param name="specs">The worlds.</param>
-    /// <param name="work">A figure, or a record of figures: it may come out of another process.</param>
-    /// <returns>The figures in the order of the worlds, once all work is done.</returns>
+    /// <summary>Schedules the same work for every spec.</summary>
+    /// <param name="work">Returns a value or a record of values, possibly from another process.</param>
+    /// <returns>The values in spec order, once all work is done.</returns>
     public Func<T[]> Each<T>(IReadOnlyList<RunSpec> specs, Func<RunSpec, T> work)
     {
         int first = pieces.Count;
@@ -65,7 +63,7 @@ public sealed partial class Workbench : IWork
         ];
     }
 
-    /// <summary>One run under the oracles with one more probe, as part of a piece of work.</summary>
+    /// <summary>Simulates one run with the oracles and an extra probe, within a work item.</summary>
     public RunResult Run(RunSpec spec, IProbe probe, Seams? seams = null) =>
         Simulation.Run(spec, [probe, .. OracleCatalogue.All(spec)], seams, cancel);
 
@@ -75,11 +73,10 @@ public sealed partial class Workbench : IWork
         return pieces[int.Parse(piece, CultureInfo.InvariantCulture)]();
     }
 
-    /// <summary>Does all that was asked for.</summary>
-    /// <param name="family">The family that asked.</param>
-    /// <param name="workers">Runs at a time.</param>
-    /// <param name="cancel">Gives up.</param>
-    /// <exception cref="WorkFailedException">A piece failed.</exception>
+    /// <summary>Executes all scheduled work.</summary>
+    /// <param name="family">The family that scheduled it.</param>
+    /// <param name="workers">The number of parallel runs.</param>
+    /// <exception cref="WorkFailedException">A work item failed.</exception>
     public void DoAll(string family, int workers, CancellationToken cancel)
     {
         results = new string[pieces.Count];
@@ -92,11 +89,11 @@ public sealed partial class Workbench : IWork
         }, cancel);
     }
 
-    /// <summary>A figure as a JSON object.</summary>
+    /// <summary>Wraps a value in a JSON object.</summary>
     private sealed record Boxed<T>(T Value);
 
-    /// <summary>Every kind of figure that a family asks for.</summary>
-    /// <remarks>Doubles come through unchanged, what is not finite too.</remarks>
+    /// <summary>Every result type that families use.</summary>
+    /// <remarks>Doubles round-trip exactly, including non-finite ones.</remarks>
     [JsonSourceGenerationOptions(NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals)]
     [JsonSerializable(typeof(Boxed<double>))]
     [JsonSerializable(typeof(Boxed<double[]>))]
@@ -115,7 +112,7 @@ internal static class WrittenRuns
     public const string Gossip = "network: { broadcast: gossip }";
 
     /// <summary>One run per seed of the scenario's only set.</summary>
-    /// <param name="scenario">Its keys but for name, question and sets, at no indentation; a line each.</param>
+    /// <param name="scenario">Its keys except name, question and sets: unindented, one per line.</param>
     public static RunSpec[] Of(string scenario)
     {
         string[] lines = [.. scenario.Split('\n').Where(line => line.Length > 0).Select(line => $"    {line}")];
@@ -131,7 +128,7 @@ internal static class WrittenRuns
     }
 }
 
-/// <summary>A file that comes with these figures: a scenario, or a table of what was published.</summary>
+/// <summary>An embedded validation file: a scenario, or a table of published data.</summary>
 internal static class OwnFile
 {
     public static InputFile Read(string name)
@@ -146,11 +143,10 @@ internal static class OwnFile
     public static IEnumerable<IReadOnlyList<YamlScalar>> Rows(string name) => TableText.Read(Read(name)).Rows.Skip(1);
 }
 
-/// <summary>All figures of a run, without its course.</summary>
+/// <summary>A run's metric values, without its time series.</summary>
 /// <param name="Values">By the name of the metric.</param>
 public sealed record RunFigures(IReadOnlyDictionary<string, double> Values)
 {
-    /// <summary>A figure that was measured.</summary>
     public double this[MetricDefinition metric] => Values[metric.Name];
 
     public static RunFigures Of(Measurement run) =>
