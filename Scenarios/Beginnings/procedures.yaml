@@ -20,5 +20,6 @@ scenarios:
     sets:
       - { name: spread }                               # the baseline
       - { name: together, upgrade-study: { verifier-restarts: { before: 10s, after: 0s } } }
+      # - { name: at-height, upgrade-study: { verifier-restarts: { before: 0s, after: 10s } } }   # as 'brief' does
       - { name: verifiers-stop, upgrade-study: { verifiers: like-execution } }
       - { name: max-version, upgrade-study: { verifiers: like-execution, max-version: exact } }

@@ -74,8 +74,12 @@ public sealed class BriefCommand(
         foreach (SheetPart part in sheet.Parts.Where(part => part.IsSimulated
             || part.Question.Equals(BriefSheet.MayHalt, StringComparison.Ordinal)))
             output.Write($"{part.Question} {part.Answer}\n");
-        if (order is { Announced: null } or { Contact: null })
-            output.Write("\nThe runbook has blanks to fill in; --announced and --call set them.\n");
+        string[] blanks = [.. ((string?[])
+        [
+            order.Announced is null ? "--announced" : null, order.Contact is null ? "--call" : null,
+            order is { Plan.Boundary: not null, Height: null } ? "--height" : null,
+        ]).OfType<string>()];
+        if (blanks.Length > 0) output.Write($"\nThe runbook has blanks to fill in; use {Words.List(blanks)}.\n");
         output.Write($"\nRunbook: {made.Folder.Write(file, sheet, "brief")} (as Markdown: brief.md)\n"
             + $"Simulation report: {made.Page}\nScenarios: {file}\n"
             + (compared is null ? "" : $"Comparison of procedures: {compared.Page}\n"));

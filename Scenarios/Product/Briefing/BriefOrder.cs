@@ -41,7 +41,7 @@ public sealed partial record BriefOrder(
     internal bool IsTimingOpen { get; init; }
 
     /// <summary>When verification nodes restart in an HCU.</summary>
-    internal VerifierTiming Timing => Comparison?.Best ?? VerifierTiming.Spread(Window);
+    internal VerifierTiming Timing { get => field ?? Comparison?.Best ?? VerifierTiming.Spread(Window); init; }
 
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);

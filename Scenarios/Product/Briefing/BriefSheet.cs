@@ -27,9 +27,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     public Sheet Make() => new(
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""), order.Playbook.Told(order),
-        [Day(), .. Ready(), Trouble(), Check(), .. Simulated()],
+        [Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
         [
-            outcomes.Count == 0 ? "The simulation is running. Reload this page when it has finished." :
+            outcomes.Count == 0 ? "The simulation has not finished. Reload this page when it has. If it was "
+                + "interrupted, repeat the command; finished runs are kept." :
                 $"Simulated with {Build.Name} and the profile {order.Profile}: "
                     + $"{Words.Count(Planned.Runs.Count, "run")} of the plan, and {order.FewerSeeds} of each variant. "
                     + $"Node list: {Path.GetFileName(inventory.File)}.",
@@ -46,7 +47,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             ],
             .. plan.Nodes(StepKind.Revert).Any() ? (string[])
             [
-                "Assumed: execution nodes that were upgraded too early revert at the latest time in the table, and "
+                "Assumed: nodes that were upgraded too early revert at the latest time in the table, and "
                     + "have not diverged by then.",
             ] : [],
             .. Fleet(plan),
@@ -55,18 +56,25 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             [
                 $"Assumed: the release changes the result of {ProcedureComparison.Percent(order.ChunksAffected)} of "
                     + "chunks. Ask its authors, and set --chunks-affected.",
+                $"Assumed: {order.TransactionRate} transactions per second. A higher load makes more chunks, and so "
+                    + "more halts.",
             ] : [],
             .. order.Comparison is null ? (string[])[] :
             [
-                "Procedures are compared with the list's numbers of execution and verification nodes, few other "
-                    + $"nodes, and {order.TransactionRate} transactions per second.",
+                "The compared procedures differ only in when verification nodes restart. They run with the list's "
+                    + "numbers of execution and verification nodes, and few other nodes. These restart too, which "
+                    + "adds seconds of downtime to every procedure.",
             ],
         ])
     {
         Facts =
         [
             ("Announced in", order.Announced ?? Blank), ("If something goes wrong, call", order.Contact ?? Blank),
-            .. plan.Boundary is { } boundary ? [("Version boundary", boundary.ToString())] : ((string, string)[])[],
+            .. plan.Boundary is not { } boundary ? ((string, string)[])[] :
+            [
+                ("Upgrade height", order.Height?.ToString(CultureInfo.InvariantCulture) ?? Blank),
+                ("Version boundary", boundary.ToString()),
+            ],
             ("Cancel", order.Playbook.CallOff(order)),
         ],
     };
@@ -113,8 +121,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private SheetPart Trouble() => new("What if finalization or sealing stalls?",
         "Identify the cause before you change any software. If consensus nodes exit with 'inconsistent seals for the "
-            + "same block', execution nodes disagree, and restarts do not help. Take each step on all nodes before "
-            + "the next.")
+            + "same block', execution nodes disagree, and restarts alone do not help. One coordinator announces "
+            + "each step, once all nodes have finished the previous one.")
     {
         Table =
         [
@@ -140,7 +148,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     ];
 
     private SheetPart Halt() => new(MayHalt,
-        order.Comparison?.HaltRisk(Planned) ?? (order.IsShort
+        order.Comparison?.Risk(Planned).Text ?? (order.IsShort
             ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
             : new LongAnswer(order, Planned, checks).Text))
     {

@@ -20,7 +20,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     /// <summary>The <c>operators</c> section for restarts by script.</summary>
     internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", "10s"));
 
-    private const string FinalizedHeight = "consensus_compliance_finalized_height";
+    /// <summary>How late scripts act that read a metric which Prometheus has scraped.</summary>
+    private static readonly SimDuration Late = SimDuration.FromSeconds(20);
 
     /// <summary>The contract's usual freeze period of 1,000 blocks, with the time to have a transaction executed.
     /// </summary>
@@ -37,6 +38,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         "Assumed: a script restarts a stopped execution node with the new version, and a ledger service keeps its "
             + "state. Mainnet's four HCUs since February 2026 worked this way, and paused execution for 8 s each.",
         "Assumed: a verification or access node is offline for 10 s when it restarts.",
+        "Assumed: a rollback reaches any height. The times of recoveries exclude restoring a backup.",
     ];
 
     public override string WithManyExecutionNodes => "Start none of them with the new version before the height.";
@@ -44,7 +46,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     public override string Told(BriefOrder order) =>
         "Execution nodes stop automatically at "
         + (order.Height is { } height ? FormattableString.Invariant($"height {height}") : "the announced height")
-        + $", and resume with {order.Inventory.To}. Consensus and collection nodes need no action.";
+        + $", and resume with {order.Inventory.To}. Consensus and collection nodes keep their version.";
 
     public override IReadOnlyList<Role> Needed => [Role.Execution, Role.Verification];
 
@@ -66,7 +68,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : this;
 
     /// <remarks>Nothing stops an execution node that is too new for a block, so each of those reverts first. Two stay
-    /// online meanwhile where possible, as a seal needs two receipts.</remarks>
+    /// online meanwhile where possible, as a seal needs two receipts. Verification nodes that are too new revert if
+    /// they can be all verifiers of a chunk.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
@@ -77,15 +80,19 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         NodeSpec[] executors = [.. inventory.Of(Role.Execution)];
         NodeSpec[][] batches = [.. executors.Except(inventory.Older)
             .Chunk(Math.Max(1, executors.Count(node => node.Weight > 0) - 2))];
+        NodeSpec[] early = [.. inventory.Of(Role.Verification).Except(inventory.Older)];
+        if (early.Count(node => node.Weight > 0) >= Preparations.PerChunk) batches = [.. batches, early];
+        else early = [];
         SimDuration first = SimDuration.Zero - Half(order) - Slot.Times(batches.Length, 1);
         return new FleetSchedule(inventory, previous,
         [
             .. batches.Select((batch, i) =>
                 new PlanStep(StepKind.Revert, batch, previous, first + Slot.Times(i, 1), first + Slot.Times(i, 1))),
             new PlanStep(StepKind.AtHeight, executors, inventory.To, SimDuration.Zero, SimDuration.Zero),
-            .. base.PlanFor(order).Steps.Select(step => order.Timing.IsScripted && step.Roles[0] == Role.Verification
-                ? step with { Limits = [], IsScripted = true }
-                : step),
+            .. Restarts(order, inventory.Of(Role.Verification).Intersect([.. inventory.Older, .. early]),
+                    SimDuration.Zero - order.Timing.Before, order.Timing.After)
+                .Select(step => order.Timing.IsScripted ? step with { Limits = [], IsScripted = true } : step),
+            .. base.PlanFor(order).Steps.Where(step => step.Roles[0] != Role.Verification),
         ])
         {
             Boundary = BoundaryOf(inventory, previous),
@@ -125,31 +132,33 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     {
         IReadOnlyList<PlanStep> steps = PlanFor(order).Steps;
         string height = order.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
-        string old = steps[0].Kind == StepKind.Revert ? "the old version" : "the current version";
+        int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
+        string old = batches > 0 ? "the old version" : "the current version";
+        string sealing = $"The node runs {order.Inventory.To}, and its sealed height passes {height}";
         return [.. steps.Select((step, i) => (step.Kind, step.Roles[0]) switch
         {
-            (StepKind.Revert, _) => Chore.Of(step,
-                "Execution nodes to revert"
-                    + (steps[1].Kind == StepKind.Revert ? FormattableString.Invariant($", batch {i + 1}") : ""),
+            (StepKind.Revert, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
+                    + (batches > 1 && i < batches ? FormattableString.Invariant($", batch {i + 1}") : ""),
                 $"Restart with {step.Version}.",
-                (i == 0 ? "Now" : $"{Words.Time(Slot)} after the previous batch")
-                    + $", at the latest {order.Clock.Text(step.From)}", "The node executes new blocks"),
+                (i == 0 || i >= batches ? "Now" : $"{Words.Time(Slot)} after the previous batch")
+                    + $", at the latest {order.Clock.Text(step.From)}",
+                role == Role.Execution ? "The node executes new blocks" : "The node sends result approvals"),
             (StepKind.AtHeight, _) => Chore.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
                 $"At {height}{(order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")}",
-                $"The node executes blocks beyond {height}"),
+                $"{sealing}, without a crash"),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.",
                 role == Role.Verification && order.IsTimingOpen ? "To be determined by the simulation"
                     : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after the node finalizes "
                         + Trigger(order, step) + (order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")
                     : Sentence(order.Clock.Text(step.From, step.Until)),
-                role == Role.Access ? "The node serves new blocks" : "The node sends result approvals"),
+                role == Role.Access ? "The node serves new blocks" : sealing),
         })];
     }
 
     /// <summary>The height at which a scripted step begins.</summary>
-    private static string Trigger(BriefOrder order, PlanStep step)
+    internal static string Trigger(BriefOrder order, PlanStep step)
     {
         long lead = ViewAt(order, SimDuration.Zero - step.From);
         return order.Height is { } known ? FormattableString.Invariant($"height {Math.Max(1, known - lead)}")
@@ -157,31 +166,15 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : FormattableString.Invariant($"the height minus {lead}");
     }
 
-    /// <remarks>A version boundary stops only nodes that are too old, so nothing else prevents these mistakes.
-    /// </remarks>
-    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order)
-    {
-        (SemanticVersion old, SemanticVersion target) = (PlanFor(order).Previous, order.Inventory.To);
-        return
-        [
-            .. PlanFor(order).Steps.Where(step => step.IsScripted).Select(step => ("To restart a verification node",
-                $"It does not stop by itself. Have a script read the node's metric {FinalizedHeight} every second, and "
-                    + $"restart it when that reaches {Trigger(order, step)}. Do not go by the clock. All "
-                    + "verification nodes restart together.")),
-            ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it before the "
-                + "time in the table."),
-            ("To restore an execution node", $"Never start {target} on a backup from before the height, even days "
-                + $"later: the node would execute old blocks with the new rules. Start {old}, wait until it stops at "
-                + $"the height, and then start {target}. Take a new backup once the height is sealed."),
-            ("To join, or to restore a verification node", "Wait until the height is sealed. Then start "
-                + $"{target} from a root snapshot or backup that was taken after that."),
-        ];
-    }
+    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
+        HeightPrecautions.Of(order, PlanFor(order));
 
+    /// <remarks>Nodes learn of a change to the boundary only from a seal.</remarks>
     public override string CallOff(BriefOrder order) =>
-        $"Until {order.Clock.Time(SimDuration.Zero - Frozen)}, if sealing has stalled or fewer than two execution "
-            + $"nodes are ready. Upgraded nodes then return to {PlanFor(order).Previous}. After that the boundary is "
-            + "frozen.";
+        $"Governance may cancel until {order.Clock.Time(SimDuration.Zero - Frozen)}, for instance if fewer than two "
+            + "execution nodes are ready. Then the boundary is frozen. A cancellation counts only once it is sealed, "
+            + "so never cancel while sealing has stalled. Once it is sealed, turn off all restart scripts, and return "
+            + $"upgraded nodes to {PlanFor(order).Previous}.";
 
     public override string InsteadOfFaulty(BriefOrder order) =>
         $"Wait for a fixed release: {PlanFor(order).Previous} cannot execute beyond the height.";
@@ -221,9 +214,18 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             (planned with { Length = height + Rest }).Variant("bug",
                 $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
+            .. order.Timing.IsScripted ? (Rehearsal[])
+            [
+                planned.Variant("late-scripts", $"If the scripts stop verification nodes {Words.Time(Late)} late",
+                    upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] }),
+            ] : [],
             planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
                 upgrade.With("operators", Scripts.With(Slow("downtime", "2m", 0.5)))),
         ];
+
+        PlannedRollout Delayed(PlannedRollout rollout) => rollout.NotBefore is { } block
+            ? rollout with { From = rollout.From + Late, NotBefore = block + ViewAt(order, Late) }
+            : rollout;
     }
 
     /// <summary>As in a study, restarts around the height wait for their block, in case the chain is late.</summary>

@@ -44,8 +44,8 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
         [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
 
-    public override string Seen(BriefOrder order) => $"Execution nodes that ran {order.Inventory.To} before the height "
-        + "have diverged from the rest, or crash repeatedly.";
+    public override string Seen(BriefOrder order) => "Sealing has stalled, and execution nodes that ran "
+        + $"{order.Inventory.To} before the height have diverged from the rest, or crash repeatedly.";
 
     internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
 

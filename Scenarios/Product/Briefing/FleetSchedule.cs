@@ -10,7 +10,7 @@ internal enum StepKind : byte
     /// <summary>Each restarts at a random time of the window.</summary>
     Restart,
 
-    /// <summary>Execution nodes that were upgraded before the height restart with the previous version.</summary>
+    /// <summary>Nodes that were upgraded before the height restart with the previous version.</summary>
     Revert,
 
     /// <summary>Each stops at the version boundary, and is then started with the new version.</summary>

@@ -112,7 +112,8 @@ public sealed record Inventory(
             if (count < least)
                 throw start.Error(FormattableString.Invariant($"a network needs at least {least} ")
                     + $"{NodesFormat.NameOf(role)} node{(least == 1 ? "" : "s")} {why}; "
-                    + FormattableString.Invariant($"the list has {count}"));
+                    + FormattableString.Invariant($"the list has {count}")
+                    + (count < inventory.Of(role).Count() ? " with a weight above 0" : ""));
         }
 
         return inventory;

@@ -45,7 +45,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
                 role == Role.Access ? "all" : IsWeighed(role)
                     ? FormattableString.Invariant($"a weight of {spares.Weight(role)}")
                         + (role == Role.Consensus ? $", and {Words.Count(WithoutShare, "node")} at most" : "")
-                    : Number(MayBeLate(role)),
+                    : Number(Permitted(role)),
                 OneMore(role),
             ]),
         ],
@@ -95,6 +95,12 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         };
     }
 
+    /// <summary>After an HCU nothing makes outdated verification nodes upgrade, so the runbook permits only as many as
+    /// can never halt sealing.</summary>
+    private int Permitted(Role role) => role == Role.Verification && order is { Playbook: ByHeight, ChunkShare: > 0 }
+        ? Preparations.PerChunk - 1
+        : MayBeLate(role);
+
     private string OneMore(Role role)
     {
         int all = Of(role).Count();
@@ -103,9 +109,9 @@ public sealed class LateNodes(BriefOrder order, int clusters)
             Role.Consensus => "Finalization halts",
             Role.Collection => clusters == 1 ? "No transactions are collected" : "A cluster may stall",
             Role.Execution => "Sealing halts",
-            Role.Verification when MayBeLate(role) == all => "",
+            Role.Verification when Permitted(role) == all => "",
             Role.Verification => "Sealing halts within "
-                + $"{Words.Time(SecondsToHalt(Math.Min(all, MayBeLate(role) + 1), all))} on average",
+                + $"{Words.Time(Math.Max(1, SecondsToHalt(Math.Min(all, Permitted(role) + 1), all)))} on average",
             Role.Access => "Its clients must use another node",
             _ => throw new InvalidOperationException($"{role} has no words"),
         };

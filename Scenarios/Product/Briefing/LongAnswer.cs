@@ -34,7 +34,7 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
 
     private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
 
-    /// <summary>The answer for an HCU. Replaced by <see cref="ProcedureComparison.HaltRisk"/>.</summary>
+    /// <summary>The answer for an HCU. Replaced by <see cref="HaltRisk"/>.</summary>
     private string Sealed() => $"The probability that sealing halts in {window} is "
         + $"{Preparations.Percent(checks.Unsealed)}, if the new rules "
         + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");

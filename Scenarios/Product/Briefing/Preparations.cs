@@ -109,7 +109,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     }
 
     /// <summary>The probability that sealing halts if verification nodes restart throughout the window, with
-    /// <see cref="ByHeight.Sensitivity"/>. Replaced by <see cref="ProcedureComparison.HaltRisk"/>.</summary>
+    /// <see cref="ByHeight.Sensitivity"/>. Replaced by <see cref="HaltRisk"/>.</summary>
     public double Unsealed
     {
         get
@@ -167,10 +167,15 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private IEnumerable<(string, string)> Absent()
     {
         if (order.Playbook is ByHeight)
+        {
+            string[] operators = Operators(Role.Execution);
             yield return ("Operators on call", FormattableString.Invariant(
                 $"Sealing resumes once 2 of the {inventory.Of(Role.Execution).Count()} execution nodes are back. ")
                 + "A node without automatic restart stays offline until its operator starts it. "
-                + $"Have phone numbers for {Words.List(Operators(Role.Execution))}.");
+                + $"Have phone numbers for {Words.List(operators, operators.Length)}. A recovery also needs the "
+                + "operators of verification and consensus nodes.");
+        }
+
         if (order.Playbook is not ByProtocolVersion) yield break;
         yield return ("Outdated nodes", "They stop at the activation view, so count them first. Finalization needs "
             + (spares.AreWeighed(Role.Consensus)

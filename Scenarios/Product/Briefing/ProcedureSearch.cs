@@ -15,8 +15,8 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     /// seeds. Above the highest first one, all procedures may halt in every run.</summary>
     private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
 
-    /// <summary>Procedures differ most if the worst one halts in most runs, but not in all.</summary>
-    private const int EnoughHalts = ProcedureStudy.PilotSeeds * 5 / 8;
+    /// <summary>Procedures differ most if the worst one halts in many runs, but not in all.</summary>
+    private const int EnoughHalts = ProcedureStudy.PilotSeeds / 2;
 
     /// <summary>The comparison; null if its runs could not be made.</summary>
     public ProcedureComparison? Run()
@@ -41,7 +41,8 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
             if (evaluate([new ProcedureStudy(order, share).Pilot(baseline)]) is not [var pilot]) return null;
             int halts = pilot.Divergence!.Arms[0].RunsHalted.Events;
             output.Write($"Pilot at {ProcedureComparison.Percent(share)} of chunks: "
-                + FormattableString.Invariant($"{halts} of {Words.Count(pilot.Seeds, "run")} halted.\n"));
+                + FormattableString.Invariant($"{halts} of {Words.Count(pilot.Seeds, "run")} halted ")
+                + $"with verification nodes restarting {baseline.Text}.\n");
             if (halts >= EnoughHalts) break;
         }
 

@@ -32,7 +32,7 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
     /// <summary>The pilot's seeds come after all others, so that choosing the share does not bias the study.</summary>
     private const int PilotFrom = 10_001;
 
-    private const int FewestSeeds = 12;
+    private const int FewestSeeds = 12, FewestStressSeeds = 4;
 
     /// <summary>A few runs of the baseline, which show whether halts are frequent enough at this share.</summary>
     public YamlMapping Pilot(VerifierTiming baseline) => Scenario("pilot", "How often does the baseline halt?",
@@ -45,7 +45,8 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
 
     /// <summary>What staging, restores and joins do to the best timing.</summary>
     public YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
-        "Do staging, restores and joins make execution nodes diverge?", 1, order.Seeds,
+        "Do staging, restores and joins make execution nodes diverge?", 1,
+        Math.Clamp(FewestStressSeeds, order.FewerSeeds, order.Seeds),
         best.Written.With("restarts", Mapping(("every", Stress))),
         [
             Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
@@ -61,7 +62,8 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
     private YamlMapping Scenario(
         string name, string question, int firstSeed, int seeds, YamlMapping keys, IEnumerable<YamlMapping> sets)
     {
-        int early = order.Inventory.Of(Role.Verification).Except(order.Inventory.Older).Count(node => node.Weight > 0);
+        int early = order.Inventory.Of(Role.Verification).Except(order.Plan.Restarting(Role.Verification))
+            .Count(node => node.Weight > 0);
         return Mapping(("name", name), ("question", Quoted(question)), ("profile", order.Profile),
             ("nodes", Mapping(("consensus", 5), ("collection", order.Clusters), ("execution", Staked(Role.Execution)),
                 ("verification", Staked(Role.Verification)), ("access", 1))),

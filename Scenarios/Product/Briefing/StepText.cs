@@ -33,7 +33,7 @@ internal static class StepText
             + "If its ledger no longer has that state (it keeps 500), restore an earlier backup. Install the version "
             + "for the next block."),
         RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
-            + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
+            + "predates the first unsealed block. Use the version for that block, and "
             + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "
             + "approvals."),
         RunbookStep.ClearForkEvidence => ("clear the fork", "Restart all consensus nodes, so that they forget old "
@@ -44,7 +44,8 @@ internal static class StepText
             ("spork", "Restart the network from the last sealed block, with a new epoch and new keys."),
         RunbookStep.FinishUpgrade => ("finish", "Unless the upgrade is called off, give the nodes that you reverted "
             + "the new or fixed version. Under an HCU, an execution node gets it when it stops at the upgrade height. "
-            + "Once the block before that height is sealed, a verification node re-verifies a second time with it."),
+            + "Once the block before that height is sealed, a verification node re-verifies with it, from the same "
+            + "copy."),
         _ => throw new ArgumentOutOfRangeException(nameof(step)),
     };
 }

@@ -48,15 +48,19 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     /// <param name="order">The upgrade.</param>
     /// <param name="trial">What the trial came to; null for none.</param>
     public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
-        [Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(trial)}".TrimEnd()];
+    [
+        Cause.Seen(order), Cause.Remedy(order),
+        $"{Found(Cause is RefusingVerifiers ? order.Comparison?.Refusals : null)} {Tried(trial)}".Trim(),
+    ];
 
-    private string Found()
+    /// <param name="compared">What the comparison of procedures showed of this cause; null for nothing.</param>
+    private string Found(string? compared)
     {
-        if (Stopped.Count == 0) return "In no run.";
+        if (Stopped.Count == 0) return compared ?? "In no run.";
         string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If, StringComparer.Ordinal).Select(alike =>
             $"{Words.Count(alike.Count(), "run")} "
                 + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
-        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
+        return $"{compared} In {string.Join("; in ", when)}. Nodes involved in the first: "
             + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
     }
 
@@ -65,7 +69,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
             && tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] == 0
             ? "In a longer run, the network resumed without these steps."
         : $"With these steps after a diagnosis of {Words.Time(Diagnosis)}"
-            + (Cause is FaultyVersion ? " and any fix at hand, " : ", ") + tried switch
+            + (Cause is FaultyVersion ? " and no wait for the fix, " : ", ") + tried switch
             {
                 var run when Outcome.IsStuck(run) => "the network did not recover.",
                 var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",

@@ -36,7 +36,6 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     public static IReadOnlyList<VerifierTiming> Candidates(BriefOrder order) =>
     [
         Spread(SimDuration.Min(order.Window, LongestSpread)),
-        .. order.Plan.Restarting(Role.Verification).Count == 0 ? (VerifierTiming[])[]
-            : [new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst)],
+        new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst),
     ];
 }

@@ -9,24 +9,27 @@ internal static class VersionChecks
     public static IEnumerable<(string Name, string Text)> Of(BriefOrder order, FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
-        if (plan.Nodes(StepKind.Revert).ToArray() is { Length: > 0 } early)
+        if (Reverting(Role.Execution) is { Length: > 0 } early)
             yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
                 + "version can diverge on any block before the height: the probability is "
-                + Preparations.Percent(1 - Math.Exp(
-                    -3600 * Preparations.PerSecond(order, order.Clusters) * order.ChunkShare))
+                + PerHour(1)
                 + $" per hour if the new rules change {ProcedureComparison.Percent(order.ChunksAffected)} of chunks"
                 + ". Revert now, and compare its state with the latest seal. If the height has already passed, do not "
                 + "revert: finish with a rolling upgrade.");
         if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)
             yield return ("Version boundary", $"Set it to {boundary}, not {inventory.To}. flow-go reads a build "
                 + $"suffix as a pre-release, so a node on {boundary} would count as too old and stop again.");
-        NodeSpec[] verifiers = [.. inventory.Of(Role.Verification).Except(inventory.Older)];
-        double share = Preparations.AllAmong(verifiers.Length, inventory.Of(Role.Verification).Count());
-        if (order.Playbook is ByHeight && verifiers.Length >= Preparations.PerChunk)
-            yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until the "
-                + "height, " + (share > 0.5 && share < 1 ? $"{Preparations.Percent(share)} of chunks are "
+        if (Reverting(Role.Verification) is { Length: > 0 } verifiers)
+        {
+            double share = Preparations.AllAmong(verifiers.Count(node => node.Weight > 0),
+                inventory.Of(Role.Verification).Count(node => node.Weight > 0));
+            yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until they "
+                + "revert, " + (share > 0.5 && share < 1 ? $"{Preparations.Percent(share)} of chunks are "
                     : share >= 1 ? "every chunk is " : FormattableString.Invariant($"1 chunk in {1 / share:N0} is "))
-                + "assigned to them alone. If the new rules change such a chunk, sealing halts.");
+                + "assigned to them alone. If the new rules change such a chunk, sealing halts: the probability is "
+                + $"{PerHour(share)} per hour.");
+        }
+
         if (plan.IsDowngrade)
             yield return ("Downgrade", $"Confirm that {inventory.To} can open a database written by {plan.Previous}, "
                 + "meets the current version boundary, and supports the current protocol version. The simulation "
@@ -34,6 +37,11 @@ internal static class VersionChecks
         else if (inventory.LeftBehind.ToArray() is { Length: > 0 } old)
             yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.Usual}. Confirm that "
                 + "their operators receive the announcements.");
+
+        NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];
+
+        string PerHour(double exposed) => Preparations.Percent(
+            1 - Math.Exp(-3600 * Preparations.PerSecond(order, order.Clusters) * exposed * order.ChunkShare));
     }
 
     private static string Run(NodeSpec[] nodes) =>

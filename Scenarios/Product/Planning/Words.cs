@@ -49,7 +49,9 @@ public static class Words
     {
         string kind = "";
         List<string> all = [];
-        foreach (string name in names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))
+        foreach (string name in names.Distinct(StringComparer.Ordinal)
+            .OrderBy(name => name.TrimEnd([.. "0123456789"]), StringComparer.Ordinal).ThenBy(name => name.Length)
+            .ThenBy(name => name, StringComparer.Ordinal))
         {
             string before = kind;
             kind = name[..(name.LastIndexOf('-') + 1)];

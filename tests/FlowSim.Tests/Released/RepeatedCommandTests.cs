@@ -82,6 +82,14 @@ public sealed class RepeatedCommandTests(string commit)
             : ["the names differ"]);
 
     [Test]
+    public void Corrected_files_keep_their_scenarios()
+    {
+        foreach (string name in Files(".csv").Where(name => IsCorrected(name) && !name.Contains('/')))
+            Assert.That(Kept.Cells(Text($"now/{name}"), "scenario").Distinct(StringComparer.Ordinal),
+                Is.SupersetOf(Kept.Cells(Text($"results/{name}"), "scenario").Distinct(StringComparer.Ordinal)), name);
+    }
+
+    [Test]
     public void Json_files_keep_their_fields_and_values()
     {
         HashSet<string> metrics =

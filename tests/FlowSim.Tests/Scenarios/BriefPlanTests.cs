@@ -53,7 +53,10 @@ public sealed class BriefPlanTests
     [TestCase("rolling", "0.50.0", "consensusA=0.51.0 executionB=0.51.0", "consensusA: 0.50.0; executionB: 0.50.0")]
     [TestCase("rolling", "0.50.0", "consensusA=0.51.0 executionB=0.49.0", "executionB: 0.50.0")]
     [TestCase("hcu", "0.50.0", "executionB=0.51.0 executionC=0.49.0 consensusA=0.48.2 consensusB=0.48.2",
-        "executionA: 0.49.0 0.50.0; executionB: 0.49.0 0.50.0; executionC: 0.50.0")]
+        "executionA: 0.49.0 0.50.0; executionB: 0.49.0 0.50.0; executionC: 0.50.0; "
+            + "verificationA: 0.49.0 0.50.0; verificationB: 0.49.0 0.50.0; verificationC: 0.49.0 0.50.0")]
+    [TestCase("hcu", "0.49.0", "verificationA=0.50.0 verificationB=0.50.0",
+        "accessA: 0.50.0; executionA: 0.50.0; executionB: 0.50.0; executionC: 0.50.0; verificationC: 0.50.0")]
     public void Only_the_nodes_in_the_table_restart(string strategy, string usual, string others, string expected)
     {
         using Written files = new();
@@ -65,6 +68,28 @@ public sealed class BriefPlanTests
             .Select(own => $"{spec.Nodes[own.Key].Name}: "
                 + string.Join(' ', own.Skip(1).Select(start => spec.Upgrade!.Images[start.Image].Version)))
             .Order(StringComparer.Ordinal)), Is.EqualTo(expected));
+    }
+
+    /// <summary>Ten seconds are 12 blocks of 0.8 s.</summary>
+    [TestCase("together", 1488, -12)]
+    [TestCase("at-height", 1500, 0)]
+    public void A_script_waits_for_the_same_block_in_the_runbook_and_the_scenario(string name, int block, int offset)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
+        order = order with
+        {
+            Timing = VerifierTiming.Candidates(order).Single(one => one.Name.Equals(name, StringComparison.Ordinal)),
+        };
+        Assert.That(Duties.Lines(order),
+            Has.One.Contains($"by script. Within 10 s after the node finalizes height {block}"));
+        Assert.That(order.Playbook.Precautions(order).Select(one => one.Text),
+            Has.One.Contains($"at least height {block}, the script stops the node, starts 0.50.0 and ends"));
+        Assert.That(Blocks("as-planned"), Is.EqualTo(450 + offset).Within(1));
+        Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
+
+        long? Blocks(string scenario) => order.Playbook.Rehearsals(order)
+            .Single(one => one.Name.Equals(scenario, StringComparison.Ordinal)).Upgrade.Rollouts[0].NotBefore;
     }
 
     [TestCase("registry.example/consensus:v0.50.0-without-adx", "0.50.0", "-without-adx")]

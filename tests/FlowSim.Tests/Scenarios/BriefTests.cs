@@ -247,6 +247,8 @@ public sealed class BriefTests
         // The height asks less: a late verification node refuses only what the new rules change.
         LateNodes height = new(order with { Playbook = Named("hcu") }, order.Clusters);
         Assert.That(height.MayBeLate(Role.Verification), Is.InRange(20, 30));
+        Assert.That(height.Part.Table.Single(row => row[0] is "Verification")[2], Is.EqualTo("2"),
+            "any three halt sealing in the end");
     }
 
     /// <summary>A saved protocol state tells of the epoch that the upgrade falls into, if that is a later one, too.
@@ -303,12 +305,6 @@ public sealed class BriefTests
             Assert.That(new LateNodes(order, order.Clusters).Verdict, Is.EqualTo(verdict));
         }
     }
-
-    /// <summary>If n chunks have no verifier on the right version, sealing halts with 1 - (1 - share)^n.</summary>
-    [Test]
-    public void The_halt_risk_scales_as_independent_chunks_do([Values(1, 7, 50)] int chunks) => Assert.That(
-        ProcedureComparison.Scaled(1 - Math.Pow(0.96, chunks), simulated: 40_000, asked: 100),
-        Is.EqualTo(1 - Math.Pow(0.9999, chunks)).Within(1e-12));
 
     [Test]
     public void Times_are_those_of_the_day_if_it_is_known()

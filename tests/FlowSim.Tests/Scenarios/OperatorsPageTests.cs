@@ -47,7 +47,7 @@ public sealed class OperatorsPageTests
         Assert.That(page, Has.One.StartsWith("**Will the network halt?")
             .And.One.Contains("At 0.01 % of chunks, halts are too rare")
             .And.One.Contains("from 1 min before the height to 1 min after it (this plan)")
-            .And.One.Contains("| From 13:59 to 14:01 |"), "so short a window exposes the fewest chunks");
+            .And.One.Contains("| From 13:59 to 14:01 |"), "the table follows the comparison");
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade.")
             .And.Contain("if verification-3, 4 and 5 miss this upgrade too")
