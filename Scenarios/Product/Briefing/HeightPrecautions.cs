@@ -25,9 +25,9 @@ internal static class HeightPrecautions
                 + "height as stop_height. If they have not, upgrade no node, start no script, and call."),
             .. plan.Steps.Where(step => step.IsScripted).Select(step => ("To restart a verification node",
                 $"It does not stop by itself. Have a script read {FinalizedHeight} every second from the node's own "
-                    + $"/metrics, not from Prometheus. Once it is at least {ByHeight.Trigger(order, step)}, the script "
-                    + $"stops the node, starts {target} and ends. Do not go by the clock: stopping late risks a "
-                    + "halt.")),
+                    + $"endpoint, not from Prometheus. Once it is at least {ByHeight.Trigger(order, step)}, the "
+                    + $"script stops the node, starts {target} and ends. Do not go by the clock: stopping late "
+                    + "risks a halt.")),
             ("Watch sealing", $"Call if {SealedHeight} does not rise for 2 min, unless execution nodes are still "
                 + "restarting."),
             ("To restore an execution node", $"Never start {target} on a backup from before the height, even days "
