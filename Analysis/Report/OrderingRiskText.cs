@@ -185,7 +185,11 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + (Strategies.Length > 1 ? " under any strategy. " : ". ")
                 + Invariant($"Shares of upgrades come from {screening.Schedules:N0} operator schedules, and the ")
                 + "intervals include their uncertainty.";
-            yield return "A total's interval holds for all strata at once, so it is wider than the sum of theirs.";
+            yield return result.Totals!.Max(total => total.OrdinaryRuns) is { } ordinary
+                ? $"Runs are allocated by weight. A total's upper limit comes from the {Count(ordinary, "run")} with "
+                    + "the file's own seeds; the other runs fill up rare strata."
+                : "A total's interval holds for all strata at once, so it is wider than the sum of theirs. To narrow "
+                    + "it, write 'rare-cause: { event: unsafe-orderings, allocation: by-weight }'.";
         }
 
         if (result.IsTruncated)

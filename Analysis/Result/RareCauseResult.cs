@@ -86,14 +86,28 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     /// <summary>Weights the strata of unsafe orderings, and adds them up.</summary>
     /// <param name="screening">The strata.</param>
     /// <param name="samples">At least one.</param>
-    public static RareCauseResult Of(OrderingScreening screening, IReadOnlyList<StratumSample> samples)
+    public static RareCauseResult Of(OrderingScreening screening, IReadOnlyList<StratumSample> samples) =>
+        Of(screening, samples, null);
+
+    /// <summary>The same for runs that may be allocated by weight.</summary>
+    /// <param name="screening">The strata.</param>
+    /// <param name="samples">At least one.</param>
+    /// <param name="ordinary">Those of their runs whose seeds were not chosen by stratum; null if all were.</param>
+    public static RareCauseResult Of(
+        OrderingScreening screening, IReadOnlyList<StratumSample> samples, DivergenceResult? ordinary)
     {
         RareCauseResult result = Of(CaseKind.Upgrade, Role.Execution, 1, samples, screening);
         return result with
         {
-            Totals = [.. result.Risks.GroupBy(risk => (risk.Strategy, risk.Outcome))
-                .SelectMany(risks => TotalsOf(screening, [.. risks]))],
+            Totals = [.. result.Risks.GroupBy(risk => (risk.Set, risk.Outcome))
+                .SelectMany(risks => TotalsOf(screening, [.. risks], Ordinary(risks.Key.Set, risks.Key.Outcome)))],
         };
+
+        StratumCount? Ordinary(string set, RiskOutcome outcome) =>
+            ordinary?.Arms.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } arm
+                ? new StratumCount(screening.Schedules, result.EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns)
+                { Unknown = arm.ForkedRuns }
+                : null;
     }
 
     private static RareCauseResult Of(CaseKind kind, Role role, double probability,
@@ -118,20 +132,27 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     }
 
     /// <summary>A stratum without a run may have the outcome in every upgrade, so it counts in both.</summary>
-    private static IEnumerable<StratumRisk> TotalsOf(OrderingScreening screening, StratumRisk[] risks)
+    private static IEnumerable<StratumRisk> TotalsOf(
+        OrderingScreening screening, StratumRisk[] risks, StratumCount? ordinary)
     {
         StratumCount[] all = [.. screening.Strata.Select(stratum => stratum.With(
             Array.Find(risks, risk => risk.LostNodes == stratum.LostNodes)))];
-        yield return Sum(Stratum.Total, _ => true);
-        if (all.Any(one => one.Events == 0)) yield return Sum(Stratum.WithoutOutcome, one => one.Events == 0);
+        yield return Sum(Stratum.Total, _ => true, StratifiedShare.Total) with
+        {
+            OrdinaryEvents = ordinary?.Events,
+            OrdinaryRuns = ordinary?.Runs,
+        };
+        if (all.Any(one => one.Events == 0))
+            yield return Sum(Stratum.WithoutOutcome, one => one.Events == 0, StratifiedShare.WithoutEvent);
 
-        StratumRisk Sum(Stratum name, Func<StratumCount, bool> isPart)
+        StratumRisk Sum(
+            Stratum name, Func<StratumCount, bool> isPart, Func<StratumCount[], StratumCount, Estimate> byWeight)
         {
             StratumCount[] parts = [.. all.Where(isPart)];
             return new StratumRisk(risks[0].Strategy, risks[0].Set, name, risks[0].Outcome,
                 parts.Sum(one => one.Events), parts.Sum(one => one.Runs),
                 (double)parts.Sum(one => one.Schedules) / screening.Schedules,
-                IntervalOf(StratifiedShare.Sum(all, isPart)));
+                IntervalOf(ordinary is null ? StratifiedShare.Sum(all, isPart) : byWeight(all, ordinary)));
         }
     }
 
@@ -174,15 +195,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     /// </remarks>
     private StratumRisk RiskOf(StratumSample sample, DivergenceArm arm, RiskOutcome outcome)
     {
-        int events = outcome switch
-        {
-            RiskOutcome.Divergence => arm.RunsWithDivergence.Events,
-            RiskOutcome.AttributedDivergence => arm.Cases.Where(IsAttributed).DistinctBy(one => one.Run).Count(),
-            RiskOutcome.IncorrectSeal => arm.RunsWithWrongSeal.Events,
-            RiskOutcome.Halt => arm.RunsHalted.Events,
-            _ => throw new ArgumentOutOfRangeException(nameof(outcome)),
-        };
-        (int runs, double weight) = (arm.Runs + arm.ForkedRuns, WeightOf(sample));
+        (int events, int runs, double weight) = (EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns, WeightOf(sample));
         Estimate share = Proportion.Exact(events, runs);
         Estimate risk = Screening is null
             ? new Estimate(weight * share.Value, weight * share.Low,
@@ -193,6 +206,15 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
             arm.Name, arm.Set, sample.Stratum!.Value, outcome, events, runs, weight, IntervalOf(risk))
         { LostNodes = sample.LostNodes, ForkedRuns = arm.ForkedRuns };
     }
+
+    private int EventsOf(DivergenceArm arm, RiskOutcome outcome) => outcome switch
+    {
+        RiskOutcome.Divergence => arm.RunsWithDivergence.Events,
+        RiskOutcome.AttributedDivergence => arm.Cases.Where(IsAttributed).DistinctBy(one => one.Run).Count(),
+        RiskOutcome.IncorrectSeal => arm.RunsWithWrongSeal.Events,
+        RiskOutcome.Halt => arm.RunsHalted.Events,
+        _ => throw new ArgumentOutOfRangeException(nameof(outcome)),
+    };
 }
 
 /// <summary>The probability that an upgrade is in a stratum and has an outcome.</summary>
@@ -210,6 +232,15 @@ public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, R
     /// <summary>Which stratum of unsafe orderings it is; null for any other.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
+
+    /// <summary>For a total of runs allocated by weight: those whose seeds were not chosen by stratum. They give the
+    /// upper limit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? OrdinaryRuns { get; init; }
+
+    /// <summary>Those of them that have the outcome.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? OrdinaryEvents { get; init; }
 
     internal int ForkedRuns { get; init; }
 }

@@ -41,6 +41,44 @@ public static class Proportion
         double high = successes == trials ? 1 : Beta.InvCDF(successes + 1, trials - successes, 1 - tail);
         return new Estimate((double)successes / trials, low, high, "share", trials);
     }
+
+    /// <summary>A confidence sequence: in at least 95 % of growing samples, it covers the share at every size. So it
+    /// may be read after each trial.</summary>
+    /// <remarks>It keeps each share under which the trials are at least 5 % as likely as under Jeffreys' prior. At the
+    /// true share, the prior's likelihood ratio is a martingale, which Ville's inequality bounds (Robbins 1970).
+    /// </remarks>
+    /// <param name="successes">Trials with the outcome.</param>
+    /// <param name="trials">Trials whose outcome is known; at least one.</param>
+    /// <param name="unknown">Further trials. Each end assumes the worst of them, so it does not matter why their
+    /// outcome is missing.</param>
+    public static Estimate Anytime(int successes, int trials, int unknown)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(trials);
+        ArgumentOutOfRangeException.ThrowIfNegative(successes);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(successes, trials);
+        ArgumentOutOfRangeException.ThrowIfNegative(unknown);
+        int failures = trials - successes;
+        return new Estimate((double)successes / trials, 1 - AnytimeHigh(failures + unknown, successes),
+            AnytimeHigh(successes + unknown, failures), "share", trials);
+    }
+
+    private static double AnytimeHigh(int successes, int failures)
+    {
+        const double Precision = 1e-13;
+        double least = DeterministicMath.Log(1 - Estimate.Confidence);
+        for (int i = 0; i < successes + failures; i++)
+            least += DeterministicMath.Log(((i < successes ? i : i - successes) + 0.5) / (i + 1));
+        (double inside, double outside) = ((double)successes / (successes + failures), 1);
+        while (outside - inside > Precision)
+        {
+            double share = (inside + outside) / 2;
+            if (successes * DeterministicMath.Log(share) + failures * DeterministicMath.Log(1 - share) > least)
+                inside = share;
+            else outside = share;
+        }
+
+        return outside;
+    }
 }
 
 /// <summary>A share of trials that come in runs, with its 95 % interval: trials of one run are not independent.

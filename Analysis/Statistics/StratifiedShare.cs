@@ -31,11 +31,36 @@ internal static class StratifiedShare
     /// <summary>The same for several strata together.</summary>
     /// <remarks>The limits of all strata hold at once, so the parts may be chosen by their outcomes. The upper end's
     /// error rate is split by weight, which gives the lowest bound if there is no event.</remarks>
-    public static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart)
+    public static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart) =>
+        Sum(strata, isPart, Tail);
+
+    /// <summary>The total of strata whose runs include an ordinary sample of all schedules.</summary>
+    /// <remarks>That sample falls into the strata by weight, and its events are binomial whatever the strata's risks
+    /// are. So the upper end is its Clopper-Pearson limit, with no price for the strata or their weights. The lower
+    /// end is the better of two at half the error rate each: only the strata can show a rare outcome.</remarks>
+    /// <param name="strata">All runs.</param>
+    /// <param name="ordinary">Those whose seeds were not chosen by their stratum; at least one.</param>
+    public static Estimate Total(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
+    {
+        Estimate sum = Sum(strata, _ => true, Tail / 2);
+        double low = Math.Max(sum.Low, Proportion.Exact(ordinary.Events, ordinary.Runs, Tail / 2).Low);
+        double high = Proportion.Exact(ordinary.Events + ordinary.Unknown, ordinary.Runs).High;
+        return sum with { Low = Math.Min(low, sum.Value), High = Math.Max(high, sum.Value) };
+    }
+
+    /// <summary>The strata without an event, of a sample that has a <see cref="Total"/>.</summary>
+    /// <remarks>Their lower end is 0 and cannot miss, which leaves 2.5% for each of two upper ends.</remarks>
+    public static Estimate WithoutEvent(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
+    {
+        Estimate sum = Sum(strata, one => one.Events == 0);
+        return sum with { High = Math.Min(sum.High, Total(strata, ordinary).High) };
+    }
+
+    private static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart, double lowTail)
     {
         int schedules = strata.Sum(one => one.Schedules);
         Estimate[] parts = [.. strata.Where(isPart).Select(one =>
-            Part(one, schedules, strata.Count, Tail / strata.Count, Tail * one.Schedules / schedules))];
+            Part(one, schedules, strata.Count, lowTail / strata.Count, Tail * one.Schedules / schedules))];
         return new Estimate(parts.Sum(one => one.Value), parts.Sum(one => one.Low),
             Math.Min(1, parts.Sum(one => one.High)), "share", parts.Sum(one => one.N));
     }

@@ -27,10 +27,13 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>The runs with new seeds that have a result. Only those in <see cref="Found"/> fail the check.</summary>
     internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];
 
+    /// <summary>The runs with new seeds that have none.</summary>
+    internal IReadOnlyList<RunKey> Unfinished { get; init; } = [];
+
     /// <summary>The history of each scenario, with this check; empty if the check could not be added to it.</summary>
     internal IReadOnlyList<ScenarioHistory> History { get; init; } = [];
 
-    /// <summary>A line for each file of the history that was left out.</summary>
+    /// <summary>A line for each file of the history that was left out, and each pool with unfinished runs.</summary>
     internal IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     /// <summary>A line for each run that has no result.</summary>

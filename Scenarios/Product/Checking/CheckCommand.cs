@@ -61,6 +61,7 @@ public sealed class CheckCommand(
         {
             Found = seeds.Found,
             NewRuns = seeds.Runs,
+            Unfinished = seeds.Unfinished,
             Failed = [.. tonight.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
             Unjudged = code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent
                 ? Incomplete.InternalError
@@ -73,8 +74,8 @@ public sealed class CheckCommand(
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
             check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
-        // The history takes the new seeds that were finished, but no median of some of the file's seeds.
-        string? unsaved = folder is null || check.Unjudged is Incomplete.InternalError or Incomplete.RunsMissing ? null
+        // The history takes the new seeds whatever became of them, but no median of some of the file's seeds.
+        string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
         foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
             StringComparer.Ordinal)) output.Write($"{note}\n");
@@ -84,6 +85,7 @@ public sealed class CheckCommand(
             {
                 Found = seeds.Found,
                 NewRuns = seeds.Runs,
+                Unfinished = seeds.Unfinished,
                 History = check.History,
                 HistoryNotes = check.HistoryNotes,
             });
@@ -116,11 +118,13 @@ public sealed class CheckCommand(
         IReadOnlyList<RunLine> results = tonight.AsBaseline.Runs;
         HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
         IReadOnlyList<HistoryEntry> entries = history.Add(check.Night,
-            [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check.NewRuns))]);
+            [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check))]);
+        ScenarioHistory[] pools = [.. scenarios.Select(planned => new ScenarioHistory(planned, entries))];
         return check with
         {
-            History = [.. scenarios.Select(planned => new ScenarioHistory(planned, entries))],
-            HistoryNotes = [.. history.Notes, .. history.IsNew ? NewHistory(check, folder) : []],
+            History = pools,
+            HistoryNotes = [.. history.Notes, .. history.IsNew ? NewHistory(check, folder) : [],
+                .. pools.SelectMany(pool => pool.Notes)],
         };
     }
 

@@ -87,7 +87,8 @@ public sealed partial record CheckJson(
     [Description("The rates of events among the new seeds since the scenario or the simulator last changed.")]
     public IReadOnlyList<Rate> Pooled { get; init; } = [];
 
-    [Description("A line for each file of the history that is damaged or newer, and for a history that starts again.")]
+    [Description("A line for each file of the history that is damaged or newer, for a history that starts again, "
+        + "and for each pool with unfinished runs.")]
     public IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     [Description("The [findings](warnings.md) of the current runs with the file's seeds, accepted or not.")]
@@ -137,8 +138,8 @@ public sealed partial record CheckJson(
         [property: Description("The parameter set.")] string Set,
         [property: Description("The event.")] string Event,
         [property: Description("Runs that had it.")] int Count,
-        [property: Description("Pooled runs. Violations and forks count only in their own rates.")] int Runs,
-        [property: Description("The lower end of the exact (Clopper-Pearson) interval, from 0 to 1.")] double Low,
+        [property: Description("Pooled runs whose outcome is known.")] int Runs,
+        [property: Description("The lower end of the anytime-valid confidence interval, from 0 to 1.")] double Low,
         [property: Description("Its upper end.")] double High,
         [property: Description("Its two-sided confidence level.")] double Level,
         [property: Description("The first pooled date.")] DateOnly Since,
@@ -147,9 +148,17 @@ public sealed partial record CheckJson(
             + "`scenario and simulator`, or null.")]
         string? Change)
     {
+        [Description("Further runs: unfinished ones and, except in their own rates, violations and forks. `high` "
+            + "assumes that all of them had the event, and `low` that none did.")]
+        public int Unknown { get; init; }
+
+        [Description("Those of them that did not finish.")]
+        public int Unfinished { get; init; }
+
         internal static Rate Of(ScenarioHistory pool, PooledRate rate) => new(pool.Name, rate.Set, rate.Event.Name,
             rate.Count, rate.Runs, rate.Share.Low, rate.Share.High, Estimate.Confidence, pool.Nights[0],
-            pool.Nights.Count, pool.Change);
+            pool.Nights.Count, pool.Change)
+        { Unknown = rate.Unknown, Unfinished = rate.Unfinished };
     }
 
     /// <summary>A change in halts, incorrect seals or divergence.</summary>

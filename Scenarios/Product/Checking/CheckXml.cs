@@ -21,8 +21,9 @@ public static class CheckXml
                 Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
             .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
                     FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
-                .Concat(check.NewRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set))
-                    .Select(set => (set.Key.Scenario, Test: NewSeedCase(check, [.. set]))))
+                .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
+                    .DistinctBy(run => (run.Scenario, run.Set))
+                    .Select(run => (run.Scenario, Test: NewSeedCase(check, run.Scenario, run.Set))))
                 .GroupBy(one => one.Scenario, one => one.Test, StringComparer.Ordinal)
                 .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
         ];
@@ -60,10 +61,10 @@ public static class CheckXml
     }
 
     /// <summary>A case that always passes, with the findings and the pool of a set as its output.</summary>
-    private static XElement NewSeedCase(Check check, IReadOnlyList<NewRun> set)
+    private static XElement NewSeedCase(Check check, string scenario, string set)
     {
-        XElement test = Case(set[0].Key.Scenario, $"{set[0].Key.Set}, new seeds", "failure", []);
-        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, set)))));
+        XElement test = Case(scenario, $"{set}, new seeds", "failure", []);
+        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, scenario, set)))));
         return test;
     }
 

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Text;
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -63,19 +64,20 @@ public sealed record HistoryEntry(
         [Description("The same hash with the keys sorted, so that their order does not matter. Absent before 0.4.0.")]
         public string? SortedInputs { get; init; }
 
-        internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0);
+        internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0 || set.Unfinished is [_, ..]);
 
         /// <param name="file">The scenario file.</param>
         /// <param name="planned">The runs of one scenario with the file's seeds.</param>
         /// <param name="results">Their results, and those of other scenarios.</param>
-        /// <param name="added">The runs with new seeds, of all scenarios.</param>
+        /// <param name="check">Has the runs with new seeds, of all scenarios.</param>
         internal static Checked Of(ScenarioFile file, IReadOnlyList<PlannedRun> planned,
-            IReadOnlyList<RunLine> results, IReadOnlyList<NewRun> added)
+            IReadOnlyList<RunLine> results, Check check)
         {
             Scenario scenario = planned[0].Scenario;
             PlannedRun[] sets = [.. planned.DistinctBy(run => run.Set)];
             ILookup<RunKey, RunLine> own = results.ToLookup(run => run.Key with { Seed = 0 });
-            ILookup<RunKey, Run> others = added.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
+            ILookup<RunKey, Run> others = check.NewRuns.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
+            ILookup<RunKey, ulong> missing = check.Unfinished.ToLookup(run => run with { Seed = 0 }, run => run.Seed);
             string? window = sets.SelectMany(set => own[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
                 .FirstOrDefault(one => one is not null)?.Period;
             YamlMapping written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
@@ -86,7 +88,7 @@ public sealed record HistoryEntry(
                    let key = set.Key with { Seed = 0 }
                    select new OfSet(key.Set, ValuesOf(set, metric => scenario.Strata is not null ? null
                        : Centre(metric, own[key].Where(run => run.Figures.ContainsKey(metric.Name))
-                           .Select(run => run.Figures[metric.Name]))), [.. others[key]]),
+                           .Select(run => run.Figures[metric.Name]))), [.. others[key]]).WithUnfinished(missing[key]),
             ])
             {
                 SortedInputs = InputsOf(file, (YamlMapping)Sorted(written), planning),
@@ -114,11 +116,7 @@ public sealed record HistoryEntry(
             : this with
             {
                 Replaces = earlier.Replaces,
-                Sets = [.. Sets.Select(set => set with
-                {
-                    NewSeeds = [.. set.NewSeeds.UnionBy(earlier.Find(set.Set)?.NewSeeds ?? [], run => run.Seed)
-                        .OrderBy(run => run.Seed)],
-                })],
+                Sets = [.. Sets.Select(set => earlier.Find(set.Set) is { } before ? set.Over(before) : set)],
             };
 
         internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
@@ -160,7 +158,24 @@ public sealed record HistoryEntry(
             + "mean) over the file's seeds, as text. A leading `≥`, `≤` or `~` marks a censored value. Empty if the "
             + "seeds are screened.")]
         IReadOnlyDictionary<string, string> Values,
-        [property: Description("Its runs with new seeds.")] IReadOnlyList<Run> NewSeeds);
+        [property: Description("Its runs with new seeds.")] IReadOnlyList<Run> NewSeeds)
+    {
+        [Description("The new seeds whose runs did not finish. Absent if there are none, and before 0.4.0.")]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<ulong>? Unfinished { get; init; }
+
+        /// <summary>This set with the new seeds of an earlier check of the same date too.</summary>
+        internal OfSet Over(OfSet earlier) => (this with
+        {
+            NewSeeds = [.. NewSeeds.UnionBy(earlier.NewSeeds, run => run.Seed).OrderBy(run => run.Seed)],
+        }).WithUnfinished([.. Unfinished ?? [], .. earlier.Unfinished ?? []]);
+
+        /// <summary>This set with those of some seeds as unfinished that have no run in it.</summary>
+        internal OfSet WithUnfinished(IEnumerable<ulong> seeds) => this with
+        {
+            Unfinished = seeds.Except(NewSeeds.Select(run => run.Seed)).Order().ToArray() is [_, ..] left ? left : null,
+        };
+    }
 
     /// <summary>A run with a new seed.</summary>
     public sealed record Run(

@@ -113,8 +113,10 @@ internal sealed partial class HistoryFolder(string folder)
     {
         return Each(entry.Scenarios, one => one.Scenario, scenario => scenario.Order is > 0 and < long.MaxValue - 1
             && Each(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
-                && Each(set.NewSeeds, run => run.Seed, run => NewSeeds.IsOf(entry.Night, run.Seed)
-                    && AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)));
+                && Each(set.NewSeeds, run => run.Seed, run =>
+                    AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)
+                && Each([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
+                    (ulong seed) => NewSeeds.IsOf(entry.Night, seed))));
 
         static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
             all.All(one => one is not null && isValid(one)) && all.DistinctBy(key).Count() == all.Count;

@@ -15,10 +15,12 @@ internal static class NewSeedText
         select Invariant($"{count} {kind.Verb}"));
 
     /// <summary>What the answer says of the new seeds; empty without any.</summary>
-    public static string Clause(Check check) => check.NewRuns.Count == 0 ? ""
+    public static string Clause(Check check) => check.NewRuns.Count == 0
+        ? check.Unfinished.Count == 0 ? "" : "; no run with a new seed finished"
         : $"; of {Words.Count(check.NewRuns.Count, "run")} with new seeds, "
             + (Events([.. check.NewRuns.Select(run => run.Stored)]) is { Length: > 0 } events ? events
-                : "none halted, diverged or missed an expectation");
+                : "none halted, diverged or missed an expectation")
+            + (check.Unfinished.Count == 0 ? "" : Invariant($"; {check.Unfinished.Count} more did not finish"));
 
     /// <summary>For instance <c>New seeds 20261227001..20261227010</c>; null without any.</summary>
     public static string? Heading(Check check) =>
@@ -49,11 +51,12 @@ internal static class NewSeedText
             IReadOnlyList<NewRun> findings = Findings(check.NewRuns);
             yield return $"\n{heading}:{(findings.Count == 0 ? " no findings" : "")}";
             foreach (NewRun run in findings) yield return $"  {run.Finding}\n    {run.Replay}";
-            foreach (ScenarioHistory pool in Pools(check))
-            {
-                yield return pool.Heading;
-                foreach (PooledRate rate in pool.Rates) yield return $"  {Line(rate)}";
-            }
+        }
+
+        foreach (ScenarioHistory pool in check.NewRuns.Count + check.Unfinished.Count > 0 ? Pools(check) : [])
+        {
+            yield return pool.Heading;
+            foreach (PooledRate rate in pool.Rates) yield return $"  {Line(rate)}";
         }
 
         foreach (string note in check.HistoryNotes) yield return $"note: {note}";
@@ -76,13 +79,12 @@ internal static class NewSeedText
     }
 
     /// <summary>What is known of the new seeds of one set, for the output of its test case.</summary>
-    /// <param name="check">The check.</param>
-    /// <param name="set">The set's runs with new seeds.</param>
-    public static IEnumerable<string> OfSet(Check check, IReadOnlyList<NewRun> set) =>
+    public static IEnumerable<string> OfSet(Check check, string scenario, string set) =>
     [
-        .. Findings(set).Select(run => $"{run.Finding}\n  {run.Replay}"),
-        .. Pools(check).Where(pool => pool.Name.Equals(set[0].Key.Scenario, StringComparison.Ordinal))
-            .SelectMany(pool => pool.Rates.Where(rate => rate.Set.Equals(set[0].Key.Set, StringComparison.Ordinal))
-                .Select(Line).Prepend(pool.Heading)),
+        .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))
+            .Select(run => $"{run.Finding}\n  {run.Replay}"),
+        .. Pools(check).Where(pool => pool.Name.Equals(scenario, StringComparison.Ordinal))
+            .SelectMany(pool => pool.Rates.Where(rate => rate.Set.Equals(set, StringComparison.Ordinal))
+                .Select(Line).Prepend(pool.Heading).Concat(pool.Notes)),
     ];
 }

@@ -28,6 +28,7 @@ internal sealed class NewSeeds(
 
     private readonly List<RunNote> found = [];
     private readonly List<NewRun> runs = [];
+    private readonly List<RunKey> unfinished = [];
 
     /// <summary>A line for each run that fails the check: it halted, forked or violated an invariant.</summary>
     public IReadOnlyList<RunNote> Found => found;
@@ -35,7 +36,10 @@ internal sealed class NewSeeds(
     /// <summary>Runs that have a result, in the order of the plan.</summary>
     public IReadOnlyList<NewRun> Runs => runs;
 
-    /// <summary>Runs that have no result.</summary>
+    /// <summary>All other runs: those that failed, were stopped or never began.</summary>
+    public IReadOnlyList<RunKey> Unfinished => unfinished;
+
+    /// <summary>Runs that lost their worker or had an internal error.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
     /// <summary>The seeds of a night.</summary>
@@ -44,6 +48,9 @@ internal sealed class NewSeeds(
 
     /// <summary>Whether a seed is one of a night's.</summary>
     public static bool IsOf(DateOnly night, ulong seed) => seed / PerNight == Number(night);
+
+    /// <summary>The least <c>--new-seeds</c> that includes a seed on its night.</summary>
+    public static int CountFor(ulong seed) => (int)(seed % PerNight);
 
     /// <summary>Simulates the runs.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
@@ -59,7 +66,7 @@ internal sealed class NewSeeds(
         PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
         batch.Simulate(chosen, cancel);
         int code = batch.Finish();
-        // Also if the time was up before the last of them: nobody tries these seeds again.
+        // Also if the time was up before the last of them: no other night has these seeds.
         RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
         HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))
@@ -76,6 +83,10 @@ internal sealed class NewSeeds(
                 else if (broken.Contains(planned.Key))
                 {
                     runs.Add(NewRun.OfViolation(planned, batch.TimelineLine(planned)));
+                }
+                else
+                {
+                    unfinished.Add(planned.Key);
                 }
             }
         }

@@ -69,6 +69,28 @@ internal sealed class ScenarioHistory
             + (Change is null ? "" : $"; the {Change} changed, which started a new pool"),
     };
 
+    /// <summary>How to finish the pool's unfinished runs; nothing without any.</summary>
+    public IEnumerable<string> Notes
+    {
+        get
+        {
+            (DateOnly Night, ulong Seed)[] runs =
+            [
+                .. from one in pooled
+                   from set in sets
+                   from seed in one.Check.Find(set.Set.Name)?.Unfinished ?? []
+                   select (one.Night, seed),
+            ];
+            if (runs.Length == 0) yield break;
+            (DateOnly night, ulong last) = runs.Max();
+            int others = runs.DistinctBy(run => run.Night).Count() - 1;
+            yield return $"{Name}: {Words.Count(runs.Length, "run")} with new seeds did not finish. The pool's upper "
+                + "limits count unfinished runs as failures. To finish them, repeat the check with "
+                + Invariant($"--night {night:yyyy-MM-dd} --new-seeds {NewSeeds.CountFor(last)}")
+                + (others == 0 ? "" : $", and then for {Words.Count(others, "earlier night")}");
+        }
+    }
+
     /// <summary>A chart for each primary or expected metric.</summary>
     public IEnumerable<MetricHistory> Charts()
     {
@@ -105,13 +127,15 @@ internal sealed class ScenarioHistory
     private IEnumerable<PooledRate> RatesOf(PlannedRun set)
     {
         HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
-        int whole = all.Count(run => !run.Has(RunEvent.Violation) && !run.Has(RunEvent.Fork));
+        int unfinished = pooled.Sum(one => one.Check.Find(set.Set.Name)?.Unfinished?.Count ?? 0);
+        int broken = all.Count(run => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork));
         bool expects = set.Scenario.World is null && set.Scenario.Expectations.Any(one =>
             (one.Set ?? set.Set.Name).Equals(set.Set.Name, StringComparison.Ordinal));
         return
             from kind in RunEvent.All
-            let rate = new PooledRate(set.Set.Name, kind, all.Count(run => run.Has(kind)),
-                kind == RunEvent.Violation || kind == RunEvent.Fork ? all.Length : whole)
+            let untold = kind == RunEvent.Violation || kind == RunEvent.Fork ? 0 : broken
+            let rate = new PooledRate(set.Set.Name, kind, all.Count(run => run.Has(kind)), all.Length - untold)
+            { Unfinished = unfinished, Broken = untold }
             where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
                 || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null))
             select rate;
@@ -119,19 +143,31 @@ internal sealed class ScenarioHistory
 }
 
 /// <summary>How many of a set's pooled runs had an event.</summary>
+/// <remarks>The unit is the run, as the nodes of one run fail together.</remarks>
 internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Runs)
 {
-    public Estimate Share => Proportion.Exact(Count, Runs);
+    /// <summary>Further runs, which did not finish.</summary>
+    public int Unfinished { get; init; }
 
-    /// <summary>For instance <c>0 of 900 runs halted: below 0.41% (exact 95% CI)</c>.</summary>
+    /// <summary>Further runs, which ended in a fork or a violation before they could tell.</summary>
+    public int Broken { get; init; }
+
+    public int Unknown => Unfinished + Broken;
+
+    /// <summary>Its interval holds on all nights at once.</summary>
+    public Estimate Share => Proportion.Anytime(Count, Runs, Unknown);
+
+    /// <summary>For instance <c>0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)</c>.</summary>
     public string Text
     {
         get
         {
             Estimate share = Share;
-            string level = Invariant($"exact {100 * Estimate.Confidence:0}% CI");
+            string level = Invariant($"anytime-valid {100 * Estimate.Confidence:0}% CI");
             string low = Percent(share.Low, Math.Floor), high = Percent(share.High, Math.Ceiling);
-            return Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}: ")
+            return Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}")
+                + (Unfinished == 0 ? "" : Invariant($", {Unfinished} more did not finish"))
+                + (Broken == 0 ? "" : Invariant($", {Broken} more forked or violated an invariant")) + ": "
                 + (Count == 0 ? $"below {high} ({level})"
                     : Count == Runs ? $"above {low} ({level})"
                     : $"{Percent(share.Value, Math.Round)} ({level} {low} to {high})");

@@ -12,6 +12,12 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int? SeedsWithout)
 {
     public bool IsOrderings => Event == CaseKind.Upgrade;
+
+    /// <summary>Whether the written seeds run as they are, and only rare strata get screened seeds too.</summary>
+    public bool IsByWeight { get; init; }
+
+    /// <summary>The fewest seeds that a stratum then has; null for the default.</summary>
+    public int? MinSeeds { get; init; }
 }
 
 /// <summary>The seeds of a study with a rare cause.</summary>
@@ -27,6 +33,9 @@ internal sealed record SeedStrata(
     /// <summary>Which of them each screened seed is in.</summary>
     public IReadOnlyDictionary<ulong, NodeRange> LostNodes { get; init; } = new Dictionary<ulong, NodeRange>();
 
+    /// <summary>If runs are allocated to several strata by weight, the seeds that were not chosen by stratum.</summary>
+    public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
+
     /// <summary>All strata, the one of most interest first, and then nulls for seeds that were not screened.</summary>
     public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
         ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
@@ -40,9 +49,8 @@ internal sealed record SeedStrata(
 internal static class RareCauseFormat
 {
     private static readonly Field<string> Event = new("event",
-        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash"],
-            meant: text => Nearest.Same(text, [Orderings]) is null ? null : $"write 'rare-cause: {Orderings}'"),
-        "One of the study's random 'restores', or of its 'restarts'. crash is another word for restart.", true)
+        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash", Orderings]),
+        $"One of the study's random 'restores' or 'restarts', or {Orderings}. crash is another word for restart.", true)
     {
         Synonyms = ["cause", "kind"],
         Example = "restore",
@@ -55,6 +63,15 @@ internal static class RareCauseFormat
     private static readonly Field<long> SeedsWithout = new("seeds-without", Scalars.Whole(1, 1_000_000),
         "The number of additional seeds without the event, which show what diverges anyway. Default 25% of 'seeds'.");
 
+    private static readonly Field<string> Allocation = new("allocation",
+        Scalars.OneOf("an allocation", ["equal", ByWeight]),
+        $"For {Orderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total risk "
+            + "best. Default equal.");
+
+    private static readonly Field<long> MinSeeds = new("min-seeds", Scalars.Whole(1, 1_000_000),
+        $"With {ByWeight}, rare strata are filled up to this many seeds. Default 5% of 'seeds'.");
+
+    private const string ByWeight = "by-weight";
     private const string Orderings = "unsafe-orderings";
     private const string Expected = $"{Orderings}, or an event such as {{ event: restore }}";
 
@@ -64,13 +81,19 @@ internal static class RareCauseFormat
 
     public static readonly Field<WrittenRareCause> Key = new("rare-cause",
         new EitherShape<WrittenRareCause>(Expected, Word, null,
-            new Section<WrittenRareCause>("a rare cause", [Event, RoleName, SeedsWithout], Build)),
+            new Section<WrittenRareCause>("a rare cause",
+                [Event, RoleName, SeedsWithout, Allocation, MinSeeds], Build)),
         $"Estimates small risks per upgrade from screened seeds. With {Orderings}, each of 'seeds' is replaced by one "
             + "seed per stratum, by the number of execution nodes that are predicted to diverge or get stuck. With an "
             + "event, each is replaced by a seed under which the event occurs. Default none.");
 
     private static WrittenRareCause Build(Values at)
     {
+        bool isByWeight = at.Or(Allocation, "") is ByWeight;
+        if (at.Get(Event) is Orderings) return OfOrderings(at, isByWeight);
+        if (at.Has(Allocation) || at.Has(MinSeeds))
+            throw at.Error($"only 'event: {Orderings}' has 'allocation' and 'min-seeds'; for this event, set the runs "
+                + "with 'seeds' and 'seeds-without'", at.Has(Allocation) ? Allocation : MinSeeds);
         string name = at.Or(RoleName, NodesFormat.NameOf(Role.Execution));
         Role role = NodesFormat.Roles.First(one => one.Name.Equals(name, StringComparison.Ordinal)).Role;
         CaseKind kind = at.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
@@ -78,5 +101,20 @@ internal static class RareCauseFormat
             ? throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "
                 + "execution, verification or access, or 'event: restart'", RoleName)
             : new WrittenRareCause(at.At, kind, role, at.Has(SeedsWithout) ? (int)at.Get(SeedsWithout) : null);
+    }
+
+    private static WrittenRareCause OfOrderings(Values at, bool isByWeight)
+    {
+        if (at.Or(RoleName, "execution") is not "execution")
+            throw at.Error($"{Orderings} screens execution nodes only; remove 'role'", RoleName);
+        if (at.Has(SeedsWithout))
+            throw at.Error($"{Orderings} has no 'seeds-without'; write 'allocation: {ByWeight}' for more runs in the "
+                + "common strata", SeedsWithout);
+        if (at.Has(MinSeeds) && !isByWeight) throw at.Error($"'min-seeds' needs 'allocation: {ByWeight}'", MinSeeds);
+        return new WrittenRareCause(at.At, CaseKind.Upgrade, Role.Execution, null)
+        {
+            IsByWeight = isByWeight,
+            MinSeeds = at.Has(MinSeeds) ? (int)at.Get(MinSeeds) : null,
+        };
     }
 }

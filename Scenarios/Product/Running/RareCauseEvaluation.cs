@@ -21,8 +21,10 @@ internal static class RareCauseEvaluation
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
             new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Runs.Select(run => run.Run.Key)])
             { LostNodes = part.Lost })];
+        DivergenceResult? ordinary =
+            strata.Ordinary.Count == 0 ? null : on.OfSeeds(strata.Ordinary.Contains).Divergence;
         RareCauseResult? risks = samples.Length == 0 ? null
-            : strata.Screening is { } screening ? RareCauseResult.Of(screening, samples)
+            : strata.Screening is { } screening ? RareCauseResult.Of(screening, samples, ordinary)
             : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
         return frame with
         {

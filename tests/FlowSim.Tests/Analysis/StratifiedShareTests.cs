@@ -39,6 +39,52 @@ public sealed class StratifiedShareTests
                 : 0;
     }
 
+    /// <summary>The total is near the limit of 100 runs without an event in some cases, where coverage is lowest.
+    /// </summary>
+    [TestCase(1.0, 0.0, 0.0, 0.0)]
+    [TestCase(0.0, 0.41, 0.0, 0.0)]
+    [TestCase(0.0, 0.0, 0.0, 0.062)]
+    [TestCase(0.3, 0.3, 0.3, 0.3)]
+    [TestCase(0.0, 0.05, 0.9, 0.02)]
+    public void Intervals_of_runs_allocated_by_weight_cover(double top, double high, double low, double bottom)
+    {
+        const int Ordinary = 100, Least = 5, Studies = 1_000;
+        double[] risks = [top, high, low, bottom];
+        Random random = new(1);
+        (int total, int rest) = (0, 0);
+        for (int i = 0; i < Studies; i++)
+        {
+            int[] schedules = Multinomial.Sample(random, Weights, Schedules);
+            int[] runs = Multinomial.Sample(random, Weights, Ordinary);
+            int[] events = [.. risks.Select((risk, h) => Binomial.Sample(random, risk, runs[h]))];
+            StratumCount[] strata = [.. risks.Select((risk, h) => new StratumCount(schedules[h],
+                events[h] + Binomial.Sample(random, risk, Math.Max(0, Least - runs[h])), Math.Max(Least, runs[h])))];
+            StratumCount ordinary = new(Schedules, events.Sum(), Ordinary);
+            total += Covers(StratifiedShare.Total(strata, ordinary), _ => true);
+            rest += Covers(StratifiedShare.WithoutEvent(strata, ordinary), h => strata[h].Events == 0);
+        }
+
+        TestContext.Out.WriteLine(FormattableString.Invariant($"covered: {total}, {rest} of {Studies}"));
+        Assert.That((int[])[total, rest], Has.All.AtLeast(0.95 * Studies));
+
+        int Covers(Estimate estimate, Func<int, bool> isPart) =>
+            Enumerable.Range(0, 4).Where(isPart).Sum(h => Weights[h] * risks[h]) is var truth
+            && estimate.Low <= truth && truth <= estimate.High ? 1 : 0;
+    }
+
+    [Test]
+    public void By_weight_the_total_is_bounded_nearly_as_by_plain_sampling_and_a_rare_outcome_still_shows()
+    {
+        StratumCount[] strata = [new(790, 3, 13), new(10_000, 0, 13), new(59_210, 0, 15), new(930_000, 0, 232)];
+        StratumCount ordinary = new(1_000_000, 0, 250);
+        Estimate total = StratifiedShare.Total(strata, ordinary);
+        Assert.That(total.High, Is.LessThan(1.1 * Proportion.Exact(0, total.N).High));
+        Assert.That(total.Low, Is.Positive);
+        Assert.That(StratifiedShare.WithoutEvent(strata, ordinary).High, Is.AtMost(total.High));
+        Assert.That(StratifiedShare.Total(strata, ordinary with { Unknown = 2 }).High,
+            Is.EqualTo(Proportion.Exact(2, 250).High));
+    }
+
     [Test]
     public void Without_an_event_the_total_is_bounded_about_as_by_the_heaviest_stratum_alone()
     {

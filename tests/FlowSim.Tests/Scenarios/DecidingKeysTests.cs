@@ -54,6 +54,9 @@ public sealed class DecidingKeysTests
             {
                 // It excludes nearly every other key, so no world has it; OrderingTests tries its values.
                 if (IsAtOrBelow(key, "scenarios[]/upgrade-study/orderings")) continue;
+                // They need a screening, which takes seconds; UnsafeOrderingsTests tries their values.
+                if (key is "scenarios[]/upgrade-study/rare-cause/allocation"
+                    or "scenarios[]/upgrade-study/rare-cause/min-seeds") continue;
                 bool isAsking = Array.Exists(Asking, asking => IsAtOrBelow(key, asking));
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);
                 (int accepted, bool decides) = Try(worlds, key, isAsking || isSingle ? Enough : int.MaxValue);

@@ -57,6 +57,8 @@ public sealed class HistoryTests : AcceptedNight
     [TestCase("\"mean-view-time\": \"", "\"mean-view-time\": \"x")]
     [TestCase("20261227001", "20261228001")]
     [TestCase("20261227001", "20261227002")]
+    [TestCase("\"newSeeds\": [", "\"unfinished\": [20261227001], \"newSeeds\": [")]
+    [TestCase("\"newSeeds\": [", "\"unfinished\": [20261228003], \"newSeeds\": [")]
     [TestCase("\n}", "")]
     public void A_damaged_night_is_named_and_left_out_until_it_is_repeated(string before, string after)
     {
@@ -97,11 +99,51 @@ public sealed class HistoryTests : AcceptedNight
             Is.EquivalentTo((long[])[3, 4, 5, 6]));
     }
 
-    /// <summary>Without events the upper bound is 1 - 0.025^(1/n), which is 0.409% for 900 runs.</summary>
-    [TestCase(0, 900, "0 of 900 runs halted: below 0.41% (exact 95% CI)")]
-    [TestCase(3, 10, "3 of 10 runs halted: 30% (exact 95% CI 6.6% to 66%)")]
-    [TestCase(900, 900, "900 of 900 runs halted: above 99.5% (exact 95% CI)")]
-    public void Bounds_are_exact_and_rounded_outwards(int count, int runs, string text) =>
+    [Test]
+    public void Unfinished_runs_raise_the_bound_in_every_format_until_their_night_is_repeated()
+    {
+        Pool(27, 1);
+        // Files in place of the cache's future folders stop the check, as a full disk does.
+        string[] blocked = [.. Enumerable.Range(0, 256).Select(i => Path.Combine(Night.Results, RecordStore.Name,
+            i.ToString("x2", CultureInfo.InvariantCulture))).Where(path => !Directory.Exists(path))];
+        foreach (string path in blocked) File.WriteAllText(path, "");
+        (int code, string output, string error) = Check("--night", "2026-12-27", "--new-seeds", "5");
+        Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
+        Assert.That(output + error, Does.Match(@"missed an expectation; \d more did not finish"));
+        foreach (string path in blocked) File.Delete(path);
+
+        Assert.That(Check("--night", "2026-12-27", "--new-seeds", "1").Code, Is.EqualTo(ExitCode.Ok));
+        (code, output, _) = Check("--night", "2026-12-28", "--new-seeds", "1");
+        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        string folder = Path.Combine(Night.Results, "s");
+        JsonNode rate = NewSeedTests.Json(folder, "pooled").First(one => (string)one["set"]! is "slow");
+        (int runs, int unfinished) = ((int)rate["runs"]!, (int)rate["unfinished"]!);
+        Assert.That((runs + unfinished, (int)rate["unknown"]!), Is.EqualTo((6, unfinished)));
+        Assert.That((double)rate["high"]!, Is.EqualTo(Proportion.Anytime(unfinished, 6, 0).High));
+        string[] files = ["check.md", "check.xml"];
+        Assert.That(files.Select(name => File.ReadAllText(Path.Combine(folder, name))).Append(output),
+            Has.All.Contain(FormattableString.Invariant($"0 of {runs} runs halted, {unfinished} more did not finish"))
+                .And.All.Contain("--night 2026-12-27 --new-seeds 5"));
+
+        Assert.That(Pool(27, 5).Runs, Is.EqualTo(6));
+        Assert.That(Notes(), Is.Empty);
+        Assert.That(File.ReadAllText(PathOf(27)), Does.Not.Contain("unfinished"));
+    }
+
+    [Test]
+    public void A_forked_run_has_an_unknown_outcome_except_for_the_rate_of_forks()
+    {
+        Pool(27, 1);
+        Edit(PathOf(27), "\"events\": []", "\"events\": [\"fork\"]");
+        Assert.That(Check("--night", "2026-12-28", "--new-seeds", "1").Output, Does.Contain("1 of 2 runs forked: 50%")
+            .And.Contain("0 of 1 run halted, 1 more forked or violated an invariant: below 99.4%"));
+    }
+
+    /// <summary>Without events the upper bound is about 1 - (0.05 / sqrt(pi n))^(1/n): 0.771% for 900 runs.</summary>
+    [TestCase(0, 900, "0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)")]
+    [TestCase(3, 10, "3 of 10 runs halted: 30% (anytime-valid 95% CI 3.2% to 75%)")]
+    [TestCase(900, 900, "900 of 900 runs halted: above 99.2% (anytime-valid 95% CI)")]
+    public void Bounds_are_rounded_outwards(int count, int runs, string text) =>
         Assert.That(new PooledRate("base", RunEvent.Halt, count, runs).Text, Is.EqualTo(text));
 
     private string PathOf(int day) => Path.Combine(Folder, FormattableString.Invariant($"2026-12-{day}.json"));

@@ -81,7 +81,7 @@ public sealed class NewSeedTests
             tiny.Call("check", "--workers", "1", "--accept", "first", "--new-seeds", "2", "--night", "2026-12-27");
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         Assert.That(output, Does.Contain("tiny, set base, seed 20261227002: finalization halted")
-            .And.Contain("set base: 2 of 2 runs halted: above 15% (exact 95% CI)"));
+            .And.Contain("set base: 2 of 2 runs halted: above 13% (anytime-valid 95% CI)"));
     }
 
     internal static JsonNode[] Json(string folder, string list) =>

@@ -21,21 +21,29 @@ internal static class OrderingStrata
     /// <summary>Beyond all candidates of written seeds.</summary>
     private const ulong FirstScreened = 1UL << 62;
 
-    /// <summary>The strata, and one seed in each of them for every written seed.</summary>
+    /// <summary>By default, the three rare strata add at most 15% to the runs that are allocated by weight.</summary>
+    private const int SeedsPerMinSeed = 20;
+
+    /// <summary>The strata and their seeds: one in each for every written seed, or a part of these by weight.</summary>
     /// <exception cref="ScenarioException">Finding so many seeds would take too long.</exception>
     public static (SeedStrata Strata, ulong[] Seeds) Of(
         Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written)
     {
+        if (cause.MinSeeds > written.Count)
+            throw cause.At.Error(Invariant($"'min-seeds' can be at most the number of 'seeds', {written.Count}"));
+        int least = !cause.IsByWeight ? written.Count
+            : cause.MinSeeds ?? (written.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
         (OrderingScreening screening, LostNodes? prediction) = Screen(scenario);
         int most = MostSearches * screening.Strata.Min(stratum => stratum.Schedules);
-        if (prediction is not null && written.Count > most)
-            throw cause.At.Error(Invariant($"finding {written.Count:N0} seeds in the rarest stratum would take too ")
-                + Invariant($"long; use at most {most:N0} 'seeds'"));
-        (ulong Seed, NodeRange Lost)[] seeds = [.. written.SelectMany(seed => SeedsOf(seed, screening, prediction))];
+        if (prediction is not null && least > most)
+            throw cause.At.Error(Invariant($"finding {least:N0} seeds in the rarest stratum would take too ")
+                + Invariant($"long; use at most {most:N0} '{(cause.IsByWeight ? "min-seeds" : "seeds")}'"));
+        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocated(written, least, screening, prediction)];
         return (new SeedStrata(cause, 1, seeds.ToDictionary(one => one.Seed, _ => Stratum.ByOrderings))
         {
             Screening = screening,
             LostNodes = seeds.ToDictionary(one => one.Seed, one => one.Lost),
+            Ordinary = new HashSet<ulong>(cause.IsByWeight && prediction is not null ? written : []),
         }, [.. seeds.Select(one => one.Seed)]);
     }
 
@@ -87,21 +95,44 @@ internal static class OrderingStrata
         return counts;
     }
 
+    /// <summary>The written seeds, which fall into the strata by weight, and later candidates of the first of them for
+    /// each stratum that has too few.</summary>
+    private static IEnumerable<(ulong, NodeRange)> Allocated(
+        IReadOnlyList<ulong> written, int least, OrderingScreening screening, LostNodes? prediction)
+    {
+        int[] own = [.. written.Select(seed => StratumOf(seed, screening, prediction))];
+        int[] lacking = [.. screening.Strata.Select((_, stratum) => least - own.Count(one => one == stratum))];
+        foreach ((int i, ulong seed) in written.Index())
+        {
+            ulong[] first = i < least ? FirstOfEach(seed, screening, prediction) : [];
+            foreach ((int stratum, ScreenedStratum screened) in screening.Strata.Index())
+            {
+                if (stratum == own[i]) yield return (seed, screened.LostNodes);
+                else if (lacking[stratum]-- > 0) yield return (first[stratum], screened.LostNodes);
+            }
+        }
+    }
+
     /// <summary>The first candidate of a written seed in each stratum.</summary>
-    private static IEnumerable<(ulong, NodeRange)> SeedsOf(
-        ulong seed, OrderingScreening screening, LostNodes? prediction)
+    private static ulong[] FirstOfEach(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
         ulong?[] found = new ulong?[screening.Strata.Count];
         for (int open = found.Length; open > 0; seed += SeedScreening.Stride)
         {
-            (int lost, int stratum) = (prediction?.Under(seed) ?? 0, 0);
-            while (lost < screening.Strata[stratum].LostNodes.Min) stratum++;
+            int stratum = StratumOf(seed, screening, prediction);
             if (found[stratum] is not null) continue;
             found[stratum] = seed;
             open--;
         }
 
-        return screening.Strata.Select((stratum, i) => (found[i]!.Value, stratum.LostNodes));
+        return [.. found.Select(one => one!.Value)];
+    }
+
+    private static int StratumOf(ulong seed, OrderingScreening screening, LostNodes? prediction)
+    {
+        (int lost, int stratum) = (prediction?.Under(seed) ?? 0, 0);
+        while (lost < screening.Strata[stratum].LostNodes.Min) stratum++;
+        return stratum;
     }
 
     /// <summary>An arm with either its prediction or the reason why it has none.</summary>

@@ -96,7 +96,12 @@ internal static class SeedScreening
         if (strata.Screening is { Strata.Count: var count } screening)
         {
             foreach (string sentence in RareCauseText.Sentences(screening)) yield return sentence;
-            if (count > 1) yield return Invariant($"Screened seeds: {strata.BySeed.Count / count} in each stratum.");
+            if (strata.Ordinary.Count is > 0 and var own)
+                yield return "Seeds by stratum: " + string.Join(", ", screening.Strata.Select(one =>
+                        Invariant($"{strata.LostNodes.Values.Count(one.LostNodes.Equals)}")))
+                    + Invariant($" (the file's {own}, and {strata.BySeed.Count - own} that fill up rare strata).");
+            else if (count > 1)
+                yield return Invariant($"Screened seeds: {strata.BySeed.Count / count} in each stratum.");
             yield break;
         }
 

@@ -9,6 +9,8 @@ public sealed class UnsafeOrderingsTests
     private const string Tiniest = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
     private const string Cause = "rare-cause: unsafe-orderings";
 
+    private const string ByWeight = "event: unsafe-orderings, allocation: by-weight";
+
     private const string Restores = "change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m }, "
         + "restores: { every: 4m, backup-age: 2m }";
 
@@ -97,6 +99,36 @@ public sealed class UnsafeOrderingsTests
     [Test]
     public void Another_word_is_refused() => Assert.That(() => Runs("rare-cause: restore"),
         Throws.TypeOf<ScenarioException>().With.Message.Contain("{ event: restore }"));
+
+    [TestCase("event: restore, allocation: by-weight", "only 'event: unsafe-orderings'")]
+    [TestCase("event: unsafe-orderings, min-seeds: 1", "needs 'allocation: by-weight'")]
+    [TestCase("event: unsafe-orderings, seeds-without: 1", "has no 'seeds-without'")]
+    [TestCase("event: unsafe-orderings, role: access", "execution nodes only")]
+    [TestCase(ByWeight + ", min-seeds: 2", "at most the number of 'seeds', 1")]
+    public void Keys_that_do_not_fit_the_cause_are_refused(string cause, string reason) =>
+        Assert.That(() => Runs($"{Restores}, rare-cause: {{ {cause} }}"),
+            Throws.TypeOf<ScenarioException>().With.Message.Contain(reason));
+
+    [Test, Long]
+    public void By_weight_the_written_seeds_run_and_give_the_upper_limit_and_rare_strata_are_filled_up()
+    {
+        RareCauseResult risks = Simulate.Yaml(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { "
+            + $"waves: 1, over: 1m }}, restores: {{ every: 1h, backup-age: 2m }}, rare-cause: {{ {ByWeight} }}",
+            Tiniest, "seeds: 1..5")).Scenarios[0].RareCause!;
+        ulong[][] seeds = [.. risks.Samples.Select(sample => sample.Runs.Select(run => run.Seed).ToArray())];
+        Assert.That(seeds.SelectMany(one => one).Where(seed => seed < SeedScreening.Stride),
+            Is.EquivalentTo((ulong[])[1, 2, 3, 4, 5]));
+        Assert.That(seeds.Where(one => one.Max() >= SeedScreening.Stride), Is.Not.Empty.And.All.Length.EqualTo(1));
+        Assert.That(seeds, Has.Length.EqualTo(risks.Screening!.Strata.Count));
+
+        StratumRisk total = risks.Find("hcu", Stratum.Total, RiskOutcome.Halt)!;
+        Assert.That((total.OrdinaryEvents, total.OrdinaryRuns), Is.EqualTo((0, 5)));
+        Assert.That(total.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 1.0 / 5)).Within(1e-9));
+        StratumRisk diverged = risks.Find("hcu", Stratum.Total, RiskOutcome.Divergence)!;
+        Assert.That(diverged.Events, Is.GreaterThan(diverged.OrdinaryEvents!.Value));
+        Assert.That(diverged.Risk.High, Is.EqualTo(Proportion.Exact(diverged.OrdinaryEvents.Value, 5).High));
+        Assert.That(diverged.Risk.Low, Is.Positive);
+    }
 
     [Test, Long]
     public void Shards_of_a_study_with_real_durations_give_the_total_and_its_parts()
