@@ -59,6 +59,13 @@ public sealed record Measurement(
     /// first quantile that is censored. Empty in records of earlier releases.</summary>
     public IReadOnlyList<int> LatencyQuantiles { get; init; } = [];
 
+    /// <summary>The blocks that a run without a pipeline finalized; null for other runs, and in records of earlier
+    /// releases.</summary>
+    public long? FinalizedBlocks { get; init; }
+
+    /// <summary>Hashes of the answers of a user's rules; null without such a rule, and in shards.</summary>
+    public string? RuleAnswers { get; init; }
+
     /// <summary>The factor of its time compression, 1 for none; null unless the caller has set it from the plan.
     /// </summary>
     public int? CompressionFactor { get; init; }

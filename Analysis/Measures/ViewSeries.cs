@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>The course of a run: every view, or every k-th of a long run.</summary>
@@ -19,7 +21,12 @@ public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows)
 /// <param name="Kd">The derivative gain.</param>
 /// <param name="IsEnabled">cruise-ctl-enabled; limits and gains have no effect without it.</param>
 public sealed record ControllerSetting(ulong View, double TargetSeconds, double MinSeconds, double MaxSeconds,
-    double Kp, double Ki, double Kd, bool IsEnabled);
+    double Kp, double Ki, double Kd, bool IsEnabled)
+{
+    /// <summary>Whether a user's rule replaces the PID law, so that there are no terms.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOwnRule { get; init; }
+}
 
 /// <summary>Collects rows in ascending order of views and thins them out when there are too many.</summary>
 public sealed class ViewSeriesBuilder(int capacity = ViewSeriesBuilder.DefaultCapacity)

@@ -88,6 +88,9 @@ public sealed class ArrivalObserver : IMeter
     /// <summary>The distribution of the finality latency, once the metrics are reported.</summary>
     internal IReadOnlyList<int> LatencyQuantiles { get; private set; } = [];
 
+    /// <summary>How many blocks were finalized, the warm-up included.</summary>
+    internal long Blocks { get; private set; }
+
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)
@@ -128,6 +131,7 @@ public sealed class ArrivalObserver : IMeter
     private void Finalized(Block block, SimTime at)
     {
         newestFinal = block.View;
+        Blocks++;
         Proposal? final = proposals.Find(proposal => proposal.Block.Id == block.Id);
         proposals.RemoveAll(proposal => proposal.Block.View <= block.View);
         if (final is null) return;

@@ -12,6 +12,7 @@ internal sealed class ControllerRecorder
     private readonly ViewWindow window;
     private readonly CruiseControlConfig[] configs;
     private readonly bool[] isOffline;
+    private readonly bool[] hasOwnRule;
     private readonly List<ControllerSetting> settings = [];
     private int offline;
     private ulong newest;
@@ -21,8 +22,10 @@ internal sealed class ControllerRecorder
         (this.cast, this.window, newest) = (cast, window, committee.FirstView);
         configs = new CruiseControlConfig[committee.Population];
         isOffline = new bool[committee.Population];
+        hasOwnRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
         {
+            hasOwnRule[node] = cast.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
             configs[node] = cast.ParametersOf(new NodeId(node)).CruiseControl;
             // A node that is down from the start never reports a stop.
             SetOffline(node, committee.Contains(node) && cast.Spec.NodeFaults.Any(fault =>
@@ -36,6 +39,7 @@ internal sealed class ControllerRecorder
     public void Observed(int node, ref ViewSlot slot, in ControllerObservation observation)
     {
         CruiseControlConfig config = configs[node];
+        hasOwnRule[node] = double.IsNaN(observation.ProportionalSeconds);
         slot.PTermSum += config.Kp * observation.ProportionalSeconds;
         slot.ITermSum += config.Ki * observation.IntegralSeconds;
         slot.DTermSum += config.Kd * observation.DerivativeSeconds;
@@ -63,7 +67,8 @@ internal sealed class ControllerRecorder
         if (view.Value <= last?.View || cast.Epochs.Of(view) is not { } epoch) return;
         CruiseControlConfig own = configs[leader];
         ControllerSetting now = new(view.Value, epoch.Timing.TargetViewTimeSeconds, own.MinViewDuration.TotalSeconds,
-            own.MaxViewDuration.TotalSeconds, own.Kp, own.Ki, own.Kd, own.Enabled);
+            own.MaxViewDuration.TotalSeconds, own.Kp, own.Ki, own.Kd, own.Enabled)
+        { IsOwnRule = hasOwnRule[leader] };
         if (last is null || now != last with { View = now.View }) settings.Add(now);
     }
 

@@ -61,7 +61,10 @@ public sealed class RunObserver : IProbe
     {
         this.key = key;
         MeterKind[] kinds =
-            [.. MetricCatalogue.Meters.Where(kind => kind.Needs?.IsMet(spec) ?? true), GossipWatch.Kind];
+        [
+            .. MetricCatalogue.Meters.Concat([GossipWatch.Kind, RuleAnswers.Kind])
+                .Where(kind => kind.Needs?.IsMet(spec) ?? true),
+        ];
         meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
         listeners = new(meters, (index, type) => !filters || FrequentNotices.Hears(kinds[index].Frequent, type));
         consensus = meters.OfType<ConsensusObserver>().Single();
@@ -95,6 +98,7 @@ public sealed class RunObserver : IProbe
         var sheet = new MetricSheet();
         foreach (IMeter meter in meters) meter.Report(sheet, end, result);
         GossipWatch gossip = meters.OfType<GossipWatch>().Single();
+        ArrivalObserver arrivals = meters.OfType<ArrivalObserver>().Single();
         Halt? halted = gossip.Explain(consensus.Halted(end));
         IReadOnlyList<MetricValue> figures = sheet.Measured(
             MetricCatalogue.All, halted is not null, consensus.IsGivenUp);
@@ -109,7 +113,9 @@ public sealed class RunObserver : IProbe
             Starts = divergence?.Starts ?? [],
             Upgrade = divergence?.Course(end),
             Divergence = divergence?.Log,
-            LatencyQuantiles = meters.OfType<ArrivalObserver>().SingleOrDefault()?.LatencyQuantiles ?? [],
+            LatencyQuantiles = arrivals.LatencyQuantiles,
+            FinalizedBlocks = pipeline is null ? arrivals.Blocks : null,
+            RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
         };
     }
 }

@@ -114,7 +114,8 @@ public static class PipelineMetrics
     { IsOccasional = true, Label = "chunk faults" };
 
     public static readonly MetricDefinition MessagesPerBlock = new("messages-per-block", "messages",
-        "Messages of all kinds delivered to any node, per finalized block, over the whole run.",
+        "Messages of all kinds delivered to any node, per finalized block, over the whole run. Without a pipeline, it "
+        + "is reported only if a set has `rules`.",
         Relative(Good.Neither, 0.05, Chosen), Unfinished.Nothing, 0)
     { IsOccasional = true, Headline = "messages per block" };
 

@@ -81,7 +81,9 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
 
     /// <summary>For instance <c>KP 2, KI 0.6, KD 3</c>.</summary>
     public string Gains => run.Views.Settings
-        .Select(one => one.IsEnabled ? Invariant($"KP {one.Kp}, KI {one.Ki}, KD {one.Kd}") : "cruise control disabled")
+        .Select(one => !one.IsEnabled ? "cruise control disabled"
+            : one.IsOwnRule ? "own controller, no PID terms"
+            : Invariant($"KP {one.Kp}, KI {one.Ki}, KD {one.Kd}"))
         .Distinct(StringComparer.Ordinal).ToArray() switch
     {
         [] => "",

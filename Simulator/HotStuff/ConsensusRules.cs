@@ -29,6 +29,9 @@ public sealed record ConsensusRules
     /// <summary>From when they apply; null for as soon as a node runs them.</summary>
     public RuleActivation? Activation { get; init; }
 
+    /// <summary>Those that come from a user's program.</summary>
+    public IEnumerable<UserRule> Own => new[] { Controller, Timeouts, Leaders }.OfType<UserRule>();
+
     /// <summary>Whether the software knows the message that carries a QC.</summary>
     internal bool ReadsQcs => BroadcastsQc || FinalizesOnQc || Activation?.Before.ReadsQcs == true;
 

@@ -74,7 +74,7 @@ public sealed class CruiseControl
         }
     }
 
-    /// <summary>Replaces the PID law; null for flow-go's.</summary>
+    /// <summary>Replaces the PID law, so that observations have NaN for its three terms; null for flow-go's.</summary>
     internal GuardedRule<IViewTimeRule>? Rule { get; set; }
 
     public EpochTiming CurrentEpoch { get; private set; }
@@ -158,7 +158,7 @@ public sealed class CruiseControl
         if (Rule is not null)
         {
             seconds = Rule.Seconds(view, new ViewTimeInput(error, tau, config), static (own, at) => own.ViewTime(at));
-            u = tau - seconds;
+            (p, i, d, u) = (double.NaN, double.NaN, double.NaN, tau - seconds);
         }
 
         var unconstrained = new SimDuration(GoMath.ToInt64(seconds * NanosecondsPerSecond));

@@ -9,8 +9,10 @@ namespace FlowSim.Oracles;
 /// extend the newest certified block when the view is first entered.</remarks>
 internal sealed class LeaderLog
 {
-    private readonly LeaderChoice[] ofImage;
-    private readonly int[] images;
+    private readonly RunSpec spec;
+    private readonly KnownEpochs epochs;
+    private readonly ConsensusRules[] ofImage;
+    private readonly LeaderChoice[] choices;
     private readonly View first;
     private readonly List<(NodeId? Leader, bool HasBuilt)> views = [];
     private readonly List<Block> uncertified = [];
@@ -19,8 +21,8 @@ internal sealed class LeaderLog
 
     public LeaderLog(RunSpec spec, KnownEpochs epochs, Block root)
     {
-        ofImage = [.. spec.RulesByImage.Select(rules => new LeaderChoice(rules, epochs, "an observer"))];
-        images = new int[spec.Nodes.Count];
+        (this.spec, this.epochs, ofImage) = (spec, epochs, [.. spec.RulesByImage]);
+        choices = [.. spec.Nodes.Select(node => new LeaderChoice(ofImage[0], epochs, node.Name))];
         (certified, first) = (root, root.View);
     }
 
@@ -30,14 +32,14 @@ internal sealed class LeaderLog
         ?? ChoiceOf(foremost).After(certified, view);
 
     /// <summary>The rule that a node follows at present.</summary>
-    public LeaderChoice ChoiceOf(NodeId node) => ofImage[ofImage.Length == 1 ? 0 : images[node.Index]];
+    public LeaderChoice ChoiceOf(NodeId node) => choices[node.Index];
 
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
-            case Notice.Runs runs:
-                images[entry.Node.Index] = runs.Image;
+            case Notice.Runs runs when ofImage.Length > 1:
+                choices[entry.Node.Index] = new(ofImage[runs.Image], epochs, spec.Nodes[entry.Node.Index].Name);
                 break;
             case Notice.Built { Block: var block }:
                 uncertified.Add(block);

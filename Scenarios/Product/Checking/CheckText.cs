@@ -2,6 +2,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -193,12 +194,13 @@ public static class CheckText
 
     /// <summary>The command that takes what runs came to for right.</summary>
     public static string AcceptCommand(Check check) =>
-        $"flowsim check {Quote.Argument(check.File)}{check.Options} --accept \"reason\"";
+        $"{CommandHint.Program} check {Quote.Argument(check.File)}{check.Options} --accept \"reason\"";
 
     /// <summary>The command that shows where a change of the program begins; null if the program changed nothing.
     /// </summary>
     public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
-        : Invariant($"flowsim diff {Quote.Argument(check.File)} --scenario {Quote.Argument(run.Scenario)} ")
+        : Invariant($"{CommandHint.Program} diff {Quote.Argument(check.File)} ")
+            + Invariant($"--scenario {Quote.Argument(run.Scenario)} ")
             + Invariant($"--set {Quote.Argument(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
 
     /// <summary>What happened to the runs of a set.</summary>

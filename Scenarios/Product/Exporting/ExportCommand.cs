@@ -51,7 +51,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         IReadOnlyList<PlannedRun> runs = options.Selection.Of(plan);
         runs = [.. runs, .. OtherWorlds.Of(runs, plan)];
         PlannedRun[] known = [.. Until(runs, cancel).Where(run => store.Has(run.Id))];
-        string simulate = $"flowsim run {CommandHint.Arguments(options)}";
+        string simulate = $"{CommandHint.Program} run {CommandHint.Arguments(options)}";
         if (known.Length == 0)
             throw new ScenarioException(
                 $"{options.Out} has no runs of {options.File} by this build. Simulate them first: {simulate}"

@@ -22,6 +22,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Divergence = "divergence";
     private const string Gossip = "gossip";
     private const string Outages = "outages_ns";
+    private const string Blocks = "blocks";
     private const string Names = "names";
 
     /// <summary>The bytes of a run.</summary>
@@ -70,6 +71,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
                 : [],
             SplitMesh = GossipJson.Mesh(gossip),
             Oversized = GossipJson.Message(gossip),
+            FinalizedBlocks = root.TryGetProperty(Blocks, out JsonElement blocks) ? blocks.GetInt64() : null,
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -103,6 +105,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (GossipJson.Of(run) is { } gossip) text[Gossip] = gossip;
         if (run.Outages is { } stalls)
             text[Outages] = new JsonArray(stalls.Finalization.Nanoseconds, stalls.Sealing.Nanoseconds);
+        if (run.FinalizedBlocks is { } blocks) text[Blocks] = blocks;
         if (record.Names.Count > 0)
             text[Names] = new JsonArray(
                 [.. record.Names.Select(key => new JsonArray(key.Scenario, key.Set, key.Seed))]);

@@ -34,6 +34,8 @@ internal sealed class RunJson
     public JsonElement? Divergence { get; init; }
     public IReadOnlyList<int>? Latency_ms { get; init; }
     public JsonElement? Gossip { get; init; }
+    public long? FinalizedBlocks { get; init; }
+    public string? RuleAnswers { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -64,6 +66,8 @@ internal sealed class RunJson
             Divergence = Element(DivergenceJson.Of(run.Divergence)),
             Latency_ms = run.LatencyQuantiles.Count == 0 ? null : run.LatencyQuantiles,
             Gossip = Element(GossipJson.Of(run)),
+            FinalizedBlocks = run.FinalizedBlocks,
+            RuleAnswers = run.RuleAnswers,
         };
     }
 
@@ -84,6 +88,8 @@ internal sealed class RunJson
             LatencyQuantiles = Latency_ms ?? [],
             SplitMesh = GossipJson.Mesh(Gossip),
             Oversized = GossipJson.Message(Gossip),
+            FinalizedBlocks = FinalizedBlocks,
+            RuleAnswers = RuleAnswers,
         });
 
     /// <remarks>JSON has no word for what is not a number; null stands for it.</remarks>

@@ -7,6 +7,7 @@ using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Replaying;
 
@@ -170,10 +171,11 @@ public sealed class OneRun(PlannedRun run, string results)
         var records = RecordStore.In(results, line => error.Write(line + "\n"));
         if (records.Find(Run) is not { } record)
             return $"digest {digest}; this run is not cached in {results}";
-        return string.Equals(record.Digest, digest, StringComparison.Ordinal)
-            ? $"digest {digest} matches the cached run"
-            : throw (Exception?)UnrepeatableRules.Of(Run) ?? new InvariantViolation(
-                $"the same run gave two digests: {digest}, but {records.PathOf(Run.Id)} has {record.Digest}");
+        if (string.Equals(record.Digest, digest, StringComparison.Ordinal))
+            return $"digest {digest} matches the cached run";
+        UnrepeatableRules.Check(Run, [record], cancel);
+        throw new InvariantViolation(
+            $"the same run gave two digests: {digest}, but {records.PathOf(Run.Id)} has {record.Digest}");
     }
 
     private static void Ask(List<string> add, string option, IEnumerable<string> values)

@@ -310,13 +310,14 @@ public sealed partial class Batch(
         ? new Violation(done.Run.Id, done.Run.Key, done.Failure.Line, digest, ReplayLine(done.Run))
         : null;
 
-    private string ReplayLine(PlannedRun run) => $"flowsim run {CommandHint.OfRun(options, run.Key)} --fresh"
+    private string ReplayLine(PlannedRun run) =>
+        $"{CommandHint.Program} run {CommandHint.OfRun(options, run.Key)} --fresh"
         + (options.Engine == QueueKind.Wheel ? "" : $" --engine {options.Engine.ToString().ToLowerInvariant()}");
 
     /// <summary>The command that makes a failing run small.</summary>
     public string ShrinkLine(PlannedRun run) =>
-        $"flowsim shrink {CommandHint.OfRun(options, run.Key, hasFolder: false)}";
+        $"{CommandHint.Program} shrink {CommandHint.OfRun(options, run.Key, hasFolder: false)}";
 
     /// <summary>The command that shows a run as a timeline.</summary>
-    public string TimelineLine(PlannedRun run) => $"flowsim replay {CommandHint.OfRun(options, run.Key)}";
+    public string TimelineLine(PlannedRun run) => $"{CommandHint.Program} replay {CommandHint.OfRun(options, run.Key)}";
 }

@@ -8,6 +8,13 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Arguments for commands that FlowSim prints, so that a pasted command acts on the same runs.</summary>
 internal static class CommandHint
 {
+    /// <summary>What starts this program: <c>flowsim</c>, or the user's program that has their rules.</summary>
+    public static string Program => RuleRegistry.Host is not { } host ? Build.Program
+        // The SDK sets this for 'dotnet run FILE.cs', which also builds an edited rule again.
+        : AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
+            ? $"dotnet run {Near(source)} --"
+            : $"dotnet {Near(host)}";
+
     /// <summary>The file, the selection and the results folder, quoted for the user's shell.</summary>
     public static string Arguments(RunOptions options) =>
         Quote.Argument(options.File) + Options(options.Selection, options.Out);
@@ -27,10 +34,10 @@ internal static class CommandHint
 
     /// <summary>The line that says how to replay a run.</summary>
     public static string Timeline(RunOptions options, RunKey run) =>
-        $"Timeline of one run: flowsim replay {OfRun(options, run)}\n";
+        $"Timeline of one run: {Program} replay {OfRun(options, run)}\n";
 
     /// <summary>The line that says how to print a scenario in full from the runs that are now cached.</summary>
-    public static string Details(RunOptions options, string scenario) => "Details of one scenario: flowsim run "
+    public static string Details(RunOptions options, string scenario) => $"Details of one scenario: {Program} run "
         + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
         + (options.IsWatched ? "\n" : " --no-oracles\n");
 
@@ -39,10 +46,13 @@ internal static class CommandHint
     public static string Decide(RunOptions options, ScenarioResult result) =>
         result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
             and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
-            ? "To decide: flowsim compare "
+            ? $"To decide: {Program} compare "
                 + Arguments(options with { Selection = new Selection(result.Scenario, null, null) })
                 + FormattableString.Invariant($" --until-decided {Math.Clamp(needed / 100 * 100 + 100, 200, 500)}\n")
             : "";
+
+    private static string Near(string path) => Quote.Argument(
+        Path.GetRelativePath(".", path) is var relative && relative.Length < path.Length ? relative : path);
 
     private static string Options(Selection? selection, string results, Func<string, string> quote) =>
         Option("--scenario", selection?.Scenario, quote) + Option("--set", selection?.Set, quote)

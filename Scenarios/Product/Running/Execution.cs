@@ -81,15 +81,17 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
             return new FinishedRun(run, 0, null, IsReused: true, TimeSpan.Zero);
         RunRecord? known = isFresh ? null : store.Find(run);
         (byte[]? made, Failure? failure) = known is null ? Simulate(run, QueueKind.Wheel, slot, cancel) : (null, null);
-        if (made is not null) failure = Publish(run, made);
+        if (made is not null) failure = Publish(run, made, cancel);
         byte[]? repeated = null;
         if (isRepeated && failure is null)
         {
             (repeated, failure) = Simulate(run, engine, slot, cancel);
             if (repeated is not null)
-                failure = QueueDifference.Between(run,
-                    known ?? RecordText.Read(made!, run.Key), RecordText.Read(repeated, run.Key));
-            if (repeated is not null && failure is not null && UnrepeatableRules.Of(run) is { } rule) throw rule;
+            {
+                RunRecord[] both = [known ?? RecordText.Read(made!, run.Key), RecordText.Read(repeated, run.Key)];
+                failure = QueueDifference.Between(run, both[0], both[1]);
+                if (failure is not null) UnrepeatableRules.Check(run, both, cancel);
+            }
         }
 
         return new FinishedRun(run, DeliveriesIn(made) + DeliveriesIn(repeated), failure,
@@ -105,7 +107,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
         return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);
     }
 
-    private Failure? Publish(PlannedRun run, byte[] record)
+    private Failure? Publish(PlannedRun run, byte[] record, CancellationToken cancel)
     {
         try
         {
@@ -114,7 +116,8 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
         }
         catch (InvariantViolation twoResults)
         {
-            return UnrepeatableRules.Of(run) is { } rule ? throw rule : Failure.Of(twoResults);
+            UnrepeatableRules.Check(run, [store.Find(run), RecordText.Read(record, run.Key)], cancel);
+            return Failure.Of(twoResults);
         }
     }
 

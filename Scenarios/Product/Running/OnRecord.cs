@@ -74,6 +74,8 @@ public sealed record OnRecord(
 
         // The course of some views would be taken for that of all.
         if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
+        if (RuleEvaluation.Compares(scenario))
+            runs = [.. runs.Select(run => (run.Item1, RuleEvaluation.WithMessages(run.Item2)))];
         if (runs.Count > 0 && HasWindowMetrics(scenario))
         {
             DivergenceWindow window = PlannedWindow.Of(planned);

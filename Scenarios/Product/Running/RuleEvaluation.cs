@@ -1,12 +1,28 @@
 using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>What the runs of a scenario say about consensus rules that flow-go does not have.</summary>
 internal static class RuleEvaluation
 {
+    /// <summary>Whether any set of a scenario has such rules.</summary>
+    public static bool Compares(Scenario scenario) => scenario.Sets.Any(set => set.Parameters.Rules is not null);
+
+    /// <summary>A record with <c>messages-per-block</c>, also if its run has no pipeline.</summary>
+    /// <remarks>Only for scenarios with rules: one more metric changes the adjusted p-values of all others.</remarks>
+    public static RunRecord WithMessages(RunRecord record)
+    {
+        if (record.Measurement is not { FinalizedBlocks: > 0 and long blocks } run) return record;
+        MetricValue messages = new(PipelineMetrics.MessagesPerBlock.Name, record.Deliveries / (double)blocks);
+        return record with { Measurement = run with { Values = [.. run.Values, messages] } };
+    }
+
     /// <summary>The sets that have any.</summary>
     public static string[] Sets(OnRecord records) =>
     [

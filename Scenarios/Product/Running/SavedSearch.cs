@@ -91,7 +91,7 @@ internal sealed record SavedSearch(
     /// <summary>The line that says that a scenario has no current search.</summary>
     public static string Missing(string results, ScenarioFile file, Scenario scenario) =>
         $"{scenario.Name}: no 'tune' search is cached for this scenario and build, so only the sets in the file are "
-        + $"included. To search: flowsim run {Quote.Argument(file.Name)}"
+        + $"included. To search: {CommandHint.Program} run {Quote.Argument(file.Name)}"
         + CommandHint.Options(new Selection(scenario.Name, null, null), results);
 
     /// <summary>The cached runs of the proposals, as the search reported them.</summary>

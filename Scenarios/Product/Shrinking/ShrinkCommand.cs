@@ -94,7 +94,8 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
     /// <summary>The file to write. Its folder may be another one, so it mentions other files by another path.</summary>
     private byte[] FileOf(Attempt smallest, PackedFiles files)
     {
-        string told = $"# To reproduce: flowsim run {ScenarioException.OneLine(Quote.Argument(Path.GetFileName(to)))}\n"
+        string told = $"# To reproduce: {CommandHint.Program} run "
+            + $"{ScenarioException.OneLine(Quote.Argument(Path.GetFileName(to)))}\n"
             + string.Concat(Told(smallest).Select(line => Regex.Replace(line, "(.{1,100})( |$)", "# $1\n")));
         return Encoding.UTF8.GetBytes(told + LoneScenario.TextOf(smallest.Scenario, files, path, to));
     }

@@ -51,7 +51,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         string path = Path.Combine(folder.FolderOf(options.File), name);
         folder.Write(options.File, name, stream => stream.Write(Encoding.UTF8.GetBytes(
             "# The proposed sets, as a scenario file. Written by: "
-            + $"flowsim run {ScenarioException.OneLine(Quote.Argument(Path.GetFileName(options.File)))}\n"
+            + $"{CommandHint.Program} run "
+            + $"{ScenarioException.OneLine(Quote.Argument(Path.GetFileName(options.File)))}\n"
             + "# Each search overwrites this file; edit a copy.\n"
             + tuned.Proposing(found, options.File, path))));
         // What is there instead may be the proposals of an earlier search.

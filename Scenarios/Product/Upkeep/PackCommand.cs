@@ -49,7 +49,8 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
             .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
         if (records.Length == 0)
             throw new ScenarioException($"{results} has no runs of {file} by this build. "
-                + $"Simulate them first: flowsim run {Quote.Argument(file)}{CommandHint.Options(null, results)}");
+                + $"Simulate them first: {CommandHint.Program} run {Quote.Argument(file)}"
+                + $"{CommandHint.Options(null, results)}");
         (string scenario, IReadOnlyList<(string, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
         Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
         // Records have no names, and a later build cannot derive them from the scenario file.

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
@@ -100,14 +101,14 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         output.Write(isThis
             ? $"""
                 simulated by {whose}, {bundle.Program}
-                  show the results:            flowsim run {words}
-                  simulate again and compare:  flowsim run {words} --fresh
+                  show the results:            {CommandHint.Program} run {words}
+                  simulate again and compare:  {CommandHint.Program} run {words} --fresh
 
                 """
             : $"""
                 simulated by another build, {bundle.Program}; this is {Build.Name}
                   show its results:            flowsim records {results} --program {Build.ShortOf(bundle.Sources)}
-                  simulate with this build:    flowsim {(bundle.HasBaseline ? "check" : "run")} {words}
+                  simulate with this build:    {CommandHint.Program} {(bundle.HasBaseline ? "check" : "run")} {words}
 
                 """);
     }

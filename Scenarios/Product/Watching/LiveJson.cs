@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Watching;
 
@@ -45,7 +46,7 @@ internal static class LiveJson
         ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
         ["flags"] = ParameterControls.FlagsOf(draft.Now.Set),
         ["fileName"] = scenario.FileName,
-        ["command"] = $"flowsim run {Quote.Argument(scenario.FileName)}"
+        ["command"] = $"{CommandHint.Program} run {Quote.Argument(scenario.FileName)}"
             + (draft.Scenario.World is not null || draft.File.Scenarios.Count(one => one.World is null) > 1
                 ? $" --scenario {Quote.Argument(scenario.Name)}"
                 : ""),

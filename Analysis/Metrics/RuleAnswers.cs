@@ -1,0 +1,101 @@
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.HotStuff;
+using FlowSim.Oracles;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Keeps a short hash of each answer of a user's rules, so that a repeated run can name the first answer that
+/// differs.</summary>
+public sealed class RuleAnswers : IMeter, IProbe
+{
+    /// <summary>Two bytes each for the first 100,000 answers: about 1,000 views of 94 nodes.</summary>
+    private const int MostBytes = 200_000;
+
+    internal static readonly MeterKind Kind = new([], (spec, _) => new RuleAnswers(spec, null))
+    { Needs = new("a user's rule", spec => spec.AllRules.Any(rules => rules.Own.Any())) };
+
+    private readonly NodeDirectory directory;
+    private readonly byte[]? earlier;
+    private readonly string? controller;
+    private readonly string? timeouts;
+    private readonly string? leaders;
+    private readonly List<byte> hashes = [];
+    private ulong hash;
+    private View newest;
+    private Block? withoutVote;
+
+    private RuleAnswers(RunSpec spec, byte[]? earlier)
+    {
+        (directory, this.earlier) = (new NodeDirectory(spec), earlier);
+        controller = Named("controller", rules => rules.Controller);
+        timeouts = Named("timeout", rules => rules.Timeouts);
+        leaders = Named("leader", rules => rules.Leaders);
+
+        string? Named(string kind, Func<ConsensusRules, UserRule?> of) =>
+            string.Join(" or ", spec.AllRules.Select(of).OfType<UserRule>().Select(rule => $"'{rule.Name}'")
+                .Distinct(StringComparer.Ordinal)) is { Length: > 0 } names ? $"the {kind} rule {names}" : null;
+    }
+
+    internal string Text => Convert.ToBase64String([.. hashes]);
+
+    /// <summary>Simulates a run again, and compares the answers of its rules with those of an earlier run.</summary>
+    /// <param name="spec">The run.</param>
+    /// <param name="earlier">Its <see cref="Measurement.RuleAnswers"/>.</param>
+    /// <param name="cancel">Stops soon.</param>
+    /// <returns>Whether all answers were compared; a long run keeps only its first ones.</returns>
+    /// <exception cref="RuleException">An answer differs.</exception>
+    public static bool Repeat(RunSpec spec, string earlier, CancellationToken cancel)
+    {
+        RuleAnswers again = new(spec, Convert.FromBase64String(earlier));
+        Simulation.Run(spec, [again], cancel: cancel);
+        return again.hashes.Count < MostBytes;
+    }
+
+    public void On(in TraceEvent entry)
+    {
+        directory.On(entry);
+        switch (entry.Notice)
+        {
+            case Notice.ControllerUpdated { Observation: var seen }:
+                Add(controller, entry.Node, seen.View, seen.Unconstrained.Nanoseconds);
+                break;
+            case Notice.EnteredView entered:
+                Add(timeouts, entry.Node, entered.View, entered.Timeout.Nanoseconds);
+                if (entered.View <= newest) break;
+                newest = entered.View;
+                Add(leaders, entry.Node, newest, directory.LeaderOf(newest)?.Index ?? -1);
+                break;
+            case Notice.Built { Block: var block }:
+                withoutVote = block;
+                break;
+            case Notice.Voted { Vote: var vote } when withoutVote?.Id == vote.BlockId:
+                Add(leaders, entry.Node, vote.View.Next, directory.LeaderAfter(withoutVote)?.Index ?? -1);
+                withoutVote = null;
+                break;
+        }
+    }
+
+    public void End(SimTime at)
+    {
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
+    {
+    }
+
+    private void Add(string? rule, NodeId node, View view, long answer)
+    {
+        int at = hashes.Count;
+        if (rule is null || at >= MostBytes) return;
+        hash = unchecked((hash + (ulong)answer + 1) * 0x9E3779B97F4A7C15);
+        hashes.Add((byte)(hash >> 56));
+        hashes.Add((byte)(hash >> 48 & 0xFF));
+        if (earlier is null || at >= earlier.Length) return;
+        if (earlier[at] != hashes[at] || earlier[at + 1] != hashes[at + 1])
+            throw new RuleException($"{rule} failed at {directory.NameOf(node)} in view {view}: it returned another "
+                + "result when the run was repeated; remove whatever it reads besides its input, such as a file, the "
+                + "environment, or a static field or hash code that differs by process");
+    }
+}

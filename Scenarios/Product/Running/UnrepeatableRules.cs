@@ -1,0 +1,38 @@
+using System.Threading;
+using FlowSim.Analysis.Metrics;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Whose mistake it is if a run gives two results.</summary>
+internal static class UnrepeatableRules
+{
+    /// <summary>Returns only if no rule of the user's can be the cause.</summary>
+    /// <param name="run">The run, which is simulated again to find the first answer of a rule that differs.</param>
+    /// <param name="records">Its results so far.</param>
+    /// <param name="cancel">Stops soon.</param>
+    /// <exception cref="RuleException">A rule is the cause, or may be.</exception>
+    public static void Check(PlannedRun run, IReadOnlyList<RunRecord?> records, CancellationToken cancel)
+    {
+        string[] names = [.. run.Spec.AllRules.SelectMany(rules => rules.Own).Select(rule => $"'{rule.Name}'")
+            .Distinct(StringComparer.Ordinal)];
+        if (names.Length == 0) return;
+        bool areAllCompared = true;
+        try
+        {
+            foreach (string? answers in records.Select(record => record?.Measurement.RuleAnswers))
+                areAllCompared &= answers is not null && RuleAnswers.Repeat(run.Spec, answers, cancel);
+        }
+        catch (RuleException differs)
+        {
+            throw new RuleException($"{run.Name}: {differs.Message}", differs.InnerException);
+        }
+
+        if (!areAllCompared)
+            throw new RuleException($"{run.Name}: the run gave another result when it was repeated; check whether the "
+                + $"rule {string.Join(" or ", names)} reads anything besides its input. The node and the view are not "
+                + "known, as shards keep none of a rule's answers and long runs only the first");
+    }
+}
