@@ -1,4 +1,6 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
@@ -7,12 +9,17 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Whether new consensus rules can ship node by node, or need a protocol version.</summary>
 internal static class RuleRolloutText
 {
+    private const string UnknownMessage = "Here old nodes relay and ignore QC messages. flow-go rejects an unknown "
+        + "message and reports its sender, so all nodes must know this one first.";
+
     /// <summary>A statement with that first. It is the answer unless the scenario asks for a metric, or for sets that
     /// may have different rules.</summary>
     public static Statement WithRules(this Statement statement, ScenarioResult result)
     {
         if (result.RuleRollouts is not { } all || result.Runs == 0) return statement;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
+        string[] notes = rolling.Any(one => one.AddsMessage) ? [UnknownMessage] : [];
+        statement = statement with { Notes = [.. notes, .. statement.Notes] };
         if (!ResultText.AsksForDivergence(result) || rolling.Length > 1 || all.Count > rolling.Length + 1)
         {
             string[] lines = [.. all.Select(one => $"{one.Set}: {Verdict(one)}")];
@@ -20,12 +27,34 @@ internal static class RuleRolloutText
         }
 
         RuleRollout first = rolling.FirstOrDefault(all[0]);
-        return statement with
-        {
-            Answer = Verdict(first),
-            Details = [.. all.Where(one => one != first).Select(Verdict), statement.Answer, .. statement.Details],
-        };
+        string[] others = [.. all.Where(one => one != first).Select(Verdict)];
+        return !AsksOnlyThis(result)
+            ? statement with { Answer = Verdict(first), Details = [.. others, statement.Answer, .. statement.Details] }
+            : new Statement(Verdict(first))
+            {
+                Size = statement.Size,
+                Details = [.. others, .. ExpectationText.Tally(result)],
+                Tables = [Table(all)],
+                Notes = [.. notes, $"{Missed.Text(first.Runs)}.", .. Limits(result.Divergence!, hasKinds: false)],
+            };
     }
+
+    /// <summary>Whether the rates of execution nodes would add nothing.</summary>
+    private static bool AsksOnlyThis(ScenarioResult result) =>
+        result is { Conditions.Count: 1, Limits.Count: 0, PrimaryMetrics.Count: 2 }
+        && result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(LeaderDispute.Primary)
+        && result.RuleRollouts!.Count == result.Sets.Count;
+
+    private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(
+        "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],
+        [
+            .. all.Select(one => (string[])
+            [
+                one.Set,
+                .. ((int[])[one.RunsWithDispute, one.RunsWithDivergence, one.RunsWithStall, one.RunsWithHalt])
+                    .Select(runs => Invariant($"{runs}/{one.Runs}")),
+            ]),
+        ], []);
 
     private static string Verdict(RuleRollout one) => one switch
     {
@@ -36,6 +65,8 @@ internal static class RuleRolloutText
             + $"leaders, although node by node they had {Evidence(one)}.",
         { RunsWithHalt: > 0 } =>
             $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(one)}.",
+        { AddsMessage: true } =>
+            $"The new rules (not in flow-go) can ship node by node if old nodes ignore QC messages: {Evidence(one)}.",
         _ => $"The new rules (not in flow-go) can ship node by node: {Evidence(one)}.",
     };
 

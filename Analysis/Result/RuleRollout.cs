@@ -9,4 +9,14 @@ namespace FlowSim.Analysis.Result;
 /// <param name="RunsWithDispute">Those in which a node rejected a proposal because of its leader.</param>
 /// <param name="RunsWithHalt">Those in which finalization or sealing was halted at the end.</param>
 public sealed record RuleRollout(
-    string Set, bool IsNodeByNode, bool ChangesLeaders, int Runs, int RunsWithDispute, int RunsWithHalt);
+    string Set, bool IsNodeByNode, bool ChangesLeaders, int Runs, int RunsWithDispute, int RunsWithHalt)
+{
+    /// <summary>Whether only some images broadcast QCs.</summary>
+    public bool AddsMessage { get; init; }
+
+    /// <summary>The runs in which a node of any role diverged.</summary>
+    public int RunsWithDivergence { get; init; }
+
+    /// <summary>The runs in which finalization or sealing stalled for more than 10 s, halts included.</summary>
+    public int RunsWithStall { get; init; }
+}

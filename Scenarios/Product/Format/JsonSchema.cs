@@ -6,12 +6,8 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The format for editors, from the very declarations that the reader uses.</summary>
 public static class JsonSchema
 {
-    private static readonly JsonSerializerOptions Indented = new()
-    {
-        WriteIndented = true,
-        NewLine = "\n",
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
+    private static readonly JsonSerializerOptions Plain =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>JSON Schema, draft 2020-12; what stands in several places is defined once.</summary>
     public static JsonObject Document()
@@ -27,8 +23,19 @@ public static class JsonSchema
         return schema;
     }
 
-    /// <summary>The same as text.</summary>
-    public static string Text() => Document().ToJsonString(Indented) + "\n";
+    /// <summary>The same as text, with one line for each key of a scenario file that has no keys below it.</summary>
+    public static string Text() => TextOf(Document(), "") + "\n";
+
+    /// <remarks>With a line for every value, two fifths of the text would be indentation.</remarks>
+    private static string TextOf(JsonNode node, string indent, bool isTable = false)
+    {
+        string line = node.ToJsonString(Plain), inner = indent + "  ";
+        if (!isTable && !line.Contains("\"properties\":", StringComparison.Ordinal)) return line;
+        IEnumerable<string> parts = node is JsonObject members
+            ? members.Select(one => $"\"{one.Key}\": {TextOf(one.Value!, inner, one.Key is "properties" or "$defs")}")
+            : node.AsArray().Select(one => TextOf(one!, inner));
+        return $"{line[0]}\n{inner}{string.Join($",\n{inner}", parts)}\n{indent}{line[^1]}";
+    }
 }
 
 /// <summary>A schema in which every larger part that stands in several places is a definition.</summary>

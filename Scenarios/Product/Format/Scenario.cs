@@ -58,6 +58,9 @@ public sealed record Scenario
     /// <summary>The arms of its <c>upgrade-study</c>, in the order of its sets; empty without one.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <summary>Whether its study's release changes consensus rules, and no execution result.</summary>
+    internal bool ChangesOnlyRules { get; init; }
+
     /// <summary>What the orderings of each of those arms depend on.</summary>
     internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
@@ -185,7 +188,8 @@ public sealed record Scenario
     /// <summary>How its sets are judged.</summary>
     public required Criteria Criteria
     {
-        get => Arms.Count > 0 && field.Decides.Count == 0 ? field with { Decides = UsualDecides(HasRunbook) }
+        get => Arms.Count > 0 && field.Decides.Count == 0
+            ? field with { Decides = UsualDecides(HasRunbook, ChangesOnlyRules) }
             : field.Decides.Contains(SealingLost, StringComparer.Ordinal) && HasRunbook ? field with
             {
                 Decides = [.. field.Decides.Select(name => name.Equals(SealingLost, StringComparison.Ordinal)
@@ -207,8 +211,10 @@ public sealed record Scenario
     private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
 
     /// <summary>What decides a study that has no <c>decides</c>.</summary>
-    internal static IReadOnlyList<string> UsualDecides(bool hasRunbook) =>
-        hasRunbook ? [WindowMetrics.Downtime.Name] : WindowMetrics.Primary;
+    internal static IReadOnlyList<string> UsualDecides(bool hasRunbook, bool changesOnlyRules) =>
+        hasRunbook ? [WindowMetrics.Downtime.Name]
+        : changesOnlyRules ? Analysis.Divergence.LeaderDispute.Primary
+        : WindowMetrics.Primary;
 
     internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 

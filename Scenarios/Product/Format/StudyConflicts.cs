@@ -13,6 +13,9 @@ internal sealed record ExpandedStudy(
     /// <summary>One for each set or cell of the expansion, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
+    public bool ChangesOnlyRules { get; init; }
+
     /// <inheritdoc cref="Scenario.StudyOverrideAt"/>
     public Place? OverrideAt { get; init; }
 

@@ -213,6 +213,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyActivation = text.Expanded?.Activation,
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],
+            ChangesOnlyRules = text.Expanded?.ChangesOnlyRules ?? false,
             ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = links,

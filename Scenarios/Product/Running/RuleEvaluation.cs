@@ -5,6 +5,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Records;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -40,10 +41,28 @@ internal static class RuleEvaluation
                let spec = set.First().Run.Spec
                where records.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
                let runs = set.Select(one => one.Record.Measurement).ToArray()
+               where runs.Any(run => ChangesRules(spec, run))
                select new RuleRollout(set.Key, spec.AllRules.All(rules => rules.Activation is null),
                    spec.MayDisputeLeaders, runs.Length, runs.Count(run => run[LeaderDispute.Kind.Name] > 0),
-                   runs.Count(run => run.Halted is not null || run.UnsealedSince is not null)),
+                   runs.Count(run => run.Halted is not null || run.UnsealedSince is not null))
+               {
+                   AddsMessage = spec.AllRules.DistinctBy(rules => rules.BroadcastsQc).Skip(1).Any(),
+                   RunsWithDivergence = runs.Count(run => run[DivergenceMetrics.DivergedNodes.Name] > 0),
+                   RunsWithStall = runs.Count(run =>
+                       run[DivergenceMetrics.FinalityLost.Name] > 0 || run[DivergenceMetrics.SealingLost.Name] > 0),
+               },
         ];
         return all.Length == 0 ? null : all;
+    }
+
+    /// <summary>Whether consensus nodes ran images with different rules, or one whose rules have an activation.
+    /// Otherwise the run is no evidence on a rollout.</summary>
+    private static bool ChangesRules(RunSpec spec, Measurement run)
+    {
+        ConsensusRules?[] used = [.. spec.Upgrade!.Images.Zip(spec.ImageParameters)
+            .Where(image => run.Starts.Any(start => start.Role is Role.Consensus
+                && start.Image.Equals(image.First.Name, StringComparison.Ordinal)))
+            .Select(image => image.Second.Rules).Distinct()];
+        return used is [_, _, ..] or [{ Activation: not null }];
     }
 }

@@ -12,6 +12,9 @@ public sealed class RuleRolloutTests
         Assert.That(result.RuleRollouts!.Select(one => (one.IsNodeByNode, one.Runs, one.RunsWithDispute)),
             Is.EqualTo(((bool, int, int)[])[(true, 2, 2), (false, 2, 0)]));
         Assert.That(result.Answer, Does.StartWith("The new rules (not in flow-go) need a protocol version"));
+        Assert.That(result.PrimaryMetrics, Is.EquivalentTo((string[])["leader-disputes", "halted"]));
+        Assert.That(ResultText.Of(result).Tables.Single().Rows.Select(row => row.Take(3)),
+            Is.EqualTo((string[][])[["rolling", "2/2", "2/2"], ["protocol-version", "0/2", "0/2"]]));
         Detector[][] found = [.. result.Divergence!.Arms.Select(arm =>
             arm.Cases.Select(one => one.Case.Divergence?.DetectedBy).OfType<Detector>().Distinct().ToArray())];
         Assert.That(found, Is.EqualTo((Detector[][])[[Detector.LeaderMismatch], []]));
@@ -21,7 +24,7 @@ public sealed class RuleRolloutTests
     [Test, Long]
     public void Early_finality_can_ship_node_by_node() => Assert.That(
         Simulate.Yaml(Study("broadcast-qc: true, finalize-on-qc: true", "strategies: [rolling]")).Scenarios.Single()
-            .Answer, Does.StartWith("The new rules (not in flow-go) can ship node by node: no disputed leader"));
+            .Answer, Does.StartWith("The new rules (not in flow-go) can ship node by node if old nodes ignore QC"));
 
     [Test, Long]
     public void Under_a_protocol_version_rules_begin_at_the_activation_view()
@@ -58,6 +61,14 @@ public sealed class RuleRolloutTests
         { RuleRollouts = [new RuleRollout("base", true, changesLeaders, 4, isDisputed ? 4 : 0, halts)] };
         Assert.That(ResultText.Of(result).Details, Has.One.StartsWith($"base: The new rules (not in flow-go) {said}"));
     }
+
+    [TestCase("10s", true)]
+    [TestCase("1h", false)]
+    public void Only_an_image_that_nodes_ran_is_evidence_on_a_rollout(string from, bool isEvidence) => Assert.That(
+        Simulate.Yaml(SomeRules.Scenario("upgrade: { images: [ { name: old, version: 0.41.0 }, { name: new, version: "
+            + "0.42.0, parameters: { rules: { broadcast-qc: true } } } ], strategy: { name: rolling }, rollouts: "
+            + $"[ {{ image: new, of: {{ nodes: [consensus-001] }}, from: {from}, window: 20s }} ] }}"))
+            .Scenarios.Single().RuleRollouts is not null, Is.EqualTo(isEvidence));
 
     [Test]
     public void A_strategy_without_a_switch_for_consensus_rules_is_refused() => Assert.That(

@@ -43,6 +43,20 @@ public sealed class RulesFormatTests
         Assert.That(files.Mistake(), Does.StartWith("s.yaml:12:").And.Contain(said));
     }
 
+    [Test]
+    public void Without_a_pipeline_only_a_scenario_with_rules_reports_messages()
+    {
+        double? Messages(string rules, string set) => Simulate.Yaml(SomeRules.Scenario(
+            $"sets: [ {{ name: base }}, {{ name: new, rules: {{ {rules} }} }} ]").Replace(
+            "faults: [ { crash: { nodes: [consensus-007] }, during: 0s.. } ]", "", StringComparison.Ordinal))
+            .Scenarios.Single().Find("messages-per-block", set)?.Estimate?.Value;
+
+        Assert.That(Messages("", "base"), Is.Null);
+        // Six nodes get the QC, and five send a second vote unless a leader succeeds itself.
+        Assert.That(Messages("broadcast-qc: true", "new") - Messages("broadcast-qc: true", "base"),
+            Is.EqualTo(6 + 5 * 6.0 / 7).Within(2));
+    }
+
     [Test, Long]
     public void Reports_mark_a_set_with_rules_and_explain_what_they_did()
     {

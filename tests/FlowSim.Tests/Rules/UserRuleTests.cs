@@ -83,23 +83,56 @@ public sealed class UserRuleTests
             + @"\d+: [^\n]+\n$").And.Contain(said));
     }
 
-    [Test]
-    public void A_rule_that_differs_only_between_runs_is_blamed_when_one_is_repeated()
+    [TestCase("timeouts", "timeout")]
+    [TestCase("controller", "controller")]
+    [TestCase("leaders", "leader")]
+    public void A_rule_that_differs_only_between_runs_is_named_with_its_first_other_answer(string key, string kind)
     {
-        using Tiny tiny = new(Scenario("timeouts: mine"));
-        Action<RuleRegistry> register = rules => rules.Timeouts<Outer>("mine");
-        (int Code, string Output, string Error)[] calls = RuleRegistry.During(register, () =>
+        using Tiny tiny = new(Scenario($"{key}: mine"));
+        string[] one = ["--set", "new", "--seed", "1"];
+        Action<RuleRegistry> register =
+            rules => rules.Timeouts<Outer>("mine").Controller<Outer>("mine").Leaders<Outer>("mine");
+        Outer.IsChanged = false;
+        (string first, (int Code, string Output, string Error)[] calls) = RuleRegistry.During(register, () =>
         {
-            var first = tiny.Run("--set", "new", "--seed", "1");
-            Outer.Seconds++;
-            return new[]
+            tiny.Run(one);
+            Outer.IsChanged = true;
+            RunSpec spec = Plan.Of(ScenarioFile.Load(tiny.Scenario)).First(run => run.Set.Name is "new").Spec;
+            (TraceEvent entry, View? view) = spec.Trace().Select(entry => (entry, View: entry.Notice switch
             {
-                first, tiny.Run("--set", "new", "--seed", "1", "--fresh"),
-                tiny.Call("replay", "--set", "new", "--seed", "1", "--views", "5"),
-            };
+                Notice.EnteredView { ByTc: true } entered when key is "timeouts" => entered.View,
+                Notice.ControllerUpdated { Observation: { Target.TotalSeconds: 0.7 } seen } => seen.View,
+                Notice.Voted { Vote.View: { Value: Outer.From - 1 } voted } when key is "leaders" => voted.Next,
+                _ => (View?)null,
+            })).First(found => found.View is not null);
+            return ($"{spec.Nodes[entry.Node.Index].Name} in view {view}",
+                new[] { tiny.Run([.. one, "--fresh"]), tiny.Call("replay", [.. one, "--views", "5"]) });
         });
-        Assert.That(calls.Select(call => call.Code), Is.EqualTo((int[])[0, ExitCode.BadInput, ExitCode.BadInput]));
-        Assert.That(calls[1..].Select(call => call.Error), Is.All.Contain("check whether the rule 'mine' reads"));
+        Assert.That(calls.Select(call => call.Code), Is.All.EqualTo(ExitCode.BadInput));
+        Assert.That(calls.Select(call => call.Error), Is.All.Contain(
+            $"tiny, set new, seed 1: the {kind} rule 'mine' failed at {first}: it returned another result"));
+    }
+
+    [Test]
+    public void A_rule_that_answers_as_before_is_not_blamed_for_another_result() => RuleRegistry.During(
+        rules => rules.Timeouts<Twice>("mine"), () =>
+        {
+            PlannedRun run = Plan.Of(Written.Load(Scenario("timeouts: mine"))).First(one => one.Set.Name is "new");
+            RunRecord record = RunWork.Simulate(run, [], Seams.Default, CancellationToken.None);
+            Assert.That(() => UnrepeatableRules.Check(run, [record], CancellationToken.None), Throws.Nothing);
+            RunRecord ofShard = record with { Measurement = record.Measurement with { RuleAnswers = null } };
+            Assert.That(() => UnrepeatableRules.Check(run, [ofShard], CancellationToken.None),
+                Throws.TypeOf<RuleException>().With.Message.Contain("check whether the rule 'mine' reads"));
+            return 0;
+        });
+
+    [Test]
+    public void A_controller_rule_has_no_PID_terms()
+    {
+        ViewSeries[] views = [.. RuleRegistry.During(rules => rules.Controller<Pid>("pid"),
+            () => Measured("controller: pid")).Select(run => run.Views)];
+        Assert.That(views.Select(one => (one.Rows.Any(row => double.IsFinite(row.ITermSeconds)),
+            one.Settings.Single().IsOwnRule)), Is.EqualTo(((bool, bool)[])[(true, false), (false, true)]));
     }
 
     [TestCase("reputation", "that name is taken")]
@@ -218,10 +251,19 @@ public sealed class UserRuleTests
         public int Leader(LeaderInput input) => calls++ < 20 ? input.Draw(0) : 0;
     }
 
-    private sealed class Outer : ITimeoutRule
+    /// <summary>Answers differently once it is changed, but not from the start of a run.</summary>
+    private sealed class Outer : ITimeoutRule, IViewTimeRule, ILeaderRule
     {
-        public static double Seconds { get; set; } = 2;
+        public const ulong From = 30;
 
-        public double Timeout(TimeoutInput input) => Seconds;
+        private int blocks;
+
+        public static bool IsChanged { get; set; }
+
+        public double Timeout(TimeoutInput input) => IsChanged && input.LastViewFailed ? 3 : 2;
+
+        public double ViewTime(ViewTimeInput input) => ++blocks > 10 && IsChanged ? 0.7 : 0.8;
+
+        public int Leader(LeaderInput input) => IsChanged && input.View >= From ? 0 : 1;
     }
 }

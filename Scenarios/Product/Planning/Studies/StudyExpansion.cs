@@ -31,10 +31,11 @@ internal static class StudyExpansion
         StudyArm[] arms = [.. planned.Select(one => one.Arm)];
 
         bool isGrid = StudyArms.IsGrid(text);
+        bool isOfRules = real.TrueForAll(one => one.Study.Change is { Rules: not null, ChunksAffected: 0, Bug: null });
         YamlMapping expanded = Over(text, variants[0], planned, isGrid);
         YamlMapping unasked = Question.Aggregate(expanded, (all, key) => all.With(key, null));
         YamlMapping printed = isGrid && unasked.Entries.Count == expanded.Entries.Count ? expanded
-            : Asked(isGrid ? Over(text, variants[0], planned, isGrid: false) : expanded, arms);
+            : Asked(isGrid ? Over(text, variants[0], planned, isGrid: false) : expanded, arms, isOfRules);
         return StudyArms.Asking(ScenarioFormat.Section.Read(unasked.With("assumed", null)), text, arms) with
         {
             Source = expanded.With(SweepFormat.Sweep.Key, text.Source!.Find(SweepFormat.Sweep.Key)),
@@ -46,6 +47,7 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                ChangesOnlyRules = isOfRules,
                 OverrideAt = text.StudyOverrides.FirstOrDefault()?.Study!.At,
                 ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
@@ -54,13 +56,13 @@ internal static class StudyExpansion
     }
 
     /// <summary>The question as an ordinary scenario has to ask it.</summary>
-    private static YamlMapping Asked(YamlMapping scenario, StudyArm[] arms) => scenario
+    private static YamlMapping Asked(YamlMapping scenario, StudyArm[] arms, bool isOfRules) => scenario
         .Reworded((path, word) => path.Split('/') is [_, "expect" or "expect[]", "set"]
             or [_, "limits" or "limits[]", "than"]
             ? StudyArms.SetCalled(word, arms)
             : word)
         .With("decides", scenario.Find("decides")
-            ?? (arms.Length > 1 ? List(Scenario.UsualDecides(RunbookFormat.MayBeIn(scenario))) : null));
+            ?? (arms.Length > 1 ? List(Scenario.UsualDecides(RunbookFormat.MayBeIn(scenario), isOfRules)) : null));
 
     /// <summary>The scenario's keys with those of its study, which is in simulated time from here on.</summary>
     private static YamlMapping Over(WrittenScenario text, RealStudy first, PlannedArm[] arms, bool isGrid)
