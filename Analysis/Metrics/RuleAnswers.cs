@@ -77,10 +77,6 @@ public sealed class RuleAnswers : IMeter, IProbe
         }
     }
 
-    public void End(SimTime at)
-    {
-    }
-
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
     }

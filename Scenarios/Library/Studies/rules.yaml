@@ -1,4 +1,5 @@
 # Three consensus rules that are not in flow-go: their gain, their price in messages, and their rollout.
+# Takes about 12 CPU-minutes. The rollouts use a reduced network.
 format: 2
 scenarios:
   - name: gain

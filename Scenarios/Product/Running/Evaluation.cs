@@ -40,7 +40,8 @@ internal static class Evaluation
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
     public static ScenarioOutcome OfSets(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
-        ScenarioResult sets = SetEvaluation.Of(judged, [.. on.ExpectedMetrics, .. metrics ?? []]);
+        ScenarioResult sets = SetEvaluation.Of(judged,
+            [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)]);
         ScenarioOutcome framed = Framed(on, sets.Kind);
         ScenarioResult frame = framed.Result;
         ScenarioResult result = sets with

@@ -15,6 +15,10 @@ internal static class RuleEvaluation
     /// <summary>Whether any set of a scenario has such rules.</summary>
     public static bool Compares(Scenario scenario) => scenario.Sets.Any(set => set.Parameters.Rules is not null);
 
+    /// <summary>The metric that a comparison of rules always shows.</summary>
+    public static string[] Price(OnRecord records) =>
+        Compares(records.Scenario) && !records.IsStudy ? [PipelineMetrics.MessagesPerBlock.Name] : [];
+
     /// <summary>A record with <c>messages-per-block</c>, also if its run has no pipeline.</summary>
     /// <remarks>Only for scenarios with rules: one more metric changes the adjusted p-values of all others.</remarks>
     public static RunRecord WithMessages(RunRecord record)

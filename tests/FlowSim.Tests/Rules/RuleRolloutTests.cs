@@ -62,13 +62,12 @@ public sealed class RuleRolloutTests
         Assert.That(ResultText.Of(result).Details, Has.One.StartsWith($"base: The new rules (not in flow-go) {said}"));
     }
 
-    [TestCase("10s", true)]
-    [TestCase("1h", false)]
-    public void Only_an_image_that_nodes_ran_is_evidence_on_a_rollout(string from, bool isEvidence) => Assert.That(
+    [TestCase(", rollouts: [ { image: new, of: { nodes: [consensus-001] }, from: 10s, window: 20s } ]", true)]
+    [TestCase("", false)]
+    public void Only_an_image_that_nodes_ran_is_evidence_on_a_rollout(string rollouts, bool isEvidence) => Assert.That(
         Simulate.Yaml(SomeRules.Scenario("upgrade: { images: [ { name: old, version: 0.41.0 }, { name: new, version: "
-            + "0.42.0, parameters: { rules: { broadcast-qc: true } } } ], strategy: { name: rolling }, rollouts: "
-            + $"[ {{ image: new, of: {{ nodes: [consensus-001] }}, from: {from}, window: 20s }} ] }}"))
-            .Scenarios.Single().RuleRollouts is not null, Is.EqualTo(isEvidence));
+            + $"0.42.0, parameters: {{ rules: {{ broadcast-qc: true }} }} }} ], strategy: {{ name: rolling }}{rollouts}"
+            + " }")).Scenarios.Single().RuleRollouts is not null, Is.EqualTo(isEvidence));
 
     [Test]
     public void A_strategy_without_a_switch_for_consensus_rules_is_refused() => Assert.That(

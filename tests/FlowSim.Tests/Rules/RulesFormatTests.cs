@@ -46,15 +46,19 @@ public sealed class RulesFormatTests
     [Test]
     public void Without_a_pipeline_only_a_scenario_with_rules_reports_messages()
     {
-        double? Messages(string rules, string set) => Simulate.Yaml(SomeRules.Scenario(
-            $"sets: [ {{ name: base }}, {{ name: new, rules: {{ {rules} }} }} ]").Replace(
-            "faults: [ { crash: { nodes: [consensus-007] }, during: 0s.. } ]", "", StringComparison.Ordinal))
-            .Scenarios.Single().Find("messages-per-block", set)?.Estimate?.Value;
+        string Text(string rules) => SomeRules
+            .Scenario($"sets: [ {{ name: base }}, {{ name: new, rules: {{ {rules} }} }} ]")
+            .Replace("1..2", "1", StringComparison.Ordinal);
 
-        Assert.That(Messages("", "base"), Is.Null);
-        // Six nodes get the QC, and five send a second vote unless a leader succeeds itself.
-        Assert.That(Messages("broadcast-qc: true", "new") - Messages("broadcast-qc: true", "base"),
-            Is.EqualTo(6 + 5 * 6.0 / 7).Within(2));
+        Assert.That(Simulate.Yaml(Text("")).Scenarios.Single().Find("messages-per-block", "base"), Is.Null);
+        ScenarioResult result = Simulate.Yaml(Text("broadcast-qc: true")).Scenarios.Single();
+        foreach (PlannedRun run in Plan.Of(Written.Load(Text("broadcast-qc: true"))))
+        {
+            double blocks = run.Spec.Trace().Select(entry => entry.Notice).OfType<Notice.Finalized>()
+                .Max(finalized => finalized.Block.Height.Value);
+            Assert.That(result.Find("messages-per-block", run.Set.Name)!.Estimate!.Value,
+                Is.EqualTo(Simulation.Run(run.Spec, []).Deliveries / blocks).Within(1e-9));
+        }
     }
 
     [Test, Long]
