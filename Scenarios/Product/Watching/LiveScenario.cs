@@ -67,7 +67,7 @@ internal sealed class LiveScenario
         ? "'rare-cause' allows no paired verdict. The controls change the study itself, so there is nothing to pin."
         : !AddsSets ? $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
             + "so there is nothing to pin."
-        : scenario.Tune is not null ? "The search does not run here; use 'flowsim tune'."
+        : scenario.Tune is not null ? "The search does not run here; use 'flowsim run'."
         : null;
 
     private string? AxisOfSets => scenario.Map?.Text is not { } map ? null
