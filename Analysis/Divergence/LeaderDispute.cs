@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Metrics;
-
 namespace FlowSim.Analysis.Divergence;
 
 /// <summary>A node rejects a proposal because its own leader rule names another leader.</summary>
@@ -10,9 +8,6 @@ public sealed class LeaderDispute : IOutcome
         + "diverged once that proposal is finalized.",
         () => new LeaderDispute())
     { Label = "nodes that disputed a leader", Frequent = [] };
-
-    /// <summary>What decides a study whose release changes only consensus rules.</summary>
-    public static IReadOnlyList<string> Primary => [Kind.Name, WindowMetrics.Halted.Name];
 
     private readonly HashSet<NodeId> nodes = [];
 

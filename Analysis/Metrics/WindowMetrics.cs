@@ -45,6 +45,9 @@ public static class WindowMetrics
     /// <summary>The primary metrics of a study without <c>decides</c> or a runbook.</summary>
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
+    /// <summary>The same if its release changes only consensus rules.</summary>
+    public static IReadOnlyList<string> PrimaryOfRules => [Divergence.LeaderDispute.Kind.Name, Halted.Name];
+
     private static MetricDefinition Share(string name, string label, string meaning) =>
         Of(name, "share", label, meaning, Absolute(Good.Lower, ShareMargin, OneInHundred));
 

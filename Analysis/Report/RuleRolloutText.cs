@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
@@ -42,7 +42,7 @@ internal static class RuleRolloutText
     /// <summary>Whether the rates of execution nodes would add nothing.</summary>
     private static bool AsksOnlyThis(ScenarioResult result) =>
         result is { Conditions.Count: 1, Limits.Count: 0, PrimaryMetrics.Count: 2 }
-        && result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(LeaderDispute.Primary)
+        && result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(WindowMetrics.PrimaryOfRules)
         && result.RuleRollouts!.Count == result.Sets.Count;
 
     private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(

@@ -213,7 +213,7 @@ public sealed record Scenario
     /// <summary>What decides a study that has no <c>decides</c>.</summary>
     internal static IReadOnlyList<string> UsualDecides(bool hasRunbook, bool changesOnlyRules) =>
         hasRunbook ? [WindowMetrics.Downtime.Name]
-        : changesOnlyRules ? Analysis.Divergence.LeaderDispute.Primary
+        : changesOnlyRules ? WindowMetrics.PrimaryOfRules
         : WindowMetrics.Primary;
 
     internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);

@@ -7,7 +7,6 @@ using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Replaying;
 

@@ -1,5 +1,5 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
@@ -47,7 +47,7 @@ internal static class CommandHint
     public static string Decide(RunOptions options, ScenarioResult result) =>
         result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
             and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
-            && !result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(LeaderDispute.Primary)
+            && !result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(WindowMetrics.PrimaryOfRules)
             ? $"To decide: {Program} compare "
                 + Arguments(options with { Selection = new Selection(result.Scenario, null, null) })
                 + FormattableString.Invariant($" --until-decided {Math.Clamp(needed / 100 * 100 + 100, 200, 500)}\n")

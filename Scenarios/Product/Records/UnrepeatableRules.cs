@@ -2,9 +2,8 @@ using System.Threading;
 using FlowSim.Analysis.Metrics;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Records;
 
 /// <summary>Whose mistake it is if a run gives two results.</summary>
 internal static class UnrepeatableRules
