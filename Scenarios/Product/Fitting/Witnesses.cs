@@ -167,7 +167,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWit
     public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) =>
         new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
 
-    /// <summary>The statistics of simulated ping samples of the measured size.</summary>
+    /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MostDrawn"/>.</summary>
     private double[][] Drawn(Candidate choice)
     {
         NetworkSpec network = choice.World.Network;

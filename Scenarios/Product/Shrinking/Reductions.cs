@@ -108,7 +108,7 @@ internal static class Edits
         YamlMapping scenario, Func<string, YamlNode, IEnumerable<YamlNode>> others) =>
         One("", scenario, others).OfType<YamlMapping>();
 
-    /// <summary>All scenarios with one element removed, largest first. Lists lose large chunks first.</summary>
+    /// <summary>All scenarios with one part removed: outer parts first, and large chunks of a list first.</summary>
     /// <param name="isMeant">Selects the removable paths.</param>
     public static IEnumerable<YamlMapping> Without(YamlMapping scenario, Predicate<string> isMeant) =>
         One(scenario, (path, node) => node switch
