@@ -3,19 +3,16 @@ using FlowSim.Sync;
 
 namespace FlowSim.HotStuff;
 
-/// <summary>What a node synchronises with.</summary>
-/// <param name="Config">How eagerly.</param>
-/// <param name="Ledger">Its finalized chain.</param>
-/// <param name="Peers">Whom it asks.</param>
-/// <param name="Elapsed">How long ago its process started its timers: zero, except that a run begins with nodes that
-/// have been up for some time.</param>
+/// <summary>The initial state of block synchronisation.</summary>
+/// <param name="Config">Intervals and request limits.</param>
+/// <param name="Ledger">The node's finalized chain.</param>
+/// <param name="Peers">Selects peers for requests.</param>
+/// <param name="Elapsed">The process's uptime: zero, except for nodes already running when the run begins.</param>
 public sealed record SyncStart(SyncConfig Config, Ledger Ledger, Peers Peers, SimDuration Elapsed);
 
-/// <summary>Asks peers for blocks that the node lacks and answers peers that lack some.</summary>
-/// <remarks>
-/// flow-go engine/common/synchronization. Its queues of 500 requests and responses each never fill here, because
-/// handling one takes no time; blocks that come are checked one after the other as if they had been broadcast.
-/// </remarks>
+/// <summary>Requests missing blocks from peers and serves their requests.</summary>
+/// <remarks>flow-go engine/common/synchronization. Its queues of 500 requests and 500 responses never fill here,
+/// because handling takes no time. Received blocks are validated one by one, like broadcast proposals.</remarks>
 public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> unfinalized)
 {
     private readonly SyncConfig config = start.Config;
@@ -27,7 +24,6 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
 
     private Height Own => start.Ledger.Height;
 
-    /// <summary>Starts the timer.</summary>
     public void Start(SimTime now, Effects into)
     {
         startedAt = now;
@@ -36,7 +32,6 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
             - new SimDuration(start.Elapsed.Nanoseconds % config.ScanInterval.Nanoseconds));
     }
 
-    /// <summary>Time for a scan and, every few scans, for a poll.</summary>
     public void OnTimer(SimTime now, Effects into)
     {
         if (++scans % config.ScansPerPoll == 0) Ask(config.PollNodes, new Message.SyncRequest(Own, NextNonce()), into);
@@ -48,7 +43,6 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         into.SetSyncTimer(now + config.ScanInterval);
     }
 
-    /// <summary>Handles a message of synchronisation.</summary>
     public void On(NodeId from, Message message, Effects into)
     {
         switch (message)
@@ -75,10 +69,10 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         }
     }
 
-    /// <summary>A proposal came whose parent is unknown: asks for it at the next scan.</summary>
+    /// <summary>Queues a request for a missing parent, sent at the next scan.</summary>
     public void RequestParent(Block child) => wanted.Request(child.ParentId, new Height(child.Height.Value - 1));
 
-    /// <summary>The node finalized the next block and may serve it.</summary>
+    /// <summary>Stores a finalized block, to serve it to peers.</summary>
     public void Finalize(Message.Proposal proposal) => start.Ledger.Append(proposal);
 
     private void Take(NodeId from, Message.BlockResponse response, Effects into)
@@ -90,7 +84,7 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         }
     }
 
-    /// <remarks>The last height may exceed the first by the full size, so that a range holds one block more.</remarks>
+    /// <remarks>Both ends are inclusive, so a range can hold MaxSize + 1 blocks.</remarks>
     private List<Message.Proposal> InRange(Message.RangeRequest request)
     {
         List<Message.Proposal> found = [];
@@ -127,6 +121,6 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         foreach (NodeId peer in chosen.Items()) into.Send(peer, message);
     }
 
-    /// <summary>Unique among all requests of all processes that the node ever ran.</summary>
+    /// <summary>Unique per request, even across restarts of the node.</summary>
     private ulong NextNonce() => Mix64.Then(unchecked((ulong)startedAt.Nanoseconds), ++requests);
 }

@@ -2,13 +2,13 @@ using FlowSim.Contracts;
 
 namespace FlowSim.HotStuff;
 
-/// <summary>A place in a committee.</summary>
-/// <param name="Node">Whose it is.</param>
+/// <summary>A committee member.</summary>
+/// <param name="Node">The member.</param>
 /// <param name="Weight">Its initial weight.</param>
 /// <param name="HasBeaconKey">Whether it holds a random-beacon key share for the epoch.</param>
 public readonly record struct Seat(NodeId Node, ulong Weight, bool HasBeaconKey);
 
-/// <summary>Who may vote in an epoch, and with what weight.</summary>
+/// <summary>An epoch's voting members and their weights.</summary>
 /// <remarks>
 /// Static for the epoch: thresholds use the initial weights, and ejection never changes them
 /// (committees/consensus_committee.go).
@@ -59,7 +59,7 @@ public sealed class Committee
 
     public ulong TotalWeight { get; }
 
-    /// <summary>The greatest weight that one member has.</summary>
+    /// <summary>The largest weight of any member.</summary>
     public ulong HeaviestWeight { get; }
 
     /// <summary>Smallest weight above two thirds of the total.</summary>
@@ -68,7 +68,7 @@ public sealed class Committee
     /// <summary>Smallest weight above one third of the total.</summary>
     public ulong WeightToTimeout { get; }
 
-    /// <summary>Random-beacon shares a QC needs beside its weight.</summary>
+    /// <summary>Random-beacon shares that a QC needs in addition to weight.</summary>
     public int BeaconSharesNeeded { get; }
 
     /// <summary>The members, in the order of their bits in a signer set.</summary>
@@ -78,12 +78,12 @@ public sealed class Committee
     public IReadOnlyList<ulong> Weights => weights;
 
     /// <summary>The consensus committee of an epoch.</summary>
-    /// <param name="seats">Who is in it, in canonical order: ascending.</param>
+    /// <param name="seats">The members, in canonical (ascending) order.</param>
     /// <param name="nodes">How many nodes the run has.</param>
-    /// <exception cref="ArgumentException">Nobody has weight, or a node is in the committee twice.</exception>
+    /// <exception cref="ArgumentException">The total weight is zero, or a node appears twice.</exception>
     public static Committee Of(IReadOnlyList<Seat> seats, int nodes) => new(seats, nodes, hasBeacon: true);
 
-    /// <summary>The consensus committee that a population is planned to have in an epoch.</summary>
+    /// <summary>The planned consensus committee of an epoch.</summary>
     /// <exception cref="ArgumentException">No consensus node has weight.</exception>
     public static Committee Of(IReadOnlyList<NodeSpec> nodes, int epoch = 0)
     {
@@ -98,8 +98,8 @@ public sealed class Committee
 
     /// <summary>The committee of a cluster, which has no random beacon.</summary>
     /// <param name="nodes">The population.</param>
-    /// <param name="members">Who is in the cluster, ascending.</param>
-    /// <exception cref="ArgumentException">Nobody has weight, or a node is in the committee twice.</exception>
+    /// <param name="members">The cluster's members, ascending.</param>
+    /// <exception cref="ArgumentException">The total weight is zero, or a node appears twice.</exception>
     public static Committee OfCluster(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> members)
     {
         var seats = new Seat[members.Count];
@@ -108,10 +108,10 @@ public sealed class Committee
     }
 
     /// <summary>The same committee with another quorum.</summary>
-    /// <remarks>Only tests ask for it, to show that a wrong quorum does not go unnoticed.</remarks>
+    /// <remarks>For tests only: shows that a wrong quorum is detected.</remarks>
     internal Committee WithWeightToCertify(ulong weight) => new(this) { WeightToCertify = weight };
 
-    /// <summary>A node's place in the committee, or -1.</summary>
+    /// <summary>A node's index in the committee, or -1.</summary>
     public int IndexOf(NodeId node) =>
         (uint)node.Index < (uint)indexOf.Length ? indexOf[node.Index] : -1;
 
@@ -119,24 +119,23 @@ public sealed class Committee
 
     public bool HasBeaconKey(int member) => hasBeaconKey[member];
 
-    /// <summary>Whether the same nodes sit here with the same weights and keys.</summary>
+    /// <summary>Whether members, weights and keys are equal.</summary>
     public bool IsSameAs(Committee other) => members.AsSpan().SequenceEqual(other.members)
         && weights.AsSpan().SequenceEqual(other.weights) && hasBeaconKey.AsSpan().SequenceEqual(other.hasBeaconKey)
         && BeaconSharesNeeded == other.BeaconSharesNeeded;
 }
 
-/// <summary>How much a certificate needs (flow-go committees/threshold.go,
-/// module/signature/threshold.go).</summary>
+/// <summary>Quorum thresholds (flow-go committees/threshold.go, module/signature/threshold.go).</summary>
 public static class Quorum
 {
-    /// <summary>Weight that certifies a block or abandons a view: the least above two thirds.</summary>
+    /// <summary>Weight for a QC or TC: the smallest above two thirds.</summary>
     public static ulong ToCertify(ulong totalWeight) => 2 * (totalWeight / 3) + Math.Max(1, totalWeight % 3);
 
-    /// <summary>Weight of timeouts that makes a node join them: the least above one third.</summary>
+    /// <summary>Weight for a partial TC, on which a node times out too: the smallest above one third.</summary>
     public static ulong ToTimeout(ulong totalWeight) => totalWeight / 3 + 1;
 
     /// <summary>Random-beacon shares a QC of the consensus committee needs besides the weight.</summary>
-    /// <remarks>One more than the native threshold of the key generation.</remarks>
+    /// <remarks>One more than the DKG's native threshold.</remarks>
     public static int BeaconShares(int members)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(members);
@@ -144,12 +143,11 @@ public static class Quorum
     }
 }
 
-/// <summary>Who leads each view of an epoch: an independent draw by weight for every view.</summary>
+/// <summary>Leader selection: an independent weighted draw for each view of an epoch.</summary>
 /// <remarks>
-/// All views of the epoch share one random stream, so a view's leader needs the draws of all views before it;
-/// they are made on demand and kept as two bytes each. So nothing is said here about where the epoch ends, and an
-/// extension goes on with the same stream (flow-go committees/leader/leader_selection.go draws a longer range anew,
-/// which begins alike).
+/// All views share one random stream, so a view's leader needs all earlier draws; they are made lazily and cached, two
+/// bytes each. The epoch's end is therefore not needed, and an extension continues the stream (flow-go
+/// committees/leader/leader_selection.go redraws a longer range with the same prefix).
 /// </remarks>
 public sealed class LeaderSelection : ILeaders
 {
@@ -162,7 +160,7 @@ public sealed class LeaderSelection : ILeaders
     private int drawn;
 
     /// <param name="randomSource">The epoch's randomness.</param>
-    /// <param name="customizer">0000 for the consensus committee, else names the cluster.</param>
+    /// <param name="customizer">0000 for the consensus committee; otherwise identifies the cluster.</param>
     /// <param name="weights">Weight per member, in the committee's order; zero never leads.</param>
     /// <param name="first">First view of the epoch.</param>
     /// <exception cref="ArgumentException">No member has weight, or there are too many.</exception>
@@ -188,8 +186,7 @@ public sealed class LeaderSelection : ILeaders
         return leaders[index];
     }
 
-    /// <summary>The member whose share of the total a number below it falls into: the first sum that exceeds
-    /// it.</summary>
+    /// <summary>The index of the first cumulative weight that exceeds the number.</summary>
     public static int IndexOf(ReadOnlySpan<ulong> cumulative, ulong number)
     {
         int low = 0;
@@ -220,7 +217,7 @@ public interface ILeaders
     int LeaderIndex(View view);
 }
 
-/// <summary>Leaders that take turns, one view each, and begin again. Flow's never do; those of testbeds may.</summary>
+/// <summary>Round-robin leaders, one view each. Flow never uses this; testbeds may.</summary>
 /// <param name="order">Their indices in the committee.</param>
 /// <param name="first">First view of the epoch.</param>
 public sealed class LeaderRotation(IReadOnlyList<int> order, View first) : ILeaders

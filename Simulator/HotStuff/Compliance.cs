@@ -2,28 +2,28 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace FlowSim.HotStuff;
 
-/// <summary>Lets proposals into the protocol: valid ones, parents before children.</summary>
-/// <remarks>flow-go engine/consensus/compliance/core.go: a proposal without its parent is cached unchecked. Once the
-/// parent is there, its descendants are validated one by one, depth first, ahead of all that is queued.</remarks>
+/// <summary>The compliance engine: admits valid proposals, parents before children.</summary>
+/// <remarks>flow-go engine/consensus/compliance/core.go: a proposal whose parent is missing is cached unvalidated. Once
+/// the parent arrives, its descendants are validated one by one, depth first, ahead of all queued messages.</remarks>
 internal sealed class Compliance(
     Forks forks, Validator validator, BlockSync? sync, IPayloads? payloads,
     Action<SimTime, Message.Proposal, Effects> incorporate, bool defersValidation)
 {
-    /// <summary>Proposals further above finality are dropped (module/compliance/config.go).</summary>
+    /// <summary>Proposals further above the finalized view are dropped (module/compliance/config.go).</summary>
     private const ulong MostViewsAhead = 100_000;
 
     private readonly PendingBlocks<Cached> pending = new();
     private readonly Stack<BlockId> incorporated = new();
 
-    /// <summary>Whether finality has passed a block, or the tree has it.</summary>
+    /// <summary>Whether a block is below the finalized view or already in the tree.</summary>
     public bool IsPassed(Block block) => block.View < forks.FinalizedView || forks.Find(block.Id) is not null;
 
-    /// <summary>What the proposal of a block that is not passed is worth.</summary>
+    /// <summary>How to handle the proposal of a block that is neither stale nor incorporated.</summary>
     public Worth WorthOf(Block block) => pending.Contains(block.Id) ? Worth.Nothing
         : defersValidation && LacksParent(block) ? Worth.Caching
         : Worth.Reading;
 
-    /// <summary>Caches a proposal, or checks and incorporates it and releases those that waited for it.</summary>
+    /// <summary>Caches a proposal, or validates and incorporates it and releases its cached descendants.</summary>
     public void Take(SimTime now, NodeId from, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
@@ -33,10 +33,10 @@ internal sealed class Compliance(
         else IncorporateDescendants(now, block.Id, into);
     }
 
-    /// <summary>Forgets what waits for blocks that can no longer come.</summary>
+    /// <summary>Drops cached proposals up to the finalized view.</summary>
     public void PruneUpTo(View finalized) => pending.PruneUpTo(finalized);
 
-    /// <remarks>Each goes to the head of the queue, so the child that came first is released last.</remarks>
+    /// <remarks>Each goes to the head of the queue, so they are released in reverse arrival order.</remarks>
     private void ReleaseChildren(BlockId parent, Effects into)
     {
         if (!pending.TryTakeChild(parent, out Cached? child)) return;
@@ -56,7 +56,7 @@ internal sealed class Compliance(
 
     private bool LacksParent(Block block) => block.Qc.View >= forks.FinalizedView && forks.Find(block.ParentId) is null;
 
-    /// <summary>Adds a valid block to the tree, or lets a block wait for its parent.</summary>
+    /// <summary>Adds a valid block to the tree, or caches one whose parent is missing.</summary>
     private bool TryIncorporate(SimTime now, NodeId from, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
@@ -64,7 +64,7 @@ internal sealed class Compliance(
         if (LacksParent(block))
         {
             if (pending.Contains(block.Id)) return false;
-            // Its ancestors are asked for already if the parent itself waits here.
+            // If the parent is cached too, its ancestors have already been requested.
             if (!pending.Contains(block.ParentId)) sync?.RequestParent(block);
             pending.Add(block, new Cached(from, proposal));
             return false;
@@ -90,7 +90,7 @@ internal sealed class Compliance(
 }
 
 /// <summary>Items whose block's parent is not known yet, by parent (flow-go engine/consensus/compliance).</summary>
-/// <remarks>A node that was away for a day holds a thousand and more: no operation walks over all of them.</remarks>
+/// <remarks>A node that was offline for a day holds over a thousand, so no operation scans them all.</remarks>
 public sealed class PendingBlocks<T>
     where T : class
 {
@@ -101,7 +101,6 @@ public sealed class PendingBlocks<T>
 
     public bool IsEmpty => waiting.Count == 0;
 
-    /// <summary>Whether a block waits here.</summary>
     public bool Contains(BlockId id) => waiting.Contains(id.Value);
 
     /// <summary>Keeps an item until its block's parent is known.</summary>
@@ -115,7 +114,7 @@ public sealed class PendingBlocks<T>
         hasQueued = true;
     }
 
-    /// <summary>Takes the children of a block, one by one, in the order in which they came.</summary>
+    /// <summary>Removes a block's next child, in arrival order.</summary>
     public bool TryTakeChild(BlockId parent, [NotNullWhen(true)] out T? child)
     {
         child = null;
@@ -126,7 +125,7 @@ public sealed class PendingBlocks<T>
         return true;
     }
 
-    /// <summary>Drops what finality has passed.</summary>
+    /// <summary>Drops blocks up to the finalized view.</summary>
     public void PruneUpTo(View finalized)
     {
         if (hasQueued) Prune(finalized);
@@ -153,13 +152,13 @@ public sealed class PendingBlocks<T>
     }
 }
 
-/// <summary>Valid proposals above the last final block, parents before children: they are on a node's disk.</summary>
+/// <summary>Persisted valid proposals above the latest finalized block, parents before children.</summary>
 internal sealed class UnfinalizedProposals
 {
     private Entry[] entries = new Entry[4];
     private int count;
 
-    /// <summary>The lowest view among them; the highest view there is if there are none.</summary>
+    /// <summary>The lowest view among them; the maximum value if empty.</summary>
     public View Lowest { get; private set; } = new(ulong.MaxValue);
 
     /// <summary>In the order in which they were added.</summary>
@@ -173,7 +172,7 @@ internal sealed class UnfinalizedProposals
         if (block.View < Lowest) Lowest = block.View;
     }
 
-    /// <summary>There are few, so they are looked through.</summary>
+    /// <summary>A linear search, as there are few.</summary>
     public Message.Proposal? Find(BlockId id)
     {
         foreach (ref readonly Entry entry in All)
@@ -184,7 +183,6 @@ internal sealed class UnfinalizedProposals
         return null;
     }
 
-    /// <summary>Finality has passed a view.</summary>
     public void PruneUpTo(View view)
     {
         if (view < Lowest) return;
@@ -203,6 +201,6 @@ internal sealed class UnfinalizedProposals
     /// <summary>A copy for the disk.</summary>
     public IReadOnlyList<Message.Proposal> ToList() => Array.ConvertAll(All.ToArray(), entry => entry.Proposal);
 
-    /// <summary>A proposal with what is searched for, so that a search reads no block.</summary>
+    /// <summary>Copies id and view, so that a search dereferences no block.</summary>
     internal readonly record struct Entry(Message.Proposal Proposal, BlockId Id, View View);
 }

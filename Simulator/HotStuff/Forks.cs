@@ -1,10 +1,8 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>The tree of blocks above the last final one, and the rule by which they become final.</summary>
-/// <remarks>
-/// flow-go forks/forks.go: a block is final with all its ancestors once a direct child, in the very next
-/// view, is certified. Whether blocks and certificates are valid is not its matter.
-/// </remarks>
+/// <summary>The block tree above the latest finalized block, with the finalization rule.</summary>
+/// <remarks>flow-go forks/forks.go: a block and its ancestors are finalized once a direct child, in the very next view,
+/// is certified. The caller validates blocks and certificates.</remarks>
 public sealed class Forks
 {
     private readonly bool needsDirectChild;
@@ -14,7 +12,7 @@ public sealed class Forks
     private QuorumCertificate? certifyingQc;
 
     /// <param name="root">Trusted and final.</param>
-    /// <param name="constants">The rule of finality; flow-go's when not given.</param>
+    /// <param name="constants">The finalization rule; flow-go's by default.</param>
     public Forks(Block root, SafetyConstants? constants = null)
     {
         needsDirectChild = (constants ?? SafetyConstants.FlowGo).FinalityNeedsDirectChild;
@@ -22,12 +20,11 @@ public sealed class Forks
         Store(root);
     }
 
-    /// <summary>The last final block.</summary>
     public Block FinalizedBlock { get; private set; }
 
     public View FinalizedView { get; private set; }
 
-    /// <summary>Why that block is final; null until the root has a certified direct child.</summary>
+    /// <summary>Proves the latest finalization; null until the root has a certified direct child.</summary>
     public FinalityProof? Proof =>
         certifyingQc is null ? null : new FinalityProof(FinalizedBlock, certifiedChild!, certifyingQc);
 
@@ -51,10 +48,9 @@ public sealed class Forks
     /// <summary>Adds a block as consensus participants do: its QC certifies its parent.</summary>
     /// <exception cref="MissingBlockException">The parent is unknown; nothing changed.</exception>
     /// <exception cref="ArgumentException">The block contradicts its QC or its parent; nothing changed.</exception>
-    /// <exception cref="ByzantineThresholdExceededException">Two certificates contradict each
-    /// other.</exception>
-    /// <exception cref="InvalidOperationException">A block at the finalized view, which is stored unchecked, has a QC
-    /// that no block can have.</exception>
+    /// <exception cref="ByzantineThresholdExceededException">Two certificates conflict.</exception>
+    /// <exception cref="InvalidOperationException">A block at the finalized view, which is stored unchecked, has an
+    /// impossible QC.</exception>
     public void AddValidated(Block block, List<ForksEvent> into)
     {
         if (!IsNew(block)) return;
@@ -74,8 +70,7 @@ public sealed class Forks
         FinalizeParentOf(block, qc, into);
     }
 
-    /// <summary>Takes a QC that came without a block, which flow-go does not. One for an unknown block is ignored.
-    /// </summary>
+    /// <summary>Processes a standalone QC, which flow-go does not. A QC for an unknown block is ignored.</summary>
     internal void AddQc(QuorumCertificate qc, List<ForksEvent> into)
     {
         if (Find(qc.BlockId) is not { } block) return;
@@ -100,10 +95,8 @@ public sealed class Forks
         into.Add(new ForksEvent(ForksChange.Incorporated, block));
     }
 
-    /// <remarks>
-    /// flow-go looks neither at the QC nor at the parent of a block at the finalized view, since a root may have none.
-    /// A parent below that view is pruned and cannot be asked for.
-    /// </remarks>
+    /// <remarks>flow-go checks neither the QC nor the parent of a block at the finalized view, since a root may have
+    /// none. A parent below that view is pruned, so it cannot be required.</remarks>
     private void EnsureExtends(Block block)
     {
         if (block.View == FinalizedView) return;
@@ -116,8 +109,7 @@ public sealed class Forks
             throw new ArgumentException("a block's QC and its parent must be of one view", nameof(block));
     }
 
-    /// <remarks>A stored child carries a QC for its parent, so two blocks of one view with a QC each are
-    /// found.</remarks>
+    /// <remarks>A stored child carries a QC for its parent, so this detects two certified blocks in one view.</remarks>
     private void EnsureNoRival(QuorumCertificate qc)
     {
         foreach (Vertex vertex in Vertices)
@@ -144,9 +136,9 @@ public sealed class Forks
         Prune();
     }
 
-    /// <summary>A block that becomes final must descend from the last final one.</summary>
-    /// <remarks>If no block lies between them, flow-go does not compare: a rival of a root without children takes the
-    /// root's place, and nobody is told.</remarks>
+    /// <summary>A newly finalized block must descend from the previous one.</summary>
+    /// <remarks>flow-go skips the check if both have the same view: a conflicting block then silently replaces a
+    /// childless root.</remarks>
     private void EnsureDescends(Block newest)
     {
         Block at = newest;
@@ -168,7 +160,7 @@ public sealed class Forks
         while (count > kept) vertices[--count] = default;
     }
 
-    /// <remarks>Few blocks are above the last final one, and who asks wants one of the newest.</remarks>
+    /// <remarks>Searches backwards: there are few unfinalized blocks, and callers want the newest.</remarks>
     private int IndexOf(BlockId id)
     {
         for (int i = count - 1; i >= 0; i--)
@@ -182,7 +174,7 @@ public sealed class Forks
     private Block Known(BlockId id) =>
         Find(id) ?? throw new InvalidOperationException("a block of the tree has lost its parent");
 
-    /// <remarks>A block at the finalized view is nobody's child, whatever its QC says.</remarks>
+    /// <remarks>A block at the finalized view never counts as a child, whatever its QC.</remarks>
     private void Store(Block block)
     {
         int parent = block.View > FinalizedView ? IndexOf(block.ParentId) : -1;
@@ -194,7 +186,7 @@ public sealed class Forks
     private static ByzantineThresholdExceededException Byzantine(string what, View view) =>
         new(string.Create(CultureInfo.InvariantCulture, $"view {view.Value}: {what}"));
 
-    /// <summary>A block with what is searched for, so that a search reads no block.</summary>
+    /// <summary>Copies id and view, so that a search dereferences no block.</summary>
     private record struct Vertex(Block Block, BlockId Id, View View, bool HasChild);
 }
 
@@ -212,12 +204,12 @@ public enum ForksChange : byte
 }
 
 /// <summary>What a new block changed in the block tree.</summary>
-/// <param name="Change">How.</param>
+/// <param name="Change">The kind of change.</param>
 /// <param name="Block">The block concerned.</param>
 /// <param name="Earlier">The other block of its view, for a double proposal only.</param>
 public readonly record struct ForksEvent(ForksChange Change, Block Block, Block? Earlier = null);
 
-/// <summary>Why a block is final: its direct child, in the very next view, is certified.</summary>
+/// <summary>Proof of finality: a block's direct child, in the very next view, is certified.</summary>
 /// <param name="Block">The final block.</param>
 /// <param name="CertifiedChild">Its child of the next view.</param>
 /// <param name="CertifyingQc">The QC for the child.</param>
@@ -232,5 +224,5 @@ public sealed class MissingBlockException(View view, BlockId id) : Exception(str
     public BlockId Id { get; } = id;
 }
 
-/// <summary>More than a third of the weight must have broken the rules; flow-go's node stops.</summary>
+/// <summary>More than a third of the weight must be Byzantine; flow-go's node stops.</summary>
 public sealed class ByzantineThresholdExceededException(string message) : Exception(message);

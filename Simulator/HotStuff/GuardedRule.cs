@@ -1,8 +1,8 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>One node's instance of a user's rule. Its failures become a <see cref="RuleException"/>.</summary>
-/// <remarks>A second instance gets the same inputs. So a rule that reads a clock, a random number or a static field
-/// fails at the node and view where that first shows, and not in some later run.</remarks>
+/// <remarks>A second instance gets the same inputs, so a rule that reads a clock, random number or static field fails
+/// at the first node and view where results differ, not in a later run.</remarks>
 /// <param name="kind">What the rule decides, for errors.</param>
 /// <param name="rule">The rule.</param>
 /// <param name="node">The node's name, for errors.</param>
@@ -37,7 +37,7 @@ internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node
             + $"same inputs; remove clocks, random numbers and {(isStateless ? "all" : "static")} fields that change");
     }
 
-    /// <summary>Asks for a time in seconds.</summary>
+    /// <summary>Evaluates a rule that returns seconds.</summary>
     public double Seconds<TInput>(View view, TInput input, Func<TRule, TInput, double> ask)
     {
         double seconds = Ask(view, input, ask);

@@ -1,68 +1,67 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>A protocol participant as a machine: input in, effects out.</summary>
-/// <remarks>It has no clock, network, chance, disk or statistics; a liar is a core that wraps a core.</remarks>
+/// <summary>A node's protocol logic as a pure state machine: input in, effects out.</summary>
+/// <remarks>It has no clock, network, randomness, disk or statistics. A Byzantine node wraps another core.</remarks>
 public interface ICore
 {
-    /// <summary>Takes one input and states what should happen in the world.</summary>
-    /// <param name="now">The node's own clock, and so are the times in its effects.</param>
-    /// <param name="input">What happened.</param>
-    /// <param name="into">Collects what should happen.</param>
+    /// <summary>Handles one input and emits effects.</summary>
+    /// <param name="now">The node's local time, which its effects also use.</param>
+    /// <param name="input">The event.</param>
+    /// <param name="into">Collects the effects.</param>
     void Step(SimTime now, in Input input, Effects into);
 
-    /// <summary>Whether the node takes messages from a sender; only a protocol state says that somebody is ejected.
-    /// </summary>
+    /// <summary>Whether the node accepts a sender's messages; only the protocol state can eject a sender.</summary>
     bool Admits(NodeId sender, Message message) => true;
 
-    /// <summary>What a message is worth that nobody has read yet: a pure look at its outside.</summary>
+    /// <summary>Classifies a message before validation, without side effects.</summary>
     Worth WorthOf(Message message);
 
-    /// <summary>Whether a message is worth nothing, and never will be: asked for each copy before it is sent.</summary>
+    /// <summary>Whether a message is permanently obsolete; checked for each copy before sending.</summary>
     bool IsPast(Message message) => WorthOf(message) == Worth.NothingEver;
 
-    /// <summary>The view whose timeout objects, if they are valid, the core only counts until there are enough; null if
-    /// one alone may make it act.</summary>
+    /// <summary>The view whose valid timeout objects the core only counts until a threshold; null if a single one may
+    /// trigger an action.</summary>
     View? CountsTimeoutsOf => null;
 
-    /// <summary>Whether one of them may bring it a certificate that is newer than all it knows.</summary>
+    /// <summary>Whether such a timeout object may carry a certificate newer than any the core knows.</summary>
     bool LearnsFromTimeouts => true;
 
-    /// <summary>How many more of them it counts at least before it acts.</summary>
+    /// <summary>A lower bound on how many more timeout objects it counts without acting.</summary>
     int TimeoutsToSpare => 0;
 
-    /// <summary>What would be left of it if its process died now; null before it has written anything.</summary>
+    /// <summary>The persisted state that would survive a crash now; null before the first write.</summary>
     Disk? Disk { get; }
 }
 
-/// <summary>What an unread message is worth to its receiver.</summary>
+/// <summary>Pre-validation filter result: how the receiver handles a message.</summary>
 public enum Worth : byte
 {
-    /// <summary>It has to be checked and handled.</summary>
+    /// <summary>Validate and handle it.</summary>
     Reading,
 
-    /// <summary>It says what is known: it is thrown away without a check, as things stand.</summary>
+    /// <summary>Redundant for now: dropped without validation.</summary>
     Nothing,
 
-    /// <summary>It is past, and will be whatever happens, a restart included.</summary>
+    /// <summary>Permanently obsolete, even after a restart.</summary>
     NothingEver,
 
-    /// <summary>A proposal without its parent: it is handled without a check, which comes after the parent.</summary>
+    /// <summary>A proposal whose parent is missing: cached now, validated after the parent.</summary>
     Caching,
 }
 
-/// <summary>What reaches a core.</summary>
+/// <summary>The kinds of input to a core.</summary>
 public enum InputKind : byte
 {
-    /// <summary>The process is up.</summary>
+    /// <summary>The process has started.</summary>
     Started,
 
-    /// <summary>A checked message from a peer, or the node's own.</summary>
+    /// <summary>A validated message from a peer, or the node's own.</summary>
     Received,
 
-    /// <summary>The view timer asked for last has expired.</summary>
+    /// <summary>The latest view timer has expired.</summary>
     TimerFired,
 
-    /// <summary>The synchronisation timer asked for last has expired.</summary>
+    /// <summary>The latest synchronisation timer has expired.</summary>
     SyncTimerFired,
 
     /// <summary>A proposal's publication time has come.</summary>
@@ -71,10 +70,10 @@ public enum InputKind : byte
     /// <summary>One of the other timers has expired; the payload says which.</summary>
     EngineTimerFired,
 
-    /// <summary>Work that the core began is done.</summary>
+    /// <summary>A job has completed.</summary>
     JobDone,
 
-    /// <summary>A client calls.</summary>
+    /// <summary>A client request.</summary>
     Called,
 }
 
@@ -87,22 +86,22 @@ public enum TimerKind : byte
     /// <summary>Synchronisation of the main chain.</summary>
     Sync,
 
-    /// <summary>Whatever the role's own engine waits for.</summary>
+    /// <summary>The timer of the role's engine.</summary>
     Engine,
 
-    /// <summary>The view of the cluster of an epoch with an even number.</summary>
+    /// <summary>The cluster's view timer in even epochs.</summary>
     EvenClusterView,
 
     /// <summary>Synchronisation of that cluster.</summary>
     EvenClusterSync,
 
-    /// <summary>The view of the cluster of an epoch with an odd number; two clusters of a node overlap.</summary>
+    /// <summary>The cluster's view timer in odd epochs; a node's consecutive clusters overlap.</summary>
     OddClusterView,
 
     /// <summary>Synchronisation of that cluster.</summary>
     OddClusterSync,
 
-    /// <summary>What a node does for the epoch to come, or to join.</summary>
+    /// <summary>Preparation for the next epoch, or for joining.</summary>
     Epoch,
 }
 
@@ -112,13 +111,13 @@ public enum TimerKind : byte
 /// <param name="Payload">The message, publication, timer, job or call.</param>
 public readonly record struct Input(InputKind Kind, NodeId From, object? Payload);
 
-/// <summary>A proposal on its way out.</summary>
+/// <summary>A proposal awaiting publication.</summary>
 /// <param name="Proposal">The proposal.</param>
 /// <param name="Target">When the controller wants it published.</param>
 /// <param name="Ready">When it is built, signed and persisted.</param>
 public sealed record Publication(Message.Proposal Proposal, SimTime Target, SimTime Ready);
 
-/// <summary>What a core asks the world for.</summary>
+/// <summary>The kinds of effect that a core can request.</summary>
 public enum EffectKind : byte
 {
     /// <summary>One copy to one node, once the safety data is on disk.</summary>
@@ -139,25 +138,25 @@ public enum EffectKind : byte
     /// <summary>Replace the node's synchronisation timer.</summary>
     SetSyncTimer,
 
-    /// <summary>Check a proposal that came with others as if it had arrived by itself.</summary>
+    /// <summary>Validate a proposal from a batch as if it had arrived alone.</summary>
     Check,
 
-    /// <summary>State something for observers.</summary>
+    /// <summary>Notify observers.</summary>
     Report,
 
-    /// <summary>A copy to each of an audience, the sender left out, at once.</summary>
+    /// <summary>A copy to each audience member except the sender, at once.</summary>
     Multicast,
 
     /// <summary>Replace another of the node's timers; the payload says which.</summary>
     SetEngineTimer,
 
-    /// <summary>Begin a piece of work.</summary>
+    /// <summary>Start a job.</summary>
     Begin,
 
-    /// <summary>End the process, as an error that nobody handles does.</summary>
+    /// <summary>Exit the process, as on an unhandled error.</summary>
     Exit,
 
-    /// <summary>Check a cached proposal whose parent has come, ahead of those that wait.</summary>
+    /// <summary>Validate a cached proposal whose parent has arrived, ahead of the queue.</summary>
     CheckFirst,
 }
 
@@ -175,7 +174,7 @@ public sealed class Effects
 
     public int Count { get; private set; }
 
-    /// <summary>What other nodes of the run may have just stated in the same words.</summary>
+    /// <summary>Recent notices, shared between the run's nodes.</summary>
     internal CommonNotices Common { get; } = new();
 
     public ref readonly Effect this[int index] => ref list[index];
@@ -203,11 +202,11 @@ public sealed class Effects
 
     public void Begin(Job job) => Put(EffectKind.Begin, default, default, job);
 
-    /// <param name="cause">Why: what the one who runs the node reads in its log.</param>
+    /// <param name="cause">The reason that the operator sees in the log.</param>
     public void Exit(StopCause cause = StopCause.Failure) =>
         Put(EffectKind.Exit, default, default, cause);
 
-    /// <param name="from">Who sent it among others.</param>
+    /// <param name="from">The sender of the batch.</param>
     /// <param name="proposal">A proposal, or a cluster's proposal in its envelope.</param>
     public void Check(NodeId from, Message proposal) =>
         Put(EffectKind.Check, from, default, proposal);
@@ -217,10 +216,10 @@ public sealed class Effects
 
     public void Report(Notice notice) => Put(EffectKind.Report, default, default, notice);
 
-    /// <summary>Passes on an effect that another core asked for.</summary>
+    /// <summary>Forwards another core's effect.</summary>
     public void Add(in Effect effect) => Put(effect.Kind, effect.To, effect.At, effect.Payload);
 
-    /// <remarks>What was there is written over by the steps to come.</remarks>
+    /// <remarks>Later steps overwrite the old entries.</remarks>
     public void Clear() => Count = 0;
 
     private void Put(EffectKind kind, NodeId to, SimTime at, object? payload)
@@ -230,7 +229,7 @@ public sealed class Effects
     }
 }
 
-/// <summary>Timers as payloads; made once, so that setting a timer allocates nothing.</summary>
+/// <summary>Timer kinds, boxed once so that setting a timer allocates nothing.</summary>
 public static class TimerNames
 {
     public const int Count = (int)TimerKind.Epoch + 1;
@@ -247,8 +246,8 @@ public static class TimerNames
     }
 }
 
-/// <summary>Notices that one node after the other states in the same words, each made once while they do.</summary>
-/// <remarks>A notice never changes, so nobody can tell whether it was made anew.</remarks>
+/// <summary>Caches notices that many nodes emit identically, to allocate each once.</summary>
+/// <remarks>Notices are immutable, so sharing them is unobservable.</remarks>
 internal sealed class CommonNotices
 {
     /// <summary>Followers are a block behind participants, and distant nodes behind near ones.</summary>
@@ -258,17 +257,14 @@ internal sealed class CommonNotices
     private readonly Notice.Finalized?[] finalized = new Notice.Finalized?[Heights];
     private Notice.EnteredView? entered;
 
-    /// <summary>A block joined the tree.</summary>
     public Notice.Incorporated Incorporated(Block block) =>
         incorporated[block.Height.Value % Heights] is { } last && ReferenceEquals(last.Block, block)
             ? last : incorporated[block.Height.Value % Heights] = new(block);
 
-    /// <summary>A block became final.</summary>
     public Notice.Finalized Finalized(Block block) =>
         finalized[block.Height.Value % Heights] is { } last && ReferenceEquals(last.Block, block)
             ? last : finalized[block.Height.Value % Heights] = new(block);
 
-    /// <summary>A view was entered.</summary>
     public Notice.EnteredView Entered(ViewChange change) =>
         entered is { } last && last.View == change.To && last.From == change.From && last.ByTc == change.ByTc
             && last.Timeout == change.Timeout

@@ -1,6 +1,6 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>Hears how the block tree of its node grows, inside the step that makes it grow.</summary>
+/// <summary>Notified of changes to its node's block tree, within the step that causes them.</summary>
 public interface IChainListener
 {
     /// <summary>A block joined the tree: valid at a participant, certified at a follower.</summary>
@@ -10,62 +10,59 @@ public interface IChainListener
     void Finalized(SimTime now, Block block, Effects into);
 }
 
-/// <summary>Fills the blocks that a leader proposes, and judges those of others.</summary>
+/// <summary>Builds the payloads of a leader's blocks and validates those of others.</summary>
 public interface IPayloads
 {
-    /// <summary>What to put into a block.</summary>
+    /// <summary>Builds a block's payload.</summary>
     /// <param name="view">The block's view.</param>
     /// <param name="parent">The block it extends; it is in the tree.</param>
-    /// <param name="into">Takes what building brings to light.</param>
-    /// <returns>Null if building ends the process: nothing is proposed then.</returns>
+    /// <param name="into">Collects the effects of building.</param>
+    /// <returns>Null if the process exits while building; nothing is proposed then.</returns>
     Payload? Build(View view, Block parent, Effects into);
 
-    /// <summary>Whether a block carries what its chain allows. Its parent is in the tree.</summary>
+    /// <summary>Whether a block's payload is valid on its fork. Its parent is in the tree.</summary>
     bool IsValid(Block block);
 
-    /// <summary>Whether a block may join the tree; says what judging it brought to light.</summary>
+    /// <summary>Whether a block may join the tree; also emits the effects of validation.</summary>
     bool IsAccepted(Block block, Effects into) => IsValid(block);
 }
 
-/// <summary>Who is ejected, as a function of the chain.</summary>
+/// <summary>The ejection status of nodes, as of a block.</summary>
 public interface IStandings
 {
     /// <summary>Whether a node is ejected as of a block, which is in the tree.</summary>
     bool IsEjected(NodeId node, Block asOf);
 }
 
-/// <summary>A node's own keys of the random beacon.</summary>
+/// <summary>A node's own random-beacon keys.</summary>
 public interface IBeaconKeys
 {
     /// <summary>Whether it can sign with a share in the epoch of a view.</summary>
     bool Holds(View view);
 }
 
-/// <summary>What a node of one role does beside following or making the main chain, as a machine.</summary>
+/// <summary>A state machine for a role's work beyond main-chain consensus or following.</summary>
 public interface IEngine : IChainListener
 {
-    /// <summary>The process is up. The chain core has started before.</summary>
+    /// <summary>Called at process start, after the chain core has started.</summary>
     void Start(SimTime now, Effects into);
 
-    /// <summary>A message of the pipeline or of a cluster.</summary>
+    /// <summary>Handles a pipeline or cluster message.</summary>
     void Receive(SimTime now, NodeId from, Message message, Effects into);
 
-    /// <summary>A timer that the engine set has expired.</summary>
     void OnTimer(SimTime now, TimerKind timer, Effects into);
 
-    /// <summary>Work that the engine began is done.</summary>
     void Done(SimTime now, Job job, Effects into);
 
-    /// <summary>A client calls. Only access nodes are called.</summary>
+    /// <summary>Handles a client request; access nodes only.</summary>
     void OnCall(SimTime now, ClientCall call, Effects into);
 
-    /// <summary>Whether the node takes messages from a sender; only a protocol state says that somebody is ejected.
-    /// </summary>
+    /// <summary>Whether the node accepts a sender's messages; only the protocol state can eject a sender.</summary>
     bool Admits(NodeId sender, Message message) => true;
 
-    /// <summary>What an unread message of the pipeline or of a cluster is worth.</summary>
+    /// <summary>Classifies a pipeline or cluster message before validation.</summary>
     Worth WorthOf(Message message);
 
-    /// <summary>What would be left of it if its process died now; null when nothing is written.</summary>
+    /// <summary>The persisted state that would survive a crash now; null if none.</summary>
     object? Saved { get; }
 }

@@ -3,11 +3,10 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.HotStuff;
 
-/// <summary>The epochs that a node knows of: whose votes count in a view, and who leads it.</summary>
+/// <summary>The epochs known to a node, with each view's committee and leader.</summary>
 /// <remarks>
-/// A node learns of an epoch when it finalizes the block that commits it, and of an extension likewise; whoever hears
-/// finalizations tells it. Where all epochs are planned, nodes share one such book. flow-go
-/// committees/consensus_committee.go.
+/// A node learns of an epoch or extension when it finalizes the block that commits it; a finalization listener updates
+/// this object. If all epochs are planned, nodes share one instance. flow-go committees/consensus_committee.go.
 /// </remarks>
 public sealed class KnownEpochs
 {
@@ -20,7 +19,7 @@ public sealed class KnownEpochs
 
     /// <param name="epochs">Consecutive epochs, at least one.</param>
     /// <param name="isComplete">Whether no epoch will follow these.</param>
-    /// <param name="keepsAll">Whether even epochs long past are kept.</param>
+    /// <param name="keepsAll">Whether old epochs are never pruned.</param>
     public KnownEpochs(IEnumerable<CommittedEpoch> epochs, bool isComplete = false, bool keepsAll = false)
     {
         this.epochs = [.. epochs];
@@ -32,7 +31,7 @@ public sealed class KnownEpochs
     /// <summary>Whether all epochs of the run are known: a view beyond them is a mistake in its plan.</summary>
     public bool IsComplete { get; }
 
-    /// <summary>All epochs known and not forgotten, in order.</summary>
+    /// <summary>The retained epochs, in order.</summary>
     public IReadOnlyList<CommittedEpoch> All => epochs;
 
     public CommittedEpoch Newest => epochs[^1];
@@ -43,7 +42,7 @@ public sealed class KnownEpochs
         IReadOnlyList<int>? turns = null) =>
         new(CommittedEpoch.Planned(nodes, timings, luck, turns), isComplete: true);
 
-    /// <summary>The epoch of a view; null if it is not known, not yet or no longer.</summary>
+    /// <summary>The epoch of a view; null if not yet known or already pruned.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public CommittedEpoch? Of(View view) => last.Contains(view) ? last : Search(view);
 
@@ -57,7 +56,7 @@ public sealed class KnownEpochs
         return null;
     }
 
-    /// <summary>Who votes in a view; null if its epoch is not known.</summary>
+    /// <summary>A view's committee; null if its epoch is unknown.</summary>
     public Committee? At(View view) => Of(view)?.Committee;
 
     /// <summary>The leader of a view; null if its epoch is not known.</summary>
@@ -74,7 +73,7 @@ public sealed class KnownEpochs
         return null;
     }
 
-    /// <summary>The next epoch is committed. What lies more than two before it is forgotten.</summary>
+    /// <summary>Adds the next committed epoch, and prunes those more than two before it.</summary>
     /// <exception cref="InvariantViolation">It does not follow the newest one directly.</exception>
     public void Add(CommittedEpoch next)
     {
@@ -86,8 +85,8 @@ public sealed class KnownEpochs
         while (epochs.Count > most) epochs.RemoveAt(0);
     }
 
-    /// <summary>A spork's epoch replaces those that were to come. The one before ends with it, at its own view time.
-    /// </summary>
+    /// <summary>Replaces all future epochs by a spork's epoch. Truncates the preceding epoch, keeping its target view
+    /// time.</summary>
     /// <param name="before">How many of the known epochs precede it.</param>
     /// <param name="next">The spork's epoch.</param>
     internal void Interrupt(int before, CommittedEpoch next)
@@ -100,7 +99,7 @@ public sealed class KnownEpochs
         Add(next);
     }
 
-    /// <summary>The newest epoch goes on longer (epoch fallback mode); more views of the same leaders follow.</summary>
+    /// <summary>Extends the newest epoch (epoch fallback mode); its leader sequence continues.</summary>
     /// <param name="extended">Its views and end including the extension.</param>
     /// <exception cref="InvariantViolation">It is another epoch, or would become shorter.</exception>
     public void Extend(EpochTiming extended)
@@ -113,11 +112,9 @@ public sealed class KnownEpochs
     }
 }
 
-/// <summary>An epoch that is decided: its views, who votes in them, and who leads them.</summary>
-/// <remarks>
-/// Committee and leaders are the same objects at all nodes of a run; only the views may differ, while some have heard
-/// of an extension and others have not.
-/// </remarks>
+/// <summary>A committed epoch: its views, committee and leaders.</summary>
+/// <remarks>All nodes of a run share the committee and leader objects; only the views may differ, until every node
+/// knows of an extension.</remarks>
 /// <param name="Timing">Its views, extensions included, and when it should end.</param>
 /// <param name="Committee">Who votes.</param>
 /// <param name="Leaders">Who leads.</param>
@@ -141,17 +138,17 @@ public sealed record CommittedEpoch(EpochTiming Timing, Committee Committee, ILe
     /// <remarks>Its leaders are drawn from the epoch's random source (committees/leader/cluster.go).</remarks>
     /// <param name="committee">The cluster's members.</param>
     /// <param name="randomSource">The 16 bytes of randomness in the setup event of the main chain's epoch.</param>
-    /// <param name="cluster">The cluster's place in that epoch.</param>
+    /// <param name="cluster">The cluster's index in that epoch.</param>
     public static CommittedEpoch OfCluster(Committee committee, byte[] randomSource, int cluster) =>
         new(ClusterViews, committee, new LeaderSelection(
             randomSource, ClusterCustomizer(cluster), committee.Weights, ClusterViews.FirstView));
 
-    /// <summary>The epochs of a plan, from a population that says who is a member when.</summary>
+    /// <summary>The planned epochs, with each node's planned membership.</summary>
     /// <remarks>Epochs without a change between them share one committee.</remarks>
     /// <param name="nodes">The population.</param>
     /// <param name="timings">The epochs.</param>
-    /// <param name="luck">Decides the leaders.</param>
-    /// <param name="turns">Who leads in turn; null to draw leaders by weight.</param>
+    /// <param name="luck">The randomness for leader selection.</param>
+    /// <param name="turns">Round-robin leader order; null to draw leaders by weight.</param>
     /// <exception cref="ArgumentException">In some epoch no consensus node has weight.</exception>
     public static IReadOnlyList<CommittedEpoch> Planned(IReadOnlyList<NodeSpec> nodes,
         IReadOnlyList<EpochTiming> timings, Luck luck, IReadOnlyList<int>? turns = null)

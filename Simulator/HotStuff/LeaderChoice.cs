@@ -1,10 +1,10 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>Who leads a view, for one node of a run in which any node has a leader rule.</summary>
+/// <summary>One node's leader selection, in a run where any node has a leader rule.</summary>
 /// <remarks>
-/// The leader is a function of the view and of the block that its proposal extends. The rule sees only what that block
-/// proves final. So all nodes with one rule agree on whether a proposal is valid, however far each has finalized. After
-/// a failed view, two forks may rarely have different leaders; a node still votes once.
+/// The leader is a function of the view and the proposal's parent block. The rule sees only what that block proves
+/// finalized, so nodes with the same rule agree on a proposal's validity, whatever their finalized height. After a
+/// failed view, two forks may rarely have different leaders; a node still votes once.
 /// </remarks>
 internal sealed class LeaderChoice
 {
@@ -16,9 +16,9 @@ internal sealed class LeaderChoice
     private readonly LeaderChoice? beforeActivation;
 
     /// <param name="rules">The node's rules, which need not have a leader rule.</param>
-    /// <param name="epochs">What it knows of epochs.</param>
+    /// <param name="epochs">Its known epochs.</param>
     /// <param name="node">Its name, for errors.</param>
-    /// <param name="constants">The rule of finality; flow-go's when not given.</param>
+    /// <param name="constants">The finalization rule; flow-go's by default.</param>
     public LeaderChoice(ConsensusRules rules, KnownEpochs epochs, string node, SafetyConstants? constants = null)
     {
         (this.rules, this.epochs, this.constants) = (rules, epochs, constants ?? SafetyConstants.FlowGo);
@@ -27,13 +27,13 @@ internal sealed class LeaderChoice
         else if (rules.LeaderPenalty > 0) reputation = new LeaderReputation(rules.LeaderPenalty);
     }
 
-    /// <summary>Who may extend a block in a view; null if the view's epoch is not known.</summary>
+    /// <summary>The leader of a view on a given parent; null if the epoch is unknown.</summary>
     public NodeId? After(Block parent, View view) => In(view, parent).Leader(view, LeaderHistory.Of(parent).Final);
 
-    /// <summary>Who may propose a block; null if its epoch is not known.</summary>
+    /// <summary>A block's rightful proposer; null if its epoch is unknown.</summary>
     public NodeId? Of(Block block) => In(block.View, block).Leader(block.View, LeaderHistory.Of(block).Basis);
 
-    /// <summary>A new block with the history of its chain.</summary>
+    /// <summary>Attaches the chain's leader history to a new block.</summary>
     public Block WithHistory(Block block, Block parent)
     {
         LeaderHistory before = LeaderHistory.Of(parent);

@@ -4,7 +4,8 @@ namespace FlowSim.HotStuff;
 /// <param name="penalty">Views from the failure until it is drawn again.</param>
 internal sealed class LeaderReputation(ulong penalty) : ILeaderRule
 {
-    /// <summary>The signers of a recent QC are eligible and hold two thirds of the weight, so few are needed.</summary>
+    /// <summary>A recent QC's signers are eligible and hold two thirds of the weight, so few draws are
+    /// needed.</summary>
     private const int MostDraws = 32;
 
     public int Leader(LeaderInput input)

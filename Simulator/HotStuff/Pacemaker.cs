@@ -1,9 +1,9 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>What the pacemaker keeps on disk: where the node is and why.</summary>
+/// <summary>The pacemaker's persisted state: the current view and its justification.</summary>
 /// <param name="CurrentView">The view the node is in.</param>
 /// <param name="NewestQc">The newest QC it knows.</param>
-/// <param name="LastViewTc">The TC that brought it here; null when a QC did.</param>
+/// <param name="LastViewTc">The TC that caused the view change; null if a QC did.</param>
 public sealed record LivenessData(View CurrentView, QuorumCertificate NewestQc,
     TimeoutCertificate? LastViewTc);
 
@@ -11,21 +11,21 @@ public sealed record LivenessData(View CurrentView, QuorumCertificate NewestQc,
 /// <param name="From">The view left.</param>
 /// <param name="To">The view entered.</param>
 /// <param name="ByTc">Whether a TC, not a QC, caused it.</param>
-/// <param name="Timeout">How long it may last before the node gives up on it.</param>
+/// <param name="Timeout">The new view's local timeout.</param>
 public readonly record struct ViewChange(View From, View To, bool ByTc, SimDuration Timeout);
 
-/// <summary>Decides when a node moves on: only certificates change the view, never the clock.</summary>
+/// <summary>Advances the view: only certificates change it, never the clock.</summary>
 /// <remarks>flow-go pacemaker/pacemaker.go and view_tracker.go.</remarks>
 /// <param name="config">The node's own timeouts.</param>
-/// <param name="start">What is on disk.</param>
-/// <param name="agreed">Knows the timeouts that hold for everybody; null where none ever do.</param>
+/// <param name="start">The persisted state.</param>
+/// <param name="agreed">Supplies network-wide timeouts; null if there never are any.</param>
 public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgreedParameters? agreed = null)
 {
     private LivenessData? onDisk = start;
     private PacemakerConfig? inForce;
 
-    /// <summary>What is on disk; another object exactly when flow-go has written since.</summary>
-    /// <remarks>Every view is written and few writes are ever read, so the object is made for the reader.</remarks>
+    /// <summary>The persisted state; a new instance exactly when flow-go would have written.</summary>
+    /// <remarks>Created lazily: every view is written, but few writes are read.</remarks>
     public LivenessData Liveness => onDisk ??= new LivenessData(CurrentView, NewestQc, LastViewTc);
 
     public View CurrentView { get; private set; } = start.CurrentView;
@@ -34,11 +34,10 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
 
     public TimeoutCertificate? LastViewTc { get; private set; } = start.LastViewTc;
 
-    /// <summary>How long views may last.</summary>
     public TimeoutController Timeouts { get; private set; } =
         new(agreed?.ParametersIn(start.CurrentView)?.Values.Pacemaker ?? config);
 
-    /// <summary>Takes note of a QC; it ends its view if the node is still in it or behind.</summary>
+    /// <summary>Processes a QC; advances the view unless the QC is for a past view.</summary>
     public ViewChange? ProcessQc(QuorumCertificate qc)
     {
         if (qc.View < CurrentView)
@@ -53,8 +52,7 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
         return new ViewChange(from, CurrentView, false, Timeouts.Timeout);
     }
 
-    /// <summary>Takes note of a TC, which carries a QC; it ends its view if the node is still in it or
-    /// behind.</summary>
+    /// <summary>Processes a TC and its QC; advances the view unless the TC is for a past view.</summary>
     public ViewChange? ProcessTc(TimeoutCertificate? tc)
     {
         if (tc is null) return null;
@@ -70,8 +68,8 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
         return new ViewChange(from, CurrentView, true, Timeouts.Timeout);
     }
 
-    /// <remarks>A QC that ends the current view need not be the newest: the TC before may have brought a newer one.
-    /// </remarks>
+    /// <remarks>A QC that ends the current view need not be the newest: the previous TC may have carried a newer
+    /// one.</remarks>
     private QuorumCertificate Newest(QuorumCertificate qc) => qc.View > NewestQc.View ? qc : NewestQc;
 
     private void KeepNewest(QuorumCertificate qc)
@@ -94,13 +92,14 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
     }
 }
 
-/// <summary>How long a node waits in a view (flow-go pacemaker/timeout/config.go).</summary>
+/// <summary>The view timeout parameters (flow-go pacemaker/timeout/config.go).</summary>
 /// <param name="MinTimeout">Timeout on the happy path (hotstuff-min-timeout).</param>
 /// <param name="MaxTimeout">Cap; flow-go has no flag for it, 60 s.</param>
 /// <param name="AdjustmentFactor">Growth per failed round beyond the happy path
 /// (hotstuff-timeout-adjustment-factor).</param>
 /// <param name="HappyPathMaxRoundFailures">Failed rounds tolerated without growth.</param>
-/// <param name="MaxRebroadcastInterval">Longest pause between two sendings of one timeout object; no flag, 5 s.</param>
+/// <param name="MaxRebroadcastInterval">Longest interval between rebroadcasts of a timeout object; no flag, 5
+/// s.</param>
 public sealed record PacemakerConfig(
     SimDuration MinTimeout, SimDuration MaxTimeout, double AdjustmentFactor,
     ulong HappyPathMaxRoundFailures, SimDuration MaxRebroadcastInterval)
@@ -110,8 +109,7 @@ public sealed record PacemakerConfig(
         SimDuration.FromMilliseconds(1045), SimDuration.FromSeconds(60), 1.2, 6, SimDuration.FromSeconds(5));
 }
 
-/// <summary>How long the current view may last: constant on the happy path, then growing per failed
-/// round.</summary>
+/// <summary>The view timeout: constant on the happy path, then exponential backoff per failed round.</summary>
 /// <remarks>
 /// flow-go pacemaker/timeout/controller.go. The counter moves by one per view change, however many views that
 /// skips, and never resets. flow-go computes in float64 milliseconds; so does this, bit for bit.
@@ -145,7 +143,7 @@ public sealed class TimeoutController
         Update();
     }
 
-    /// <summary>Failed rounds not yet made good (r).</summary>
+    /// <summary>The failed-round counter (r); progress decrements it.</summary>
     public ulong Failures { get; private set; }
 
     /// <summary>The exponent at which the timeout reaches its maximum.</summary>
@@ -154,13 +152,12 @@ public sealed class TimeoutController
     /// <summary>The timeout of a view entered now, unrounded.</summary>
     public double TimeoutMilliseconds { get; private set; }
 
-    /// <summary>The same cut to whole milliseconds, as flow-go's timer takes it.</summary>
+    /// <summary>The timeout truncated to whole milliseconds, as in flow-go's timer.</summary>
     public SimDuration Timeout => Truncated(TimeoutMilliseconds);
 
-    /// <summary>The pause between two sendings of one timeout object.</summary>
     public SimDuration RebroadcastInterval => Truncated(Math.Min(TimeoutMilliseconds, maxRebroadcast));
 
-    /// <summary>The same failures under another configuration.</summary>
+    /// <summary>A copy with another configuration and the same failure count.</summary>
     public TimeoutController Under(PacemakerConfig config)
     {
         var other = new TimeoutController(config) { Failures = Failures };
@@ -168,7 +165,7 @@ public sealed class TimeoutController
         return other;
     }
 
-    /// <summary>A TC changed the view: the next one gets more time.</summary>
+    /// <summary>Counts a view change by TC.</summary>
     public void OnTimeout()
     {
         if (Failures >= MaxExponent + happyRounds) return;
@@ -176,7 +173,7 @@ public sealed class TimeoutController
         Update();
     }
 
-    /// <summary>A QC changed the view: the next one gets less time.</summary>
+    /// <summary>Counts a view change by QC.</summary>
     public void OnProgress()
     {
         if (Failures == 0) return;

@@ -5,7 +5,7 @@ namespace FlowSim.HotStuff;
 /// <summary>A consensus participant: all control flow of HotStuff/Jolteon as flow-go runs it.</summary>
 /// <remarks>
 /// Follows eventhandler/event_handler.go and engine/consensus/{message_hub,compliance}. The event loop takes no time
-/// here and handles inputs in the order in which they arise; what checks and building take is the world's to add.
+/// here and handles inputs in arrival order; the simulator adds the time for validation and block building.
 /// </remarks>
 public sealed class Replica : ICore
 {
@@ -75,7 +75,7 @@ public sealed class Replica : ICore
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
-                // As messages, so that the engine of the role has started when it hears of them.
+                // Sent as messages, so that the role's engine has started when it sees them.
                 foreach (Message.Proposal own in unpublished) into.Send(self, own);
                 ProposeIfPrimary(now, into);
                 break;
@@ -97,8 +97,8 @@ public sealed class Replica : ICore
     }
 
     /// <remarks>
-    /// flow-go looks before it checks: aggregators at the lowest view they retain, the collector at its signers, the
-    /// compliance core at its blocks (timeoutaggregator, timeoutcollector, voteaggregator, compliance/core.go).
+    /// flow-go filters before it validates: aggregators by their lowest retained view, the collector by its signers,
+    /// the compliance core by its blocks (timeoutaggregator, timeoutcollector, voteaggregator, compliance/core.go).
     /// </remarks>
     public Worth WorthOf(Message message) => IsPast(message) ? Worth.NothingEver : message switch
     {
@@ -145,8 +145,8 @@ public sealed class Replica : ICore
         }
     }
 
-    /// <remarks>An own block that was recovered from disk only joins the tree, where its QC may finalize a block
-    /// (consensus/recovery/recover.go). Nobody else has it, so it gets no votes.</remarks>
+    /// <remarks>The node's own block, recovered from disk, only joins the tree, where its QC may finalize a block
+    /// (consensus/recovery/recover.go). No peer has it, so it gets no votes.</remarks>
     private void OnValidProposal(SimTime now, Message.Proposal proposal, Effects into)
     {
         forks.AddValidated(proposal.Block, forksEvents);
@@ -158,7 +158,7 @@ public sealed class Replica : ICore
         FinalizeOn(now, pacemaker.NewestQc, into);
     }
 
-    /// <summary>Takes the certificates of a proposal, and votes for it or builds on it.</summary>
+    /// <summary>Processes a proposal's certificates, then votes for it or builds on it.</summary>
     private void Follow(SimTime now, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
@@ -199,10 +199,8 @@ public sealed class Replica : ICore
         cruise.FollowEpochs();
     }
 
-    /// <remarks>
-    /// Who gets the votes is asked first. When no epoch after this one is committed, nobody is known to, and flow-go's
-    /// node stops; here it goes on without a vote.
-    /// </remarks>
+    /// <remarks>The next leader is looked up first. It is unknown in an epoch's last view if no next epoch is
+    /// committed: flow-go's node stops, while this one continues without voting.</remarks>
     private void VoteFor(Message.Proposal proposal, Effects into)
     {
         View view = proposal.Block.View;
@@ -226,7 +224,7 @@ public sealed class Replica : ICore
         into.Report(new Notice.QcAssembled(qc));
         if (rules.BroadcastsQc && forks.Find(qc.BlockId)?.Proposer == self)
         {
-            // Other roles have a use for it only if they finalize on it.
+            // Other roles need it only if they finalize on it.
             if (rules.FinalizesOnQc) into.BroadcastToAll(new Message.Certificate(qc));
             else into.BroadcastToConsensus(new Message.Certificate(qc));
         }
@@ -240,8 +238,8 @@ public sealed class Replica : ICore
         EnterAndPropose(now, pacemaker.ProcessQc(qc), into);
     }
 
-    /// <remarks>Not for the QCs in timeout objects: one of those alone must have no effect, or it could not be counted
-    /// late (<see cref="ICore.CountsTimeoutsOf"/>).</remarks>
+    /// <remarks>Not called for QCs in timeout objects: a single timeout object must have no effect, or its delivery
+    /// could not be deferred (<see cref="ICore.CountsTimeoutsOf"/>).</remarks>
     private void FinalizeOn(SimTime now, QuorumCertificate qc, Effects into)
     {
         if (!rules.FinalizesOnQc) return;
@@ -254,7 +252,7 @@ public sealed class Replica : ICore
         if (EnterBy(now, change, into)) ProposeIfPrimary(now, into);
     }
 
-    /// <summary>Counts a timeout object; the certificates inside may be news to a node that fell behind.</summary>
+    /// <summary>Counts a timeout object; its certificates may advance a lagging node.</summary>
     private void OnTimeoutObject(SimTime now, NodeId from, Message.Timeout timeout, Effects into)
     {
         if (timeout.View < pacemaker.CurrentView) return;
@@ -344,8 +342,8 @@ public sealed class Replica : ICore
         return true;
     }
 
-    /// <summary>Follows the rules of the current view. An activation is accepted so long ahead that it is final.
-    /// </summary>
+    /// <summary>Adopts the current view's rules. An activation is accepted so far ahead that it is finalized by
+    /// then.</summary>
     private void AdoptRules(SimTime now)
     {
         (ConsensusRules before, rules) = (rules, implemented.In(pacemaker.CurrentView, forks.FinalizedBlock));
@@ -359,7 +357,7 @@ public sealed class Replica : ICore
         && committee.IndexOf(self) is var member and >= 0 && committee.HasBeaconKey(member)
         && start.Keys?.Holds(view) != false;
 
-    /// <summary>The TC that shows why the view could be entered; superfluous when a QC shows it.</summary>
+    /// <summary>The TC that justifies the current view; null when a QC does.</summary>
     private TimeoutCertificate? EvidenceTc =>
         pacemaker.CurrentView.Follows(pacemaker.NewestQc.View) ? null : pacemaker.LastViewTc;
 
@@ -372,7 +370,7 @@ public sealed class Replica : ICore
         return new SafetyContext(self, leader, false, isMember, isMember);
     }
 
-    /// <summary>Membership is the epoch's; ejection is asked for as of the block itself.</summary>
+    /// <summary>Membership comes from the epoch; ejection is evaluated as of the block itself.</summary>
     private SafetyContext ContextAt(Block block)
     {
         SafetyContext context = ContextAt(block.View, leaders is null ? epochs.Leader(block.View) : leaders.Of(block));

@@ -1,17 +1,17 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>What a replica starts from: its identity, its disk and its parameters.</summary>
-/// <param name="Self">Under which identity it signs.</param>
-/// <param name="Disk">What it finds when it starts.</param>
-/// <param name="Epochs">What it knows of epochs: who votes and leads. It sees what others write into the book.</param>
-/// <param name="Parameters">What the node is set to.</param>
-/// <param name="Constants">The numbers in the safety rules.</param>
-/// <param name="Sync">What it synchronises with; null when it does not.</param>
-/// <param name="Listener">Hears how its block tree grows.</param>
-/// <param name="Payloads">Fills and judges blocks; null when blocks are empty.</param>
-/// <param name="Standings">Knows who is ejected; null when nobody ever is.</param>
-/// <param name="Keys">The node's own keys of the random beacon; null when it has those that the committee says.</param>
-/// <param name="Agreed">Knows the parameters that hold for everybody; null where none ever do.</param>
+/// <param name="Self">Its signing identity.</param>
+/// <param name="Disk">Its persisted state.</param>
+/// <param name="Epochs">Its known committees and leaders; shared, so it sees updates by others.</param>
+/// <param name="Parameters">The node's configuration.</param>
+/// <param name="Constants">The constants of the safety rules.</param>
+/// <param name="Sync">Its block sync; null if disabled.</param>
+/// <param name="Listener">Notified of block tree changes.</param>
+/// <param name="Payloads">Builds and validates payloads; null when blocks are empty.</param>
+/// <param name="Standings">Ejection status; null if no node is ever ejected.</param>
+/// <param name="Keys">The node's random-beacon keys; null if it holds those that the committee lists.</param>
+/// <param name="Agreed">Supplies network-wide parameters; null if there never are any.</param>
 public sealed record ReplicaStart(
     NodeId Self, Disk Disk, KnownEpochs Epochs, Parameters Parameters, SafetyConstants Constants,
     SyncStart? Sync = null, IChainListener? Listener = null, IPayloads? Payloads = null,
@@ -20,8 +20,8 @@ public sealed record ReplicaStart(
     /// <summary>Whether its blocks get a <see cref="Block.Timestamp"/>.</summary>
     public bool SetsTimestamps { get; init; }
 
-    /// <summary>Whether validation takes time. A block that waits for its parent is then handed back for it once the
-    /// parent is there, and is not incorporated in the same step.</summary>
+    /// <summary>Whether validation takes time. If so, a cached block is queued for validation once its parent arrives,
+    /// not incorporated in the same step.</summary>
     internal bool DefersValidation { get; init; }
 
     /// <summary>The node's name, for the errors of a user's rule.</summary>
@@ -31,7 +31,7 @@ public sealed record ReplicaStart(
     internal bool RunChoosesLeaders { get; init; }
 }
 
-/// <summary>What a node has after its process died: every write is synchronous, so this is all it ever wrote.</summary>
+/// <summary>A node's persisted state. Writes are synchronous, so all survive a crash.</summary>
 /// <remarks>
 /// flow-go persists blocks, protocol state, safety and liveness data. Lost are cached votes and timeout objects,
 /// proposals without a parent, messages not yet sent, and the state of cruise control
@@ -41,7 +41,7 @@ public sealed record ReplicaStart(
 /// <param name="Proposals">Valid blocks above it, parents before children.</param>
 /// <param name="Safety">A consensus participant's safety data.</param>
 /// <param name="Liveness">A consensus participant's view and certificates.</param>
-/// <param name="Engine">What the engine of its role has written.</param>
+/// <param name="Engine">The persisted state of the role's engine.</param>
 public sealed record Disk(
     Block Finalized, IReadOnlyList<Message.Proposal> Proposals, SafetyData Safety, LivenessData Liveness,
     object? Engine = null)
@@ -50,14 +50,14 @@ public sealed record Disk(
     /// (module/builder/consensus/builder.go), and never publishes it after a restart.</summary>
     internal IReadOnlyList<Message.Proposal> Unpublished { get; init; } = [];
 
-    /// <summary>A follower's QCs for blocks above the finalized one that came without a child block.</summary>
+    /// <summary>A follower's standalone QCs (received without a child block) for unfinalized blocks.</summary>
     internal IReadOnlyList<QuorumCertificate> Certificates { get; init; } = [];
 
     /// <summary>The disk of a node that has just been bootstrapped from a trusted root.</summary>
     public static Disk Bootstrapped(Block root) => new(root, [], new SafetyData(root.View, root.View, null),
         new LivenessData(root.View.Next, QuorumCertificate.Trusted(root.View, root.Id), null));
 
-    /// <summary>Puts block tree and vote collectors back as they were; nobody is told again.</summary>
+    /// <summary>Restores the block tree and vote collectors without emitting notices again.</summary>
     internal void Load(Forks forks, VoteAggregator votes, UnfinalizedProposals unfinalized)
     {
         var forgotten = new Effects();
@@ -69,7 +69,8 @@ public sealed record Disk(
         }
     }
 
-    /// <summary>The newest view that the certificates on the disk justify; failed rounds are not remembered.</summary>
+    /// <summary>Recovers the newest view that the persisted certificates justify; the failed-round count is
+    /// lost.</summary>
     public LivenessData Recovered(PacemakerConfig config)
     {
         var recovery = new Pacemaker(config, Liveness);
@@ -83,27 +84,27 @@ public sealed record Disk(
     }
 }
 
-/// <summary>What an operator or a developer of a consensus node can set.</summary>
-/// <param name="Pacemaker">How long to wait in a view.</param>
-/// <param name="CruiseControl">When to publish.</param>
+/// <summary>The configurable parameters of a consensus node.</summary>
+/// <param name="Pacemaker">View timeouts.</param>
+/// <param name="CruiseControl">Proposal timing.</param>
 public sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig CruiseControl)
 {
-    /// <summary>What flow-go ships.</summary>
+    /// <summary>flow-go's defaults.</summary>
     public static readonly Parameters Shipped = new(PacemakerConfig.ConsensusDefault, CruiseControlConfig.Default);
 
     /// <summary>Rules that flow-go does not have; null for none.</summary>
     public ConsensusRules? Rules { get; init; }
 }
 
-/// <summary>Parameters that the protocol state sets for everybody.</summary>
+/// <summary>Network-wide parameters, set by the protocol state.</summary>
 /// <param name="Number">Their number in the run.</param>
 /// <param name="Values">The parameters.</param>
 public readonly record struct AgreedParameters(int Number, Parameters Values);
 
-/// <summary>Knows what the protocol state sets.</summary>
-/// <remarks>flow-go has nothing like it: the working group thought of the key-value store for such values.</remarks>
+/// <summary>Supplies the network-wide parameters from the protocol state.</summary>
+/// <remarks>flow-go has no equivalent; the working group considered the key-value store for such values.</remarks>
 public interface IAgreedParameters
 {
-    /// <summary>What holds in a view for everybody; null where each node goes by its own flags.</summary>
+    /// <summary>The network-wide parameters in a view; null if each node uses its own flags.</summary>
     AgreedParameters? ParametersIn(View view);
 }

@@ -37,7 +37,7 @@ public interface ILeaderRule
     int Leader(LeaderInput input);
 }
 
-/// <summary>A view, its committee, and what finalized blocks show of the members.</summary>
+/// <summary>A leader rule's input: a view, its committee, and the members' finalized failure history.</summary>
 public readonly struct LeaderInput
 {
     private readonly CommittedEpoch epoch;

@@ -2,15 +2,12 @@ using System.Diagnostics;
 
 namespace FlowSim.HotStuff;
 
-/// <summary>The replica was asked for something that its own trusted inputs rule out; flow-go's node
-/// stops.</summary>
+/// <summary>A signing request contradicts the replica's own trusted inputs; flow-go's node stops.</summary>
 public sealed class SafetyException(string message) : Exception(message);
 
-/// <summary>Decides what a replica may sign, so that it never contradicts itself.</summary>
-/// <remarks>
-/// flow-go safetyrules/safety_rules.go. Voting does not look at the lock: the rule about the TC's newest QC
-/// does its work, as in Jolteon. Only timing out compares with the lock.
-/// </remarks>
+/// <summary>Decides what a replica may sign, so that it never equivocates.</summary>
+/// <remarks>flow-go safetyrules/safety_rules.go. Voting does not check the lock: the check against the TC's newest QC
+/// replaces it, as in Jolteon. Only timeouts are checked against the lock.</remarks>
 public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
 {
     private const string AlreadyActed = "already voted or timed out in this view";
@@ -23,13 +20,12 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
     private Message.Timeout? lastTimeout = data.LastTimeout;
     private SafetyData? onDisk = data;
 
-    /// <summary>What is on disk; another object exactly when flow-go has written since.</summary>
-    /// <remarks>Every vote is written and few writes are ever read, so the object is made for the reader.</remarks>
+    /// <summary>The persisted state; a new instance exactly when flow-go would have written.</summary>
+    /// <remarks>Created lazily: every vote is written, but few writes are read.</remarks>
     public SafetyData Data => onDisk ??= new SafetyData(locked, acknowledged, lastTimeout);
 
     /// <summary>May the replica vote for a block that is proposed for its current view?</summary>
-    /// <exception cref="SafetyException">The proposal is not one the replica should ever be asked
-    /// about.</exception>
+    /// <exception cref="SafetyException">The proposal should never have reached the safety rules.</exception>
     public VoteDecision ProduceVote(Message.Proposal proposal, View currentView, in SafetyContext context)
     {
         Block block = proposal.Block;
@@ -54,8 +50,8 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
     }
 
     /// <summary>May the replica sign its own proposal? The signature is its vote.</summary>
-    /// <exception cref="SafetyException">The proposal is someone else's, or not one to be asked
-    /// about.</exception>
+    /// <exception cref="SafetyException">The proposal is another node's, or should never have reached the safety
+    /// rules.</exception>
     public VoteDecision SignOwnProposal(Message.Proposal proposal, in SafetyContext context)
     {
         if (proposal.Block.Proposer != context.Self)
@@ -63,9 +59,8 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
         return ProduceVote(proposal, proposal.Block.View, context);
     }
 
-    /// <summary>May the replica give up on its view? Asked again in one view, it repeats itself.</summary>
-    /// <remarks>What it acknowledged since stays acknowledged: if a repetition lowered it, the next vote could be the
-    /// second one in its view.</remarks>
+    /// <summary>May the replica time out? Further calls in the same view repeat the timeout object.</summary>
+    /// <remarks>A repeat keeps the highest acknowledged view: lowering it would allow a double vote.</remarks>
     /// <exception cref="SafetyException">The replica's own certificates do not justify its view.</exception>
     public TimeoutDecision ProduceTimeout(
         View currentView, QuorumCertificate? newestQc, TimeoutCertificate? lastViewTc,
@@ -115,14 +110,14 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
         new(string.Create(CultureInfo.InvariantCulture, $"view {view.Value}: {what}"));
 }
 
-/// <summary>What a replica must never forget, or it might contradict itself after a restart.</summary>
-/// <param name="LockedOneChainView">The largest view of a QC it has voted on top of.</param>
+/// <summary>The state that a replica persists to avoid equivocating after a restart.</summary>
+/// <param name="LockedOneChainView">The highest QC view among the blocks it voted for.</param>
 /// <param name="HighestAcknowledgedView">The largest view in which it voted, proposed or timed out.</param>
 /// <param name="LastTimeout">Its last timeout object.</param>
 public sealed record SafetyData(
     View LockedOneChainView, View HighestAcknowledgedView, Message.Timeout? LastTimeout);
 
-/// <summary>The committee's answers about one view and block, as far as the safety rules ask.</summary>
+/// <summary>The committee information that the safety rules need for one view and block.</summary>
 /// <param name="Self">The replica.</param>
 /// <param name="Leader">The view's leader; null when the view belongs to no known epoch.</param>
 /// <param name="ProposerEjected">Whether the proposer is ejected as of the block.</param>
@@ -139,16 +134,14 @@ public readonly record struct VoteDecision(bool Granted, string? Reason);
 public readonly record struct TimeoutDecision(Message.Timeout? Timeout, string? Reason);
 
 /// <summary>Whether a peer's message is well-formed (flow-go validator/validator.go).</summary>
-/// <remarks>
-/// All checks are against the static committee of the view's epoch. A certificate's weight is a field that its content
-/// determines, so checking one costs nothing however many nodes receive it. Null means valid.
-/// </remarks>
+/// <remarks>All checks use the static committee of the view's epoch. A certificate carries its precomputed weight, so
+/// checking it is cheap however many nodes receive it. Null means valid.</remarks>
 public sealed class Validator(KnownEpochs epochs)
 {
-    /// <summary>Null in runs without a leader rule. With one, nodes may differ, so each checks the leader.</summary>
+    /// <summary>Null without a leader rule. With one, nodes may disagree, so each checks the leader.</summary>
     internal LeaderChoice? Leaders { get; init; }
 
-    /// <summary>A proposal: by its view's leader, with evidence that the view could be entered.</summary>
+    /// <summary>A proposal must come from the view's leader and justify entering the view.</summary>
     public RejectReason? Check(Message.Proposal proposal)
     {
         Block block = proposal.Block;
@@ -159,12 +152,11 @@ public sealed class Validator(KnownEpochs epochs)
         return CheckEvidence(proposal, epoch, block.View, block.Qc, proposal.LastViewTc);
     }
 
-    /// <summary>The notice of a rejected proposal. A dispute over a leader is with the proposer, whoever sent it.
-    /// </summary>
+    /// <summary>A proposal's rejection notice. A wrong leader is attributed to the proposer, not the sender.</summary>
     internal Notice.Rejected Rejection(NodeId from, Block block, RejectReason reason) =>
         new(Leaders is not null && reason == RejectReason.WrongLeader ? block.Proposer : from, block.View, reason);
 
-    /// <summary>A timeout object: by a member, with evidence that its signer could be in the view.</summary>
+    /// <summary>A timeout object must come from a member and justify entering the view.</summary>
     public RejectReason? Check(Message.Timeout timeout)
     {
         if (epochs.Of(timeout.View) is not { } epoch) return RejectReason.UnknownEpoch;
@@ -173,7 +165,8 @@ public sealed class Validator(KnownEpochs epochs)
         return CheckEvidence(timeout, epoch, timeout.View, timeout.NewestQc, timeout.LastViewTc);
     }
 
-    /// <remarks>A message that is valid by one epoch alone is valid for every node that knows this epoch.</remarks>
+    /// <remarks>Caches validity that depends on only one epoch: it holds for every node that knows that
+    /// epoch.</remarks>
     private RejectReason? CheckEvidence(
         Message message, CommittedEpoch epoch, View view, QuorumCertificate qc, TimeoutCertificate? tc)
     {
@@ -211,7 +204,7 @@ public sealed class Validator(KnownEpochs epochs)
     }
 }
 
-/// <summary>What is wrong with the certificates that are to justify a view.</summary>
+/// <summary>Why certificates fail to justify a view.</summary>
 public enum EvidenceFault : byte
 {
     /// <summary>Nothing: they justify it.</summary>
@@ -223,7 +216,7 @@ public enum EvidenceFault : byte
     /// <summary>The QC is for the view itself or a later one.</summary>
     QcNotBelowView,
 
-    /// <summary>The QC is for the previous view, so no TC may come along.</summary>
+    /// <summary>The QC is for the previous view, so no TC is allowed.</summary>
     SuperfluousTc,
 
     /// <summary>The QC is older, so the previous view's TC is needed.</summary>
@@ -237,10 +230,10 @@ public enum EvidenceFault : byte
     QcOlderThanTc,
 }
 
-/// <summary>The numbers in the rules of safety.</summary>
+/// <summary>The constants of the safety rules.</summary>
 /// <param name="ViewStep">Evidence for entering view v must be for view v minus this.</param>
-/// <param name="FinalityNeedsDirectChild">Whether only a certified child of the very next view makes final.</param>
-/// <remarks>Only tests alter it, to show that a wrong rule does not go unnoticed.</remarks>
+/// <param name="FinalityNeedsDirectChild">Whether finalization needs a certified child in the very next view.</param>
+/// <remarks>Only tests alter it, to show that a wrong rule is detected.</remarks>
 public sealed record SafetyConstants(ulong ViewStep, bool FinalityNeedsDirectChild = true)
 {
     /// <summary>The rule as flow-go has it.</summary>
@@ -250,15 +243,12 @@ public sealed record SafetyConstants(ulong ViewStep, bool FinalityNeedsDirectChi
     internal bool LeadersNeedFinality { get; init; } = true;
 }
 
-/// <summary>The rule by which a QC, or a QC with a TC, allows to enter a view.</summary>
-/// <remarks>
-/// Proposals, votes and timeout objects all stand on it (flow-go safetyrules/safety_rules.go and
-/// validator/validator.go). The last clause replaces HotStuff's comparison with the lock, as in Jolteon.
-/// </remarks>
+/// <summary>The rule by which a QC, or a QC with a TC, justifies entering a view.</summary>
+/// <remarks>Applies to proposals, votes and timeout objects (flow-go safetyrules/safety_rules.go and
+/// validator/validator.go). The last clause replaces HotStuff's comparison with the lock, as in Jolteon.</remarks>
 public static class ViewEvidence
 {
-    /// <summary>Judges the certificates for a view; whether they are valid in themselves is not its
-    /// matter.</summary>
+    /// <summary>Checks that the certificates justify a view, without validating the certificates themselves.</summary>
     public static EvidenceFault Check(
         View view, QuorumCertificate? qc, TimeoutCertificate? lastViewTc, SafetyConstants constants)
     {

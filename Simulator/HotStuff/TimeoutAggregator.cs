@@ -1,10 +1,8 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>All timeout objects a node holds, by view (flow-go timeoutaggregator/timeout_aggregator.go).</summary>
-/// <remarks>
-/// Every node aggregates for itself. Objects for views below the node's own are dropped, and nobody can be far ahead of
-/// it, as an object brings the evidence for its view: so there are few collectors, and they are looked through.
-/// </remarks>
+/// <remarks>Every node aggregates independently. Objects for past views are dropped, and none is far ahead, as each
+/// carries the certificates for its view. So there are few collectors, and they are searched linearly.</remarks>
 public sealed class TimeoutAggregator(KnownEpochs epochs)
 {
     private readonly List<TimeoutCollector> collectors = [];
@@ -25,7 +23,7 @@ public sealed class TimeoutAggregator(KnownEpochs epochs)
     /// <summary>Whether the signer's object is counted and this one repeats it.</summary>
     public bool Holds(Message.Timeout timeout) => Find(timeout.View)?.Holds(timeout) == true;
 
-    /// <summary>How many more objects of a view are counted at least before enough give up on it.</summary>
+    /// <summary>A lower bound on how many more timeout objects a view can get without crossing a threshold.</summary>
     public int Spare(View view) =>
         epochs.At(view) is { } committee ? TimeoutCollector.Spare(committee, Find(view)?.Weight ?? 0) : 0;
 
@@ -63,7 +61,7 @@ public sealed class TimeoutAggregator(KnownEpochs epochs)
     }
 }
 
-/// <summary>More than a third of the weight gave up on a view: time to join.</summary>
+/// <summary>More than a third of the weight timed out in a view, so the node times out too.</summary>
 /// <remarks>flow-go timeoutcollector/timeout_processor.go.</remarks>
 /// <param name="View">The abandoned view.</param>
 /// <param name="NewestQc">Newest QC seen among the timeout objects so far.</param>
@@ -72,9 +70,9 @@ public sealed record PartialTc(View View, QuorumCertificate NewestQc, TimeoutCer
 
 /// <summary>The timeout objects of one view (flow-go timeoutcollector/).</summary>
 /// <remarks>
-/// The first object of a signer counts; a rebroadcast differs only in its tick. Exactly one partial TC and one TC come
-/// out of a view, each at the object that crosses its threshold; later objects are ignored. A collector serves one view
-/// after another, because nearly every view has one.
+/// Only a signer's first object counts; a rebroadcast differs only in its tick. A view yields one partial TC and one
+/// TC, each at the object that crosses its threshold; later objects are ignored. Collectors are reused, because nearly
+/// every view has one.
 /// </remarks>
 /// <param name="first">The committee of its first view.</param>
 public sealed class TimeoutCollector(Committee first)
@@ -84,15 +82,14 @@ public sealed class TimeoutCollector(Committee first)
     private SignerSet signers = new(first.Size);
     private QuorumCertificate? newestQc;
 
-    /// <summary>The view that it serves.</summary>
     public View View { get; private set; }
 
-    /// <summary>The weight of those who gave up on it.</summary>
+    /// <summary>The total weight of the members that timed out.</summary>
     public ulong Weight { get; private set; }
 
-    /// <summary>How many more members can give up at least before a threshold is crossed.</summary>
+    /// <summary>A lower bound on how many more members can time out without crossing a threshold.</summary>
     /// <param name="committee">The members.</param>
-    /// <param name="weight">The weight of those who gave up already.</param>
+    /// <param name="weight">The weight that has already timed out.</param>
     public static int Spare(Committee committee, ulong weight)
     {
         if (weight >= committee.WeightToCertify) return int.MaxValue;
@@ -100,7 +97,7 @@ public sealed class TimeoutCollector(Committee first)
         return (int)((threshold - weight - 1) / committee.HeaviestWeight);
     }
 
-    /// <summary>Forgets the view before.</summary>
+    /// <summary>Resets the collector for another view.</summary>
     public void Begin(View next, Committee members)
     {
         View = next;
@@ -139,7 +136,7 @@ public sealed class TimeoutCollector(Committee first)
     public bool Holds(Message.Timeout timeout) =>
         committee.IndexOf(timeout.Signer) is var member and >= 0 && Holds(member, timeout);
 
-    /// <remarks>What other views left in its place does not count.</remarks>
+    /// <remarks>Ignores entries left over from earlier views.</remarks>
     private bool Holds(int member, Message.Timeout timeout) =>
         signers.Contains(member) && bySigner[member] is { } earlier
         && (ReferenceEquals(earlier.NewestQc, timeout.NewestQc) || earlier.NewestQc.Key == timeout.NewestQc.Key)

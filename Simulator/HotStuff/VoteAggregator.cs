@@ -2,10 +2,10 @@ namespace FlowSim.HotStuff;
 
 /// <summary>All votes a node holds, by view (flow-go voteaggregator/vote_aggregator.go).</summary>
 /// <remarks>
-/// Votes go to the next leader only. A node that gets none has nothing to count but the proposer's own vote, so its
-/// collector is made when a first vote comes, unless the proposer alone is a quorum. The votes of an epoch's last view
-/// are its committee's, whoever collects them. A vote of an unknown epoch is dropped. flow-go lets it wait for its
-/// block; that differs only at a leader who has not finalized the block that commits the epoch.
+/// Votes go to the next leader only. Other nodes have only the proposer's vote, so a collector is created at the first
+/// vote, unless the proposer alone is a quorum. Votes in an epoch's last view count against that epoch's committee,
+/// whoever collects them. A vote for an unknown epoch is dropped. flow-go caches it until its block arrives; that
+/// differs only at a leader that has not finalized the block that commits the epoch.
 /// </remarks>
 public sealed class VoteAggregator
 {
@@ -16,7 +16,7 @@ public sealed class VoteAggregator
 
     public VoteAggregator(KnownEpochs epochs) => this.epochs = epochs;
 
-    /// <summary>Counts a vote; gives the QC if it completes one.</summary>
+    /// <summary>Counts a vote; returns the QC if it completes one.</summary>
     public QuorumCertificate? AddVote(Message.Vote vote, Effects into)
     {
         if (vote.View.Value < lowestView) return null;
@@ -32,7 +32,7 @@ public sealed class VoteAggregator
         return CollectorFor(vote.View, committee, into).AddVote(member, vote, into);
     }
 
-    /// <summary>Counts a proposal as its proposer's vote and unlocks votes that came before it.</summary>
+    /// <summary>Counts a proposal as its proposer's vote, then any cached votes for it.</summary>
     public QuorumCertificate? AddBlock(Block block, Effects into)
     {
         if (block.View.Value < lowestView || epochs.At(block.View) is not { } committee) return null;
@@ -44,7 +44,6 @@ public sealed class VoteAggregator
         return null;
     }
 
-    /// <summary>Forgets views that finality has passed.</summary>
     public void PruneUpTo(View finalized)
     {
         if (finalized.Value < lowestView) return;
@@ -74,10 +73,8 @@ public sealed class VoteAggregator
 }
 
 /// <summary>The votes of one view (flow-go votecollector/statemachine.go, combined_vote_processor_v2.go).</summary>
-/// <remarks>
-/// Caching until the block is known, then counting; a second block in the view makes the leader a liar and the
-/// collector barren. The first vote of a signer counts.
-/// </remarks>
+/// <remarks>Caches votes until the block is known, then counts them. After a second block in the view (leader
+/// equivocation), it builds no QC. Only a signer's first vote counts.</remarks>
 public sealed class VoteCollector(Committee committee, View view)
 {
     private List<(int Member, Message.Vote Vote)>? cached;
@@ -89,7 +86,7 @@ public sealed class VoteCollector(Committee committee, View view)
     private ulong weight;
     private int beaconShares;
 
-    /// <summary>Counts a vote; gives the QC if it completes one.</summary>
+    /// <summary>Counts a vote; returns the QC if it completes one.</summary>
     public QuorumCertificate? AddVote(int member, Message.Vote vote, Effects into)
     {
         if (isEquivocated) return null;
@@ -105,7 +102,7 @@ public sealed class VoteCollector(Committee committee, View view)
         return block is null || vote.BlockId != block.Id ? null : Count(member, vote.HasBeaconShare);
     }
 
-    /// <summary>Learns the view's block, which is also its proposer's vote.</summary>
+    /// <summary>Sets the view's block, which is also its proposer's vote.</summary>
     public QuorumCertificate? AddBlock(int proposer, Block proposed, Effects into)
     {
         if (block is not null)
