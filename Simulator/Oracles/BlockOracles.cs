@@ -3,8 +3,8 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Oracles;
 
-/// <summary>Every block that some node built or took in: oracles that know an identity find its content here.</summary>
-/// <remarks>It states nothing and listens first. What lies below the highest finalized view is forgotten.</remarks>
+/// <summary>Every block that any node built or incorporated, for oracles to look up by id.</summary>
+/// <remarks>Checks nothing and runs before the oracles. Blocks below the highest finalized view are pruned.</remarks>
 public sealed class KnownBlocks(Cast cast) : Watcher(cast)
 {
     private readonly Dictionary<BlockId, Block> blocks = new() { [cast.Root.Id] = cast.Root };
@@ -17,7 +17,7 @@ public sealed class KnownBlocks(Cast cast) : Watcher(cast)
 
     public override bool HearsLiars => true;
 
-    /// <summary>The block as it was first seen; null if unknown or forgotten.</summary>
+    /// <summary>The block as first seen; null if unknown or pruned.</summary>
     public Block? Find(BlockId id) => last.Id == id ? last : blocks.GetValueOrDefault(id);
 
     public override bool HearsRepeats => false;
@@ -55,16 +55,16 @@ public sealed class KnownBlocks(Cast cast) : Watcher(cast)
     }
 }
 
-/// <summary>One value per view, forgotten some way below the front, so that memory stays bounded.</summary>
+/// <summary>A sliding window with one value per view, so that memory stays bounded.</summary>
 public sealed class ByView<T>
 {
-    /// <summary>Views below the front that are still remembered.</summary>
+    /// <summary>Views retained below the window's front.</summary>
     private const ulong Remembered = 100;
 
     private readonly Dictionary<ulong, T> values = [];
     private ulong lowest;
 
-    /// <summary>Keeps the first value of a view; false if it has one, which is given.</summary>
+    /// <summary>Stores a view's first value; otherwise returns false and the earlier value.</summary>
     public bool TryAdd(View view, T value, [MaybeNullWhen(true)] out T earlier)
     {
         if (view.Value >= lowest && values.TryGetValue(view.Value, out earlier)) return false;
@@ -75,7 +75,7 @@ public sealed class ByView<T>
 
     public bool TryGet(View view, [MaybeNullWhen(false)] out T value) => values.TryGetValue(view.Value, out value);
 
-    /// <summary>The front, a view that is final or the newest built, has moved here.</summary>
+    /// <summary>Advances the window to a finalized or newly built view.</summary>
     public void Prune(View front)
     {
         if (front.Value < Remembered) return;
@@ -84,10 +84,8 @@ public sealed class ByView<T>
     }
 }
 
-/// <remarks>
-/// The leader sequence is drawn here once more, from the spec, the committed epochs and the leader rule. The protocol
-/// state that the block commits to is part of its content.
-/// </remarks>
+/// <remarks>The leader sequence is recomputed here from the spec, the committed epochs and the leader rule. A block's
+/// content includes the protocol state that it commits to.</remarks>
 internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle(
     "A block has the same content at every node, and its proposer is the leader of its view.", cast)
 {
@@ -132,7 +130,7 @@ internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle
         && block.State?.Id == known.State?.Id && block.Timestamp == known.Timestamp;
 }
 
-/// <remarks>Owed by nodes with the same software.</remarks>
+/// <remarks>Applies to nodes with the same software.</remarks>
 internal sealed class OneStatePerBlock(Cast cast) : Oracle(
     "All nodes with the same software compute the same protocol state for a block.", cast)
 {
@@ -171,9 +169,9 @@ internal sealed class OneStatePerBlock(Cast cast) : Oracle(
     }
 }
 
-/// <summary>A statement about the protocol states of the finalized chain, block by block.</summary>
-/// <remarks>Judged when the first node finalizes a block, or begins at a new root; <c>Agreement</c> says that all
-/// finalize the same one.</remarks>
+/// <summary>An invariant over the protocol states of the finalized chain, block by block.</summary>
+/// <remarks>Checked when the first node finalizes a block or bootstraps from a new root; <c>Agreement</c> checks that
+/// all finalize the same one.</remarks>
 internal abstract class FinalizedStates(string meaning, Cast cast) : Oracle(meaning, cast)
 {
     private Block tip = cast.Root;
@@ -195,7 +193,7 @@ internal abstract class FinalizedStates(string meaning, Cast cast) : Oracle(mean
         tip = block;
     }
 
-    /// <summary>Judges what a block makes of its parent's state.</summary>
+    /// <summary>Checks the state transition from parent to block.</summary>
     protected abstract void Judge(in TraceEvent entry, in StateStep step);
 
     /// <summary>A block and its parent with their states.</summary>
@@ -206,7 +204,7 @@ internal abstract class FinalizedStates(string meaning, Cast cast) : Oracle(mean
 
         public bool IsChange => !ReferenceEquals(Before, After);
 
-        /// <summary>Whether the block is the first of another epoch than its parent's.</summary>
+        /// <summary>Whether the block starts a new epoch.</summary>
         public bool IsSwitchover => Before.EpochCounter != After.EpochCounter;
 
         /// <summary>The events that the block seals, in order.</summary>

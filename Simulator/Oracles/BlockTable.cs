@@ -12,7 +12,7 @@ internal sealed class BlockTable<T>
     private readonly List<(bool IsUsed, BlockId Id, T Value)> firsts = [];
     private Height lowest;
 
-    /// <summary>Blocks below this height are forgotten.</summary>
+    /// <summary>Blocks below this height are pruned.</summary>
     public Height KeptFrom { get; private set; }
 
     public T? Find(Height height, BlockId id)
@@ -38,7 +38,7 @@ internal sealed class BlockTable<T>
         return ref CollectionsMarshal.GetValueRefOrAddDefault(others, (height, id), out _);
     }
 
-    /// <summary>Forgets the older half of the heights once there are twice as many as are to be kept.</summary>
+    /// <summary>Prunes to the given number of heights once twice as many are stored.</summary>
     public void Keep(int heights)
     {
         if (firsts.Count < 2 * heights) return;

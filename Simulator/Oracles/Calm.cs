@@ -7,25 +7,26 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <summary>From when on a run is calm, and what may then be expected of whom within which time.</summary>
+/// <summary>Global stabilization time (GST): when a run's network becomes stable, which nodes must then make progress,
+/// and how fast.</summary>
 /// <remarks>
-/// <para>Calm begins when the last fault has ended and nothing but crashes is for ever. Fit from then on are honest
-/// nodes that no fault could have cost a message. Who was down for a while, or at the receiving end of loss or of a
-/// cut, or follows and was slow or paused, so that its short queue may have been full, was away: it misses blocks, and
-/// is fit again once synchronisation has had the time to bring them (<see cref="CatchUp"/>); without synchronisation
-/// it never is. Liveness is owed by the fit, from when they are a quorum of the committee of the newest view.</para>
-/// <para>A selective sender leaves holes at honest nodes without any fault; then liveness is owed by nobody. Nor is it
-/// where a message may take longer than the longest timeout, where uplinks carry less than the protocol sends,
-/// or where its messages are too large for gossip, or under a user's rule, which may be harmful.</para>
-/// <para>Where epochs come from the chain, liveness is owed only while a quorum knows the epoch of the views
-/// ahead, and from a view's longest duration after that; keys of the beacon count that were made in time; who
-/// joins counts once it has a snapshot, as somebody who was away; who is ejected does not count.</para>
+/// <para>The network is stable once the last fault has ended; only crashes may be permanent. From then on, an honest
+/// node is healthy if no fault could have cost it a message. A node may lack blocks if it was temporarily down, was on
+/// the receiving end of loss or a partition, or is a follower that was slow or paused (its short queue may have
+/// overflowed). It is healthy again once sync has had time to fetch them (<see cref="CatchUp"/>), and never without
+/// sync. Liveness is required once the healthy nodes are a quorum of the newest view's committee.</para>
+/// <para>Liveness is never required with a selective sender, which leaves gaps at honest nodes without any fault; if a
+/// message delay may exceed the maximum timeout; if uplinks cannot carry the protocol's traffic; if messages are too
+/// large for gossip; or under a user's rule, which may be harmful.</para>
+/// <para>With on-chain epochs, liveness is required only while a quorum knows the epoch of the upcoming views, starting
+/// one maximum view duration later. Only beacon keys generated in time count. A joining node counts, as lagging, once
+/// it has a snapshot; an ejected node does not count.</para>
 /// </remarks>
 public sealed class Calm
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Views before the last known one within which the end of the epoch is near.</summary>
+    /// <summary>Upper limit on how many views ahead a quorum must know the epoch.</summary>
     private const ulong MostReserve = 10;
 
     private readonly Cast cast;
@@ -73,58 +74,55 @@ public sealed class Calm
         Review(SimTime.Zero);
     }
 
-    /// <summary>Whether a node heard everything; the more it is owed, the smaller.</summary>
+    /// <summary>How much a node may have missed, from best to worst.</summary>
     private enum Attendance
     {
         /// <summary>No fault could have cost it a message.</summary>
         There,
 
-        /// <summary>It may lack blocks, and is up and reached once it is calm.</summary>
+        /// <summary>It may lack blocks, but is up and reachable once the network is stable.</summary>
         Away,
 
-        /// <summary>It lies, is down for ever, or has ended by itself.</summary>
+        /// <summary>It is Byzantine, permanently down, or has exited.</summary>
         Lost,
     }
 
-    /// <summary>When the last fault has ended; never, if one does not end.</summary>
+    /// <summary>When the network becomes stable; never, if a fault does not end.</summary>
     public SimTime From { get; private set; }
 
-    /// <summary>When those who were away are fit again; never, if that is not owed.</summary>
+    /// <summary>When lagging nodes must have caught up; never, if not required.</summary>
     public SimTime BackFrom { get; private set; }
 
-    /// <summary>From when on the fit alone keep the chain going; never, if that is not owed.</summary>
+    /// <summary>When liveness becomes required of the healthy nodes; never, if not required.</summary>
     public SimTime OwedFrom { get; private set; }
 
-    /// <summary>Whether a node has ended by itself.</summary>
+    /// <summary>Whether a node has exited or been ejected.</summary>
     public bool HasLost { get; private set; }
 
-    /// <summary>Whether the fit ever keep the chain going.</summary>
     public bool IsLivenessOwed => OwedFrom != SimTime.Never;
 
-    /// <summary>The longest that a message can take to be handled when nothing is wrong.</summary>
+    /// <summary>The maximum delay until a message is handled, without faults.</summary>
     public SimDuration LongestDelay { get; }
 
-    /// <summary>Within which time synchronisation brings a node back; null if that is not owed.</summary>
+    /// <summary>The time bound for catching up by sync; null if not required.</summary>
     internal CatchUp? CatchUp { get; private set; }
 
-    /// <summary>Within this time the highest view rises, at the longest timeouts.</summary>
-    /// <remarks>
-    /// Whoever is in the highest view gives up on it within one timeout and tells all, with the certificates that let
-    /// them follow; they give up within another. Doubled for the rebroadcasts.
-    /// </remarks>
+    /// <summary>The highest view must advance within this time, even at maximum timeouts.</summary>
+    /// <remarks>A node in the highest view times out within one timeout and broadcasts the certificates that let the
+    /// others follow; they time out within another. Doubled for the rebroadcasts.</remarks>
     public SimDuration LongestView { get; }
 
     /// <summary>Whether no fault could have cost a node a message.</summary>
     public bool WasThere(NodeId node) => Of(node) == Attendance.There;
 
-    /// <summary>Whether a node may lack blocks and can get them.</summary>
+    /// <summary>Whether a node may lack blocks but can fetch them.</summary>
     public bool WasAway(NodeId node) => Of(node) == Attendance.Away;
 
-    /// <summary>Whether a view is led by a node that is fit at an instant.</summary>
+    /// <summary>Whether a view's leader is healthy at a given time.</summary>
     public bool IsLedByFit(View view, SimTime at) => cast.LeaderOf(view) is { } leader
         && (WasThere(leader) || (WasAway(leader) && at >= BackFrom));
 
-    /// <summary>A node has ended by itself; should somebody start it again, nothing is expected of it.</summary>
+    /// <summary>Records a node's exit; nothing is expected of it even if it is restarted.</summary>
     internal void Lose(NodeId node)
     {
         HasLost = true;
@@ -132,15 +130,15 @@ public sealed class Calm
         OwedFrom = SimTime.Max(Owed(), notBefore);
     }
 
-    /// <summary>A node is not heard any more, nor will it be.</summary>
+    /// <summary>Excludes an ejected node permanently.</summary>
     internal void Expel(NodeId node)
     {
         atBest[node.Index] = Attendance.Lost;
         Lose(node);
     }
 
-    /// <summary>Everybody is down and gets a new root: nobody owes anything before it begins there, and whatever ended
-    /// processes before is past.</summary>
+    /// <summary>A spork: all nodes are down, and each is exempt until it bootstraps from the new root. Earlier exits no
+    /// longer count.</summary>
     internal void BeginAnew(SimTime at)
     {
         atBest.CopyTo(attendance, 0);
@@ -148,7 +146,7 @@ public sealed class Calm
         Review(at);
     }
 
-    /// <summary>A committee is at work, perhaps another one than before: from now on it owes what it can.</summary>
+    /// <summary>Sets the active committee; a change re-evaluates the liveness requirement.</summary>
     internal void Succeed(Committee next, SimTime at)
     {
         if (ReferenceEquals(next, committee)) return;
@@ -156,7 +154,7 @@ public sealed class Calm
         Review(at);
     }
 
-    /// <summary>A node has a snapshot and follows the chain from now on: it is as if it had been away.</summary>
+    /// <summary>A node has bootstrapped from a snapshot; it counts as lagging.</summary>
     internal void Join(NodeId node, SimTime at)
     {
         isBorn[node.Index] = true;
@@ -165,8 +163,8 @@ public sealed class Calm
         Review(at);
     }
 
-    /// <summary>How far the views have come, or what is known of epochs: whoever knows of no epoch owes nothing.
-    /// </summary>
+    /// <summary>Re-evaluates liveness after views or epoch knowledge advance; nodes that do not know the upcoming
+    /// views' epoch are exempt.</summary>
     internal void Reach(View highest, SimTime at)
     {
         horizon = new View(highest.Value + reserve);
@@ -226,7 +224,7 @@ public sealed class Calm
         if (noted > attendance[node]) attendance[node] = noted;
     }
 
-    /// <summary>Whether the nodes that attended so much or more, and know the epoch of a view, are a quorum.</summary>
+    /// <summary>Whether the nodes with at least this attendance that know a view's epoch form a quorum.</summary>
     private bool HasQuorum(Attendance atMost, View known)
     {
         ulong weight = 0;
@@ -266,7 +264,7 @@ public sealed class Calm
         return new SimDuration((long)Int128.Min(delay, long.MaxValue / 16));
     }
 
-    /// <summary>How long a proposal's copies to everybody take to leave.</summary>
+    /// <summary>How long a proposal's broadcast occupies the uplink.</summary>
     private static SimDuration Broadcast(RunSpec spec) => spec.Network.UplinkBitsPerSecond == 0
         ? SimDuration.Zero
         : new SimDuration(int.Min(spec.Nodes.Count, 2 * spec.Network.Gossip?.HighDegree ?? int.MaxValue)
@@ -274,8 +272,8 @@ public sealed class Calm
             .Times(SimDuration.NanosecondsPerSecond, spec.Network.UplinkBitsPerSecond);
 }
 
-/// <summary>Committees that take over, and who joins or is ejected: calm asks whether the fit are a quorum.</summary>
-/// <remarks>It states nothing and listens first.</remarks>
+/// <summary>Tracks committee changes, joins and ejections, which decide whether healthy nodes form a quorum.</summary>
+/// <remarks>Checks nothing and runs before the oracles.</remarks>
 public sealed class Successions(Cast cast, Calm calm) : Watcher(cast)
 {
     private readonly HashSet<NodeId> ejected = [];

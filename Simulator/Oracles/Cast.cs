@@ -7,11 +7,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <summary>The nodes of a run as its oracles know them: who is held to which rules, and what it can know.</summary>
-/// <remarks>
-/// Byzantine nodes are exempt, and so are twins with their originals: each of a pair is honest, their common identity
-/// is not. A node that loses its disk is exempt too, as it has forgotten what it signed.
-/// </remarks>
+/// <summary>The oracles' node registry: which invariants apply to each node, and what it can know.</summary>
+/// <remarks>Byzantine nodes are exempt, and so are twins and their originals: each is honest, but their shared identity
+/// is not. A node that loses its disk is exempt too, as it has forgotten what it signed.</remarks>
 public sealed class Cast : NodeDirectory
 {
     private readonly bool[] isHonest;
@@ -39,21 +37,20 @@ public sealed class Cast : NodeDirectory
 
     public bool IsHonest(NodeId node) => isHonest[node.Index];
 
-    /// <summary>What a consensus node is set to at present.</summary>
+    /// <summary>A consensus node's current parameters.</summary>
     public Parameters ParametersOf(NodeId node) => parameters[node.Index];
 
     /// <summary>Whether no node is Byzantine, has a twin or forgets what it signed.</summary>
     public bool IsEveryoneHonest => Array.TrueForAll(isHonest, honest => honest);
 
-    /// <summary>Whether a node always acts when it means to, by true time: never paused, its clock never off.</summary>
+    /// <summary>Whether a node is never paused and never has a clock offset.</summary>
     public bool IsPunctual(NodeId node) => isPunctual[node.Index];
 
-    /// <summary>Whether a node has heard of the epoch of a view, so that it knows whether it is a member.</summary>
+    /// <summary>Whether a node knows a view's epoch, and so whether it is a member.</summary>
     public bool Knows(NodeId node, View view) => view <= knownUntil[node.Index];
 
     /// <summary>Since when a node has known the epoch of a view; never, if it does not know it.</summary>
-    /// <remarks>An invariant that judges a past instant, such as a deadline, must ask this and not <see cref="Knows"/>.
-    /// </remarks>
+    /// <remarks>An invariant about a past time, such as a deadline, must use this, not <see cref="Knows"/>.</remarks>
     internal SimTime KnownSince(NodeId node, View view)
     {
         if (!Knows(node, view)) return SimTime.Never;
@@ -66,17 +63,18 @@ public sealed class Cast : NodeDirectory
         return SimTime.Zero;
     }
 
-    /// <summary>Whether a member of a committee has a private key of the random beacon.</summary>
+    /// <summary>Whether a committee member holds a private random-beacon key.</summary>
     public bool HoldsKey(Committee committee, int member) => committee.HasBeaconKey(member)
         && (!keyHolders.TryGetValue(committee, out HashSet<NodeId>? holders)
             || holders.Contains(committee.Members[member]));
 
-    /// <summary>Whether the epochs known so far tolerate all that the run's faults do to its nodes.</summary>
+    /// <summary>Whether faulty weight is within the safety bound in every epoch known so far.</summary>
     public bool ToleratesFaults => unsafeFrom is null;
 
     /// <summary>Whether, up to a view, any two quorums share an honest member, so that a view has one QC at most.
     /// </summary>
-    /// <remarks>Once it is not so in an epoch, the chain may have forked, and those who follow may differ.</remarks>
+    /// <remarks>After an epoch without this property, the chain may have forked, so nodes may disagree from then
+    /// on.</remarks>
     public bool IsSafetyOwed(View view) => unsafeFrom is not { } from || view < from;
 
     /// <inheritdoc/>
@@ -94,17 +92,16 @@ public sealed class Cast : NodeDirectory
         return true;
     }
 
-    /// <summary>A consensus node is set otherwise from now on.</summary>
     internal void Set(NodeId node, Parameters to) => parameters[node.Index] = to;
 
-    /// <summary>An epoch is committed: of the members whose keys it names, only these have them.</summary>
+    /// <summary>Records which key holders listed in a committed epoch really have their keys.</summary>
     internal void Entrust(CommittedEpoch epoch, HashSet<NodeId> holders) =>
         keyHolders.TryAdd(epoch.Committee, holders);
 
-    /// <summary>A node has the disk of an earlier time: what it knows is open until it hears of an epoch.</summary>
+    /// <summary>A node's disk was rolled back: it knows no epoch until it learns one again.</summary>
     internal void Unteach(NodeId node) => knownUntil[node.Index] = default;
 
-    /// <summary>A node knows the epochs up to a view, from an instant on.</summary>
+    /// <summary>Records when a node learned the epochs up to a view.</summary>
     internal void Teach(NodeId node, View final, SimTime at)
     {
         if (Knows(node, final)) return;
@@ -165,18 +162,16 @@ public sealed class Cast : NodeDirectory
     }
 }
 
-/// <summary>The nodes of a run as observers know them: names, identities, and who votes and leads in a view.</summary>
-/// <remarks>
-/// Planned epochs are known from the start. Where epochs come from the chain, the first one is; the directory learns of
-/// each other epoch, and of extensions, from the first node that states so. No node enters a view before.
-/// </remarks>
+/// <summary>The observers' node directory: names, identities, and each view's committee and leader.</summary>
+/// <remarks>Planned epochs are known from the start. With on-chain epochs, only the first is; the directory learns
+/// later epochs and extensions from the first node that reports them, before any node enters their views.</remarks>
 public class NodeDirectory
 {
     private readonly NodeId[] identities;
     private readonly EpochCommittees committees;
     private View sporkedAt;
 
-    /// <param name="spec">What decides the run.</param>
+    /// <param name="spec">The run's specification.</param>
     /// <param name="first">The epochs that all nodes know from the start; by default as the spec says.</param>
     public NodeDirectory(RunSpec spec, IReadOnlyList<CommittedEpoch>? first = null)
     {
@@ -211,7 +206,7 @@ public class NodeDirectory
     public string NameOf(NodeId node) =>
         node.Index >= 0 && node.Index < identities.Length ? Spec.Nodes[node.Index].Name : "nobody";
 
-    /// <summary>Under which identity a node signs: its own, or that of the node whose twin it is.</summary>
+    /// <summary>A node's signing identity: its own, or its original's if it is a twin.</summary>
     public NodeId IdentityOf(NodeId node) => identities[node.Index];
 
     /// <summary>Whether a node runs a replica: it is planned to vote in some epoch.</summary>
@@ -220,28 +215,28 @@ public class NodeDirectory
     /// <summary>Whether a node may vote, propose and time out in a view.</summary>
     public bool IsMember(NodeId node, View view) => CommitteeAt(view)?.IndexOf(identities[node.Index]) >= 0;
 
-    /// <summary>Who votes in a view; null if no epoch with this view is committed.</summary>
+    /// <summary>A view's committee; null if no committed epoch contains it.</summary>
     public Committee? CommitteeAt(View view) => Epochs.At(view);
 
-    /// <summary>Who leads a view; null if no epoch with this view is committed.</summary>
+    /// <summary>A view's leader; null if no committed epoch contains it.</summary>
     public NodeId? LeaderOf(View view) => Leaders is null ? Epochs.Leader(view) : Leaders.Of(view);
 
-    /// <summary>Who gets the votes for a block; null if no epoch with the next view is committed.</summary>
+    /// <summary>The recipient of a block's votes; null if no committed epoch contains the next view.</summary>
     public NodeId? LeaderAfter(Block block) => Leaders is null
         ? Epochs.Leader(block.View.Next)
         : Leaders.ChoiceOf(block.Proposer).After(block, block.View.Next);
 
-    /// <summary>The name of who leads a view; "nobody" if no epoch with this view is committed.</summary>
+    /// <summary>The name of a view's leader; "nobody" if no committed epoch contains it.</summary>
     public string LeaderNameOf(View view) => NameOf(LeaderOf(view) ?? new NodeId(-1));
 
-    /// <summary>Learns of epochs, and of the leaders under a leader rule, from what a node states.</summary>
+    /// <summary>Learns epochs, and leaders under a leader rule, from a trace event.</summary>
     public void On(in TraceEvent entry)
     {
         On(entry.Notice);
         Leaders?.On(entry);
     }
 
-    /// <summary>Learns of epochs from what a node states.</summary>
+    /// <summary>Learns epochs from a node's notice.</summary>
     public void On(Notice notice)
     {
         switch (notice)
@@ -257,7 +252,7 @@ public class NodeDirectory
     }
 
     /// <summary>Learns of epochs from the protocol state of a finalized block.</summary>
-    /// <remarks>After a fork of the finalized chain, the directory keeps the epochs that it heard of first.</remarks>
+    /// <remarks>After conflicting finalizations, the directory keeps the epochs that it learned first.</remarks>
     /// <returns>Whether the next epoch is committed in it and was unknown.</returns>
     public virtual bool Learn(EpochState state)
     {
@@ -285,7 +280,7 @@ public class NodeDirectory
     }
 }
 
-/// <summary>Tells the cast what each consensus node is set to. It judges nothing.</summary>
+/// <summary>Records each consensus node's current parameters. Checks nothing.</summary>
 internal sealed class ParameterRegister(Cast cast) : Watcher(cast)
 {
     public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Runs), typeof(Notice.ParametersAgreed)];
@@ -298,10 +293,11 @@ internal sealed class ParameterRegister(Cast cast) : Watcher(cast)
     }
 }
 
-/// <summary>Nodes that end by themselves, as flow-go's do on evidence of wrong execution, or by their operators: calm
-/// counts them as lost. At a spork everybody is down, and a member again once it begins at the new root.</summary>
-/// <remarks>It states nothing and listens first. Only engines of the pipeline, operators and outages end a process.
-/// </remarks>
+/// <summary>Tracks process exits, by operators or by the node itself (as in flow-go on evidence of incorrect
+/// execution); liveness checks exclude these nodes. After a spork, each node counts again once it bootstraps from the
+/// new root.</summary>
+/// <remarks>Checks nothing and runs before the oracles. Only pipeline engines, operators and outages stop a
+/// process.</remarks>
 public sealed class Departures(Cast cast, Calm calm) : Watcher(cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =

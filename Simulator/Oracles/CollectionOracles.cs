@@ -3,11 +3,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// flow-go looks as far back as a transaction lives, and so does this: what refers to a block twice as old is
-/// forgotten.
-/// Clusters of two epochs may both take a transaction; its reference block decides.
-/// </remarks>
+/// <remarks>Like flow-go, this looks back over the transaction expiry window; entries twice as old are pruned. Clusters
+/// of two epochs may both accept a transaction; its reference block decides.</remarks>
 internal sealed class CollectedOnce(Cast cast) : Oracle(
     "No fork includes a collection twice, and no cluster finalizes a transaction twice.", cast)
 {
@@ -113,10 +110,8 @@ internal sealed class CollectedOnce(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// A member's time is its own: what counts is how far its main chain is final. Agreement is not owed by clusters in
-/// which so much weight is faulty that two quorums may share no honest member.
-/// </remarks>
+/// <remarks>Each member is checked against its own finalized main-chain height. Agreement is not required of a cluster
+/// with so much faulty weight that two quorums may share no honest member.</remarks>
 internal sealed class ClusterChains(Cast cast) : Oracle(
     "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)
 {
@@ -222,7 +217,8 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
 
         public ulong NextOf(int member) => heights[member] + 1;
 
-        /// <summary>A member finalizes its next block; the other block that is final there, if there is one.</summary>
+        /// <summary>Records a member's next finalized block; returns the conflicting block at that height, if
+        /// any.</summary>
         public BlockId? Append(int member, BlockId block)
         {
             int place = (int)(heights[member]++ - forgotten);

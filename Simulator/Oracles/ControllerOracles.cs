@@ -4,9 +4,8 @@ using FlowSim.ProtocolState;
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// That a small committee runs early when blocks are observed at construction is a property of a former flow-go and a
-/// figure to measure, not a rule. Nor is an absence of swings one: the gains that flow-go ships do swing over distant
-/// regions.
+/// A small committee runs ahead of schedule when blocks are observed at construction, as in an earlier flow-go; that is
+/// a metric, not an invariant. So is oscillation: flow-go's default gains do oscillate across distant regions.
 /// </remarks>
 internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
     "The cruise controller's target is its output, clamped to the configured limits.", cast)
@@ -27,10 +26,8 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// Skipped views count once, so that a double timeout is one error, to be repaid. Whether it is repaid without
-/// swinging is a figure to measure.
-/// </remarks>
+/// <remarks>Skipped views count once, so a double timeout is one error to correct. Whether the correction oscillates is
+/// a metric, not an invariant.</remarks>
 internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
     "The cruise controller observes strictly increasing views.", cast)
 {
@@ -82,10 +79,8 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// The controller hears of an extension right after the node, so the plans of the states before count too. Of a node
-/// with the disk of an earlier time nothing is said.
-/// </remarks>
+/// <remarks>The controller learns of an extension just after the node, so the schedules of recent states are accepted
+/// too. Nodes restored from an old disk are exempt.</remarks>
 internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
 {
@@ -155,14 +150,12 @@ internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// flow-go adds in floating point and cuts to whole seconds, so the sum may lie one below the exact quotient
-/// (state/protocol/inmem/epoch.go; mutator_test.go).
-/// </remarks>
+/// <remarks>flow-go adds in floating point and truncates to whole seconds, so the sum may be one below the exact
+/// quotient (state/protocol/inmem/epoch.go; mutator_test.go).</remarks>
 internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
     "An extension moves the target end time by its views, and the next epoch is scheduled from the new end.", cast)
 {
-    /// <summary>Whether governance recovers the network, and leaves the schedule of later epochs as it was.</summary>
+    /// <summary>Whether a governance recovery leaves the schedule of later epochs unchanged.</summary>
     private readonly bool keepsSchedule = cast.Spec.Protocol?.Governance.Any(
         act => act.Call is ContractCall.Recover { KeepsSchedule: true }) == true;
 
@@ -201,10 +194,8 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
     }
 }
 
-/// <remarks>
-/// The target counts from the observation of the parent if that is the newest block observed, else it is the instant of
-/// building. A node that is ever paused or whose clock is ever off is exempt: it means another time.
-/// </remarks>
+/// <remarks>The target is relative to the parent's observation if that is the newest observed block; otherwise it is
+/// the build time. A node that is ever paused or has a clock offset is exempt: its local time differs.</remarks>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)
 {
@@ -236,7 +227,7 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
                 break;
             case Notice.Built due:
                 if (Cast.IsPunctual(entry.Node)) Judge(entry, due);
-                // Where the own block is observed at construction, what the controller says next is of this block.
+                // If the node observes its own block at construction, the next controller update concerns this block.
                 taken[node] = due.Block.Id;
                 break;
             case Notice.Published published when Cast.IsPunctual(entry.Node):

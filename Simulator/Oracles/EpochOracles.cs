@@ -4,10 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// Near enough is within the safety threshold. Views without a block may lie between that block and its parent, so the
-/// decision may come later than the threshold by the gap between them.
-/// </remarks>
+/// <remarks>An extension is due within the safety threshold of the epoch's end. Views without a block may lie between
+/// the triggering block and its parent, so it may be late by that gap.</remarks>
 internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
     "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.", cast)
 {
@@ -55,11 +53,11 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
 }
 
 /// <remarks>
-/// <para>Nothing in its way: no fault, liar or twin; flow-go's own settings; at least four equal members; delays that
-/// are short against a view and jitter not at all large; a target view time well inside the limits; an epoch long
-/// enough to settle. Elsewhere this is a figure to measure: over distant regions the gains that flow-go ships keep the
-/// controller swinging, and the mean view time is held by an expectation in the scenario, not by an oracle.</para>
-/// <para>The end is when the first node takes in a block of the next epoch.</para>
+/// <para>Preconditions: no fault, Byzantine node or twin; flow-go's defaults; at least four equal members; delays and
+/// jitter that are short relative to a view; a target view time well inside the limits; an epoch long enough to settle.
+/// Otherwise this is a metric: across distant regions flow-go's default gains keep the controller oscillating, and a
+/// scenario expectation, not an oracle, checks the mean view time.</para>
+/// <para>An epoch ends when the first node incorporates a block of the next.</para>
 /// </remarks>
 internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
     "Without faults, and if the controller's limits allow it, an epoch ends within 1 s of its target end time.",
@@ -109,11 +107,11 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
         return spec.Protocol?.Governance.Count is null or 0;
     }
 
-    /// <summary>Whether the plan itself is one that the controller can meet.</summary>
+    /// <summary>Whether the controller can meet the epoch's schedule.</summary>
     private bool IsSteerable(EpochTiming timing)
     {
         long began = epoch == 1 ? 0 : Cast.Epochs.All[epoch - 2].Timing.TargetEnd;
-        // By the time that was really left: a network may still be off schedule from an earlier epoch.
+        // Uses the actual time left: the network may still be off schedule from an earlier epoch.
         var view = new SimDuration(timing.DurationRemaining(previousEnd).Nanoseconds / (long)timing.Views);
         CruiseControlConfig config = Cast.Spec.Parameters.CruiseControl;
         return timing.Views >= LeastViews
@@ -123,10 +121,8 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
     }
 }
 
-/// <remarks>
-/// Where epochs come from the chain, a block lies within its own state's epoch too.
-/// A view may be entered beyond the last epoch: the last block's QC does that. Nobody can lead it.
-/// </remarks>
+/// <remarks>With on-chain epochs, a block must also lie within its own state's epoch. The last block's QC may move
+/// nodes to a view beyond the last epoch; that view has no leader.</remarks>
 internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
     "Epochs follow each other without gap or overlap, and every block lies within one.", cast)
 {
@@ -185,8 +181,8 @@ internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
 }
 
 /// <remarks>
-/// A reason is the end of the epoch within the safety threshold without a committed next one, or an event of an epoch
-/// that was sealed. Ejections may change the members of a committed epoch, but not what set it up.
+/// Valid triggers: the epoch ends within the safety threshold without a committed successor, or an epoch service event
+/// is sealed. Ejections may change a committed epoch's members, but not its setup and commit events.
 /// </remarks>
 internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
     "Epoch fallback mode starts only on a missed deadline or an invalid event, and ends only by a recovery.", cast)
@@ -229,7 +225,8 @@ internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
     }
 }
 
-/// <remarks>An event of an epoch without effect is a fault, so the chain is in fallback mode then.</remarks>
+/// <remarks>An epoch service event without effect is invalid, so the chain must then be in epoch fallback
+/// mode.</remarks>
 internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
     "A service event changes the next epoch in the block that seals its result.", cast)
 {
@@ -317,7 +314,7 @@ internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
     }
 }
 
-/// <remarks>Of the first block after a root or an old disk nothing is said.</remarks>
+/// <remarks>The first block after a root or a restored disk is exempt.</remarks>
 internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
     "A node is notified of each protocol state change exactly once, when it finalizes the block.", cast)
 {

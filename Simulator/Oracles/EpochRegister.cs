@@ -4,10 +4,10 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Oracles;
 
-/// <summary>Tells the cast which epochs the chain commits and extends, which nodes know of them, and which members have
-/// a key of the random beacon. It judges nothing.</summary>
-/// <remarks>A key counts if it was made before any node knew the epoch committed. That of a node that ever loses its
-/// keys does not: rather too few than too many.</remarks>
+/// <summary>Records the committed and extended epochs, which nodes know them, and which members hold a random-beacon
+/// key. Checks nothing.</summary>
+/// <remarks>A key counts if it was generated before any node knew that the epoch was committed. Conservatively, a node
+/// that ever loses its keys holds none.</remarks>
 public sealed class EpochRegister : Watcher
 {
     private readonly CommittedState?[] states;
@@ -74,7 +74,7 @@ public sealed class EpochRegister : Watcher
         Cast.Entrust(epoch, holders);
     }
 
-    /// <summary>A node begins at a spork's root, and knows no other epoch.</summary>
+    /// <summary>A node bootstraps from a spork's root, and knows no other epoch.</summary>
     private void Restart(NodeId node, EpochEntry epoch)
     {
         Cast.Unteach(node);
@@ -94,7 +94,7 @@ public sealed class EpochRegister : Watcher
         Cast.Entrust(committed, holders);
     }
 
-    /// <summary>A recovered epoch may go on with the keys of the one before.</summary>
+    /// <summary>A recovery epoch may reuse the previous epoch's keys.</summary>
     private HashSet<NodeId> HoldersOf(Committee committee, ServiceEvent.EpochCommit commit)
     {
         HashSet<NodeId> found = [];
@@ -110,7 +110,7 @@ public sealed class EpochRegister : Watcher
         return found;
     }
 
-    /// <summary>What a running node is told of.</summary>
+    /// <summary>Records the epochs that a running node learns.</summary>
     private void Tell(in TraceEvent entry, EpochState before, EpochState after)
     {
         foreach (EpochChange change in EpochChanges.Between(before, after))
@@ -120,7 +120,7 @@ public sealed class EpochRegister : Watcher
         }
     }
 
-    /// <summary>What a node that starts finds on its disk.</summary>
+    /// <summary>Records the epochs that a starting node finds on disk.</summary>
     private void Tell(in TraceEvent entry, EpochState known) => Cast.Teach(
         entry.Node, known.Next is { Commit: not null } next ? next.FinalView : known.Current.FinalView, entry.At);
 }

@@ -1,12 +1,10 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// Certified is a block of which a child is known, or a QC if nodes finalize on those, and which the node itself has
-/// taken in. Of blocks that lie further back than the oracle remembers nothing is said.
-/// </remarks>
+/// <remarks>A block counts as certified if the node has incorporated it and a child is known (or a QC, if nodes
+/// finalize on QCs). Blocks older than the oracle's window are not checked.</remarks>
 internal sealed class ExecutionFollowsTheChain : Oracle
 {
-    /// <summary>Heights remembered at least: half a day of mainnet.</summary>
+    /// <summary>Minimum heights retained: half a day of mainnet.</summary>
     private const int Remembered = 1 << 16;
 
     private readonly Record?[] records;
@@ -72,7 +70,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         }
     }
 
-    /// <summary>A block's certificate is its child's.</summary>
+    /// <summary>A block's QC certifies its parent.</summary>
     private void Learn(Block block)
     {
         if (ReferenceEquals(block, last)) return;
@@ -112,15 +110,15 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         record.Complete(result);
     }
 
-    /// <summary>What one node has taken in and executed.</summary>
+    /// <summary>The blocks that one node has incorporated and executed.</summary>
     private sealed class Record
     {
         private BlockTable<Known> blocks = new();
         private Height segmentEnd;
         private bool isRestored;
 
-        /// <summary>Whether what the node executes next may build on a sealed result that it was given: one that is
-        /// rolled back gets it where even its oldest state is wrong.</summary>
+        /// <summary>Whether the node's next execution may build on a supplied sealed result: a rolled-back node gets
+        /// one if even its oldest state has diverged.</summary>
         public bool MayBeGiven { get; private set; }
 
         public Record(Block root)
@@ -129,7 +127,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             Complete(ExecutionResult.OfRoot(root));
         }
 
-        /// <summary>The node begins with a sealed result and the blocks from there to a head.</summary>
+        /// <summary>Bootstraps from a sealed result and the blocks from there to a head.</summary>
         public void Begin(Block head, Seal seal)
         {
             blocks = new BlockTable<Known>();
@@ -138,16 +136,16 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             segmentEnd = head.Height;
         }
 
-        /// <summary>Whether a block came with the snapshot that the node began with.</summary>
+        /// <summary>Whether a height is part of the node's bootstrap snapshot.</summary>
         public bool IsOfSegment(Height height) => height <= segmentEnd;
 
         public bool HasResult(ResultId id) => blocks.Any(known => known.Result == id);
 
-        /// <summary>The node has an earlier disk again, and may execute once more, with another result.</summary>
+        /// <summary>The node's disk was rolled back, so it may re-execute blocks with different results.</summary>
         /// <param name="isGiven">Whether it may have been given a result.</param>
         public void Restore(bool isGiven) => (isRestored, MayBeGiven) = (true, isGiven);
 
-        /// <summary>The node has another one's disk: it has taken in and executed what that one has.</summary>
+        /// <summary>The node cloned another's disk, including its blocks and results.</summary>
         public void Copy(Record other)
         {
             blocks = other.blocks.Copy();
@@ -160,7 +158,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             blocks.Keep(Remembered);
         }
 
-        /// <summary>Whether a block of this height, or its parent, may be out of memory.</summary>
+        /// <summary>Whether a block of this height, or its parent, may have been pruned.</summary>
         public bool HasForgotten(Height height) => blocks.KeptFrom != default && height <= blocks.KeptFrom;
 
         public Known? Find(Height height, BlockId id) => blocks.Find(height, id);
@@ -173,6 +171,6 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         }
     }
 
-    /// <summary>A block if the node has taken it in, and its result if the node has one.</summary>
+    /// <summary>A block, if the node has incorporated it, and its result, if any.</summary>
     private record struct Known((View View, BlockId ParentId)? Block, ResultId? Result);
 }

@@ -3,9 +3,9 @@ using FlowSim.HotStuff;
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// Held over restarts; who begins with a snapshot begins at its head, and a node with the disk of an earlier time goes
-/// on from there. It keeps eight bytes per height of the whole run, since a node may lag arbitrarily. Not owed when so
-/// much weight is faulty that two quorums may share no honest member: flow-go's nodes then stop.
+/// Holds across restarts; a node resumes from the head of its bootstrap snapshot or restored disk. Stores eight bytes
+/// per height of the whole run, since a node may lag arbitrarily. Not required when so much weight is faulty that two
+/// quorums may share no honest member: flow-go's nodes then stop.
 /// </remarks>
 internal sealed class Agreement(Cast cast) : Oracle(
     "All nodes finalize one chain, block by block without a gap.", cast)
@@ -59,9 +59,9 @@ internal sealed class Agreement(Cast cast) : Oracle(
 }
 
 /// <remarks>
-/// Judged at the first node that finalizes a height; <c>Agreement</c> says that all others finalize the same block. A
-/// certified child shows in the QC of some block that is known or, if nodes finalize on QCs, in any QC that was built.
-/// A descendant becomes final in the same step, right after its ancestors.
+/// Checked at the first node that finalizes a height; <c>Agreement</c> checks that all others finalize the same block.
+/// A child is certified by the QC in any known block or, if nodes finalize on QCs, by any assembled QC. A descendant is
+/// finalized in the same step, right after its ancestors.
 /// </remarks>
 internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
@@ -128,10 +128,10 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
 }
 
 /// <remarks>
-/// Four consecutive fit leaders finalize the first one's block when no timeout cuts in: two certified blocks, and two
-/// proposals to show it. Failed rounds lengthen the timeouts until that holds, and where delays are of the order of a
-/// timeout success stays a matter of chance; so finality is owed only after as many such runs of leaders as the timeout
-/// has steps, twice, and a few hundred more. Judged only where the longest timeout covers a whole view.
+/// Four consecutive healthy leaders finalize the first one's block unless a timeout intervenes: two certified blocks,
+/// and two proposals to prove it. Failed rounds lengthen the timeouts until that succeeds, but success stays random
+/// where delays are comparable to a timeout. So finality is required only after two such leader sequences per backoff
+/// step, plus a few hundred. Checked only if the maximum timeout covers a whole view.
 /// </remarks>
 internal sealed class FinalizationAdvances : Oracle
 {
@@ -190,7 +190,7 @@ internal sealed class FinalizationAdvances : Oracle
                 $"no block was finalized after view {finalized}");
     }
 
-    /// <summary>Whether four fit leaders in a row end with this view.</summary>
+    /// <summary>Whether this view and the three before have healthy leaders.</summary>
     private bool IsChance(View last, SimTime at)
     {
         if (last.Value < Cast.Root.View.Value + LeadersInARow) return false;
@@ -203,10 +203,8 @@ internal sealed class FinalizationAdvances : Oracle
     }
 }
 
-/// <remarks>
-/// The protocol's axiom for epochs (flow-go FinalizationSafetyThreshold, 1000 views). Counted from when
-/// the fit are a quorum, and owed while they lead most views: with fewer, a gap is long by chance alone.
-/// </remarks>
+/// <remarks>The protocol's assumption for epochs (flow-go FinalizationSafetyThreshold, 1000 views). Applies once the
+/// healthy nodes are a quorum, and so lead most views; with fewer, long gaps occur by chance.</remarks>
 internal sealed class FinalizationGap(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, finalization stays within the safety threshold of the highest view.", cast)
 {

@@ -7,11 +7,11 @@ using FlowSim.Sync;
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// Judged every few heights. A node that heard everything has a view's longest duration. One that was away has the time
-/// that synchronisation may take for what it lacks, and may stay behind by as many heights as synchronisation
-/// tolerates: a follower does not ask for less, and a participant's requests by identity are given up after some
-/// attempts. What is final at an ejected node promises nothing: it collects votes, but nobody takes its proposals, so
-/// that the others may lack the certificate. A node is held only to blocks whose epoch it knew when they became final.
+/// Checked every few heights. A node that missed no message gets one maximum view duration. A lagging node gets the
+/// time that sync may need for its missing blocks, and may stay behind by the sync tolerance: a follower does not
+/// request a smaller gap, and a participant abandons requests by id after some attempts. Finalization at an ejected
+/// node sets no deadline: it collects votes, but its proposals are rejected, so the others may lack the QC. A node is
+/// checked only for blocks whose epoch it knew when they were finalized.
 /// </remarks>
 internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
@@ -28,7 +28,7 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
 
     public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Finalized), typeof(Notice.Bootstrapped)];
 
-    /// <summary>How often a node that was away was held to a promise.</summary>
+    /// <summary>How often a lagging node was checked against a deadline.</summary>
     internal int JudgedAfterAbsence { get; private set; }
 
     public override void On(in TraceEvent entry)
@@ -90,7 +90,7 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
 
     private bool IsHeard(NodeId node) => calm.WasThere(node) || calm.WasAway(node);
 
-    /// <summary>The lowest final height among those who were away, or the highest promised if nobody was.</summary>
+    /// <summary>The lowest finalized height among lagging nodes, at most the latest height with a deadline.</summary>
     private ulong LeastOfAway()
     {
         ulong least = promised;
@@ -113,35 +113,33 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     }
 }
 
-/// <summary>Within which time of calm block synchronisation brings back who was away, from its own limits.</summary>
+/// <summary>An upper bound, from sync's limits, on a lagging node's catch-up time once the network is stable.</summary>
 /// <remarks>
-/// <para>The sum of: the longest view, until somebody tells of the head; as many polls as a request has attempts, in
-/// case peers that know nothing are asked; the attempts of one request, each of which may hit such peers; twice the
-/// time for the heights missed, fetched at the greatest rate and checked one by one while the chain grows on; and,
-/// where no quorum was there all the time, a scan and a round trip for every block above finality, which only requests
-/// by identity bring.</para>
-/// <para>The chain grows by one height per shortest view at most. Blocks above finality: no two certified views follow
-/// each other there, so each height costs a failed view of one timeout at least.</para>
-/// <para>Nothing is owed where checks take as long as the shortest view, or where answers to all who ask fill the
-/// uplinks for half a scan. Nor without a quorum all the time where voters are gone for ever and trouble outlasts the
-/// attempts of a request by identity: then nobody asks again for a block that the others wait for, and flow-go
-/// stalls.</para>
+/// <para>The sum of: the longest view, until a peer announces the head; one poll per request attempt, in case the
+/// polled peers lag too; the attempts of one request, each of which may hit such peers; twice the time to fetch the
+/// missed heights at the maximum rate and validate them one by one while the chain grows; and, if the quorum was ever
+/// lost, a scan and a round trip per unfinalized block, which only requests by id fetch.</para>
+/// <para>The chain grows by at most one height per shortest view. Unfinalized blocks have no two consecutive certified
+/// views, so each such height costs a failed view of at least one timeout.</para>
+/// <para>There is no bound if validation takes as long as the shortest view, or if responses fill the uplinks for half
+/// a scan. Nor is there one if the quorum was lost, voters crashed permanently and the faults outlast the retries of a
+/// request by id: no node then requests the awaited block again, and flow-go stalls.</para>
 /// </remarks>
-/// <param name="Fixed">What it takes whatever is missed.</param>
-/// <param name="PerHeight">What it takes for each height missed.</param>
-/// <param name="MostHeights">Heights that can be missed when calm begins.</param>
+/// <param name="Fixed">The time that is independent of the gap.</param>
+/// <param name="PerHeight">The time per missed height.</param>
+/// <param name="MostHeights">The largest possible gap when the network becomes stable.</param>
 internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong MostHeights)
 {
-    /// <summary>Within which time so many heights are caught up.</summary>
+    /// <summary>The time bound for catching up this many heights.</summary>
     public SimDuration Longest(ulong heights) =>
         Bounded(Fixed.Nanoseconds + (Int128)heights * PerHeight.Nanoseconds);
 
-    /// <summary>The bound of a run, or null where none is owed.</summary>
+    /// <summary>A run's bound; null if there is none.</summary>
     /// <param name="spec">The run.</param>
     /// <param name="calmFrom">When the last fault has ended.</param>
-    /// <param name="view">The longest that a view takes in calm.</param>
-    /// <param name="delay">The longest that a message takes in calm.</param>
-    /// <param name="isQuorumThere">Whether the chain goes on without those who were away.</param>
+    /// <param name="view">The maximum view duration in a stable network.</param>
+    /// <param name="delay">The maximum message delay in a stable network.</param>
+    /// <param name="isQuorumThere">Whether the chain stays live without the lagging nodes.</param>
     public static CatchUp? Of(
         RunSpec spec, SimTime calmFrom, SimDuration view, SimDuration delay, bool isQuorumThere)
     {
@@ -168,7 +166,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         ? config.MinViewDuration.Nanoseconds
         : long.Min(config.MinViewDuration.Nanoseconds, config.FallbackProposalDelay.Nanoseconds);
 
-    /// <summary>What one block takes to fetch at the greatest rate, and to check on average.</summary>
+    /// <summary>Time per block: fetching at the maximum rate, plus mean validation.</summary>
     private static Int128 PerBlock(SyncConfig sync, ProcessingSpec work)
     {
         int perScan = int.Min(sync.MaxRequests * sync.MaxSize, sync.QueueCeiling / sync.ScansPerPoll);
@@ -178,7 +176,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         return sync.ScanInterval.Nanoseconds / int.Max(1, perScan) + check / Quantiles.Bins;
     }
 
-    /// <summary>How long a node's answers of one scan take its uplink: its share of all, twice, and one more.</summary>
+    /// <summary>Uplink time for one scan's responses: twice the node's share of all requests, plus one.</summary>
     private static Int128 Answers(RunSpec spec, SyncConfig sync)
     {
         if (spec.Network.UplinkBitsPerSecond == 0) return 0;
@@ -201,7 +199,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         return first;
     }
 
-    /// <summary>Whether a node dies for good after it may have voted.</summary>
+    /// <summary>Whether a node crashes permanently after it may have voted.</summary>
     private static bool LosesVoters(RunSpec spec)
     {
         foreach (NodeFault fault in spec.NodeFaults)
@@ -215,7 +213,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
 
     private static SimTime Earlier(SimTime a, SimTime b) => a < b ? a : b;
 
-    /// <summary>A clock that goes back makes a node wait with its requests for as long.</summary>
+    /// <summary>A backward clock jump delays a node's requests by as much.</summary>
     private static Int128 Skew(RunSpec spec)
     {
         Int128 worst = 0;

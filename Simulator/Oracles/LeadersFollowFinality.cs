@@ -1,6 +1,6 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>Judged at each node that builds or incorporates a block, in runs with a leader rule. flow-go's leaders
+/// <remarks>Checked at each node that builds or incorporates a block, in runs with a leader rule. flow-go's leaders
 /// depend on no block.</remarks>
 internal sealed class LeadersFollowFinality(Cast cast) : Oracle(
     "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.", cast)

@@ -3,11 +3,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <summary>All oracles: what a run must never contradict, whatever the scenario.</summary>
-/// <remarks>
-/// Each is phrased so that every correct run passes; where the protocol's own statement holds only under conditions,
-/// the oracle knows them from the spec. They watch and change nothing: a run has one digest with them and without.
-/// </remarks>
+/// <summary>All oracles: the invariants of every run, in any scenario.</summary>
+/// <remarks>Every correct run passes them; where a protocol guarantee is conditional, the oracle derives the conditions
+/// from the spec. They only observe: a run has the same digest with and without them.</remarks>
 public static class OracleCatalogue
 {
     private static readonly Func<Watch, Oracle>[] OfConsensus =
@@ -60,17 +58,16 @@ public static class OracleCatalogue
         watch => new MaximumVersionHolds(watch.Cast),
     ];
 
-    /// <summary>The probes to pass beside a run's other observers.</summary>
+    /// <summary>The probes to add to a run's observers.</summary>
     public static IReadOnlyList<IProbe> All(RunSpec spec) => [Watching(spec, Of(spec))];
 
-    /// <summary>The names of the oracles that judge a run, each with what is true of every correct run.</summary>
+    /// <summary>The name and invariant of each oracle that checks a run.</summary>
     public static IReadOnlyList<(string Name, string Meaning)> Explain(RunSpec spec)
     {
         var watch = Watch.Of(spec);
         return [.. Of(spec).Select(make => make(watch)).Select(oracle => (oracle.Name, oracle.Meaning))];
     }
 
-    /// <summary>The oracles that judge a run.</summary>
     internal static IEnumerable<Func<Watch, Oracle>> Of(RunSpec spec) =>
     [
         .. OfConsensus, .. spec.Protocol is null ? [] : OfProtocol, .. spec.Pipeline is null ? [] : OfPipeline,
@@ -78,15 +75,15 @@ public static class OracleCatalogue
 
     /// <summary>Watches a run with some oracles.</summary>
     /// <param name="spec">The run.</param>
-    /// <param name="oracles">Makes them.</param>
-    /// <param name="isWanted">Picks some of them; null for all.</param>
+    /// <param name="oracles">The oracles' factories.</param>
+    /// <param name="isWanted">A filter; null for all.</param>
     internal static OracleDispatcher Watching(
         RunSpec spec, IEnumerable<Func<Watch, Oracle>> oracles, Predicate<Oracle>? isWanted = null)
     {
         var watch = Watch.Of(spec);
         Oracle[] made = [.. oracles.Select(make => make(watch)).Where(oracle => isWanted?.Invoke(oracle) != false)];
 
-        // The oracles look blocks up, and ask who is left, so these come first.
+        // The oracles depend on these trackers of blocks and nodes, so they run first.
         Watcher[] first =
         [
             .. spec.HasOneSetting ? (Watcher[])[] : [new ParameterRegister(watch.Cast)],
@@ -108,18 +105,16 @@ public static class OracleCatalogue
     }
 }
 
-/// <summary>A check that every correct run passes. It ends the run that does not.</summary>
-/// <param name="meaning">What is true of every correct run, in one sentence.</param>
-/// <param name="cast">Who is who in the run.</param>
+/// <summary>An invariant check: every correct run passes, and a violation aborts the run.</summary>
+/// <param name="meaning">The invariant, in one sentence.</param>
+/// <param name="cast">The run's node registry.</param>
 public abstract class Oracle(string meaning, Cast cast) : Watcher(cast)
 {
-    /// <summary>What users call it: the name of its type in lower case, so that no two oracles share one.</summary>
+    /// <summary>The user-facing name: the type name in kebab case, so it is unique.</summary>
     public string Name => NameOf(GetType());
 
-    /// <summary>What is true of every correct run.</summary>
     public string Meaning => meaning;
 
-    /// <summary>The name of an oracle of a type.</summary>
     internal static string NameOf(Type type)
     {
         var name = new StringBuilder();
@@ -144,23 +139,23 @@ public abstract class Oracle(string meaning, Cast cast) : Watcher(cast)
     };
 }
 
-/// <summary>Hears of a run what it asks for.</summary>
-/// <param name="cast">Who is who in the run.</param>
+/// <summary>An observer of selected kinds of notice.</summary>
+/// <param name="cast">The run's node registry.</param>
 public abstract class Watcher(Cast cast)
 {
-    /// <summary>The kinds of notice that it hears.</summary>
+    /// <summary>The notice types that it subscribes to.</summary>
     public abstract IReadOnlyList<Type> Hears { get; }
 
-    /// <summary>Whether it also listens to nodes that may lie.</summary>
+    /// <summary>Whether it also receives notices from faulty nodes.</summary>
     public virtual bool HearsLiars => false;
 
-    /// <summary>Whether it wants to hear of a block or view again from each node that comes to it.</summary>
+    /// <summary>Whether it needs a block or view from every node, not only the first.</summary>
     public virtual bool HearsRepeats => true;
 
     protected Cast Cast => cast;
 
-    /// <summary>Hears one of its notices.</summary>
-    /// <exception cref="InvariantViolation">An oracle's statement is false.</exception>
+    /// <summary>Handles a subscribed notice.</summary>
+    /// <exception cref="InvariantViolation">An invariant is violated.</exception>
     public abstract void On(in TraceEvent entry);
 
     /// <inheritdoc cref="On"/>
@@ -169,7 +164,7 @@ public abstract class Watcher(Cast cast)
     }
 }
 
-/// <summary>Hands each notice to the oracles that it concerns, so that watching stays cheap.</summary>
+/// <summary>Routes each notice only to its subscribers, so that checking stays cheap.</summary>
 public sealed class OracleDispatcher : IProbe
 {
     private const int Heights = 4;
@@ -206,7 +201,7 @@ public sealed class OracleDispatcher : IProbe
         foreach (Watcher watcher in watchers) watcher.End(at);
     }
 
-    /// <summary>Whether another node was there before: at this block, or at this view or a higher one.</summary>
+    /// <summary>Whether another node already reported this block, or reached at least this view.</summary>
     private bool IsRepeat(Notice notice) => notice switch
     {
         Notice.Incorporated { Block: var block } => IsSame(incorporated, block),

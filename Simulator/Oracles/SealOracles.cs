@@ -3,14 +3,14 @@ using FlowSim.Pipeline;
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// A seal is earned when enough execution nodes of the sealed block's epoch have come to its result and, for every
-/// chunk, enough of those verifiers have approved it whom the block assigns that incorporates the result. Validators
-/// check neither, so only honest proposers owe it, and emergency seals do not. What nodes that lost their disk came to
-/// counts too. Blocks are judged when the first node takes them in.
+/// A seal is justified when enough execution nodes of the sealed block's epoch produced its result, and each chunk has
+/// enough approvals from the verifiers assigned by the incorporating block. Validation checks neither, so this applies
+/// only to honest proposers, and not to emergency seals. Results from nodes that lost their disk count too. Blocks are
+/// checked when first incorporated.
 /// </remarks>
 internal sealed class SealsAreEarned : Oracle
 {
-    /// <summary>The result of a block is incorporated above it, and sealed above a child of that.</summary>
+    /// <summary>A block's result is incorporated in a descendant, and sealed at least two blocks later.</summary>
     private const ulong LeastDistance = 3;
 
     private readonly HeightQueue<BlockId> blocksByHeight = new();
@@ -83,8 +83,8 @@ internal sealed class SealsAreEarned : Oracle
         }
     }
 
-    /// <summary>Whether a block leads down to the newest final one. On a fork that was given up, a leader that stood
-    /// still can propose seals of which the merits are forgotten.</summary>
+    /// <summary>Whether a block extends the latest finalized one. On an orphaned fork, a stalled leader can propose
+    /// seals whose receipts and approvals are already pruned.</summary>
     private bool IsOnFinal(Block? tip)
     {
         while (tip?.Height > final.Height) tip = blocks.Find(tip.ParentId.Value);
@@ -127,8 +127,8 @@ internal sealed class SealsAreEarned : Oracle
         }
     }
 
-    /// <summary>The lowest block up to a tip with a receipt for a result. The tip leads down to the final block.
-    /// </summary>
+    /// <summary>The lowest block up to a tip with a receipt for a result. The tip must extend the finalized
+    /// block.</summary>
     private Block? FirstWith(ResultId result, Block tip)
     {
         if (merits.Find(result.Value)?.FinalIn is { } finalIn) return finalIn;
@@ -145,7 +145,7 @@ internal sealed class SealsAreEarned : Oracle
     private static ReadOnlySpan<ExecutionReceipt> ReceiptsOf(Block block) =>
         ((block.Payload as Payload.Main)?.Receipts).Items();
 
-    /// <summary>What lies below the highest final seal nobody may refer to.</summary>
+    /// <summary>Nothing may refer to heights below the highest finalized seal.</summary>
     private void Prune(Block block)
     {
         final = block;
@@ -156,7 +156,7 @@ internal sealed class SealsAreEarned : Oracle
         while (meritsByHeight.TryTakeBelow(lastSealed, out ResultId id)) merits.Remove(id.Value);
     }
 
-    /// <summary>Who stands behind a result.</summary>
+    /// <summary>A result's executors and approvals.</summary>
     private sealed class Merits
     {
         public List<NodeId> Executors { get; } = new(8);
@@ -207,9 +207,9 @@ internal sealed class SealedBelowFinal : Oracle
 }
 
 /// <remarks>
-/// Evidence from before a spork does not count; nor does evidence that operators removed.
-/// Seals that liars put into blocks are exempt, and emergency seals: nobody need have verified those. It keeps some
-/// bytes per height of the whole run, since a node may lag arbitrarily.
+/// Evidence from before a spork, or removed by operators, does not count. Seals from Byzantine proposers and emergency
+/// seals are exempt: they may be unverified. Stores a few bytes per height of the whole run, since a node may lag
+/// arbitrarily.
 /// </remarks>
 internal sealed class NoConflictingSeals(Cast cast) : Oracle(
     "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)

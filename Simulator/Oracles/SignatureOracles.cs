@@ -4,9 +4,8 @@ using FlowSim.HotStuff;
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// The QC of the root, or of the block that a node begins with, is trusted as given. A TC's newest QC is at least as
-/// new as any signer's and not newer than its view. Since a signer is one bit, equal weight also shows that no vote was
-/// counted twice.
+/// The QC of the root, or of a node's bootstrap block, is trusted. A TC's newest QC is at least as new as any signer's
+/// and not newer than its view. Since a signer is one bit, equal weight also shows that no vote was counted twice.
 /// </remarks>
 internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     "The signers of a certificate are members of its view's committee and have the weight of a quorum.", cast)
@@ -82,7 +81,7 @@ internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     private Committee CommitteeOf(in TraceEvent entry, View view) => Cast.CommitteeAt(view)
         ?? throw Broken(entry, view, "there is a certificate", "no committed epoch contains this view");
 
-    /// <summary>The weight of the members among the signers; a signer who is none has none.</summary>
+    /// <summary>The signers' total weight; non-members count as zero.</summary>
     private static ulong WeightOf(SignerSet signers, Committee committee, out int beaconKeys)
     {
         ulong weight = 0;
@@ -103,10 +102,8 @@ internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// Held over restarts. A node may give up on the view in which it voted. Whoever times out repeatedly on one view
-/// repeats one timeout object, its tick counting up (flow-go safetyrules/safety_rules.go).
-/// </remarks>
+/// <remarks>Holds across restarts. A node may time out in a view in which it voted. Repeated timeouts in one view
+/// resend one timeout object with an increasing tick (flow-go safetyrules/safety_rules.go).</remarks>
 internal sealed class NoContradiction(Cast cast) : Oracle(
     "A node votes or proposes at most once per view, in increasing views, and never after timing out in it.", cast)
 {

@@ -3,11 +3,11 @@ using FlowSim.HotStuff;
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// So a failed view lasts at least its timeout at whoever starts the failure. That a good view lasts between the time
-/// its work takes and the controller's maximum is no rule for a single node, which may enter late and leave at once;
-/// <c>PublicationTimes</c> binds the leaders instead. A paused node may be late, and one outside the view's committee
-/// does not give up, nor one that has not heard of the view's epoch. If it hears of it after the timer expired, it
-/// times out when the timer next fires, within one rebroadcast interval.
+/// So a failed view lasts at least the timeout of the first node that times out. A successful view's duration (between
+/// its processing time and the controller's maximum) is not checked per node, as a node may enter late and leave at
+/// once; <c>PublicationTimes</c> checks the leaders instead. A paused node may be late. A node does not time out if it
+/// is outside the view's committee or does not know its epoch. If it learns the epoch after the timer expired, it times
+/// out at the next firing, within one rebroadcast interval.
 /// </remarks>
 internal sealed class TimeoutsAreDue : Oracle
 {
@@ -78,10 +78,10 @@ internal sealed class TimeoutsAreDue : Oracle
 }
 
 /// <remarks>
-/// Rounds are counted here from the notices: a TC adds one up to saturation, a QC takes one off, a restart forgets all.
-/// The rule from rounds to time is the pacemaker's own, which answers as flow-go does in the recorded answers.
-/// A user's rule is asked through an instance of the oracle's, except at a node whose clock the oracle cannot know, or
-/// whose rule changes with a protocol version: there only the limits are checked.
+/// Failed rounds are recounted from the notices: a TC adds one up to saturation, a QC subtracts one, a restart resets.
+/// The timeout formula is the pacemaker's own, which matches flow-go's recorded outputs. The oracle runs its own
+/// instance of a user's rule; it checks only the limits at a node whose clock it cannot know, or whose rule changes
+/// with a protocol version.
 /// </remarks>
 internal sealed class TimeoutsFollowFailures : Oracle
 {

@@ -1,7 +1,7 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>Rules that activate at a timestamp rest on both halves: no chain returns to the old rules, and all nodes
-/// execute and verify a block by one timestamp.</remarks>
+/// <remarks>Activation by timestamp needs both properties: no chain returns to the old rules, and all nodes execute and
+/// verify a block with the same timestamp.</remarks>
 internal sealed class TimestampsRise(Cast cast, KnownBlocks blocks) : Oracle(
     "Where blocks have timestamps, each is 1 ms to 90 s after its parent's, and a result has that of its block.", cast)
 {

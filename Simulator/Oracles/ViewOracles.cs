@@ -1,9 +1,9 @@
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// A node that fell behind finalizes, in one step, just before the same block's QC lifts its view; so the comparison
-/// with finality is made when it enters a view or acts, not when it finalizes. The lock is the newest QC under a block
-/// for which it voted or which it proposed. Held over restarts.
+/// A lagging node finalizes just before the same block's QC advances its view, in one step; so the view is compared
+/// with finality when the node enters a view or acts, not when it finalizes. The lock is the newest QC in a block that
+/// it voted for or proposed. Holds across restarts.
 /// </remarks>
 internal sealed class ViewsOnlyRise : Oracle
 {
@@ -85,11 +85,10 @@ internal sealed class ViewsOnlyRise : Oracle
 }
 
 /// <remarks>
-/// Evidence for view v is the QC of v − 1 and no TC, or the TC of v − 1 with an older QC that is not older than the
-/// TC's newest. A node rejects what is of an epoch that it has not heard of; software that cannot tell a block's
-/// protocol state rejects the block and ends. A vote carries none itself: it is for a block that the node has taken in.
-/// Under a leader rule two forks may have two honest leaders in one view, and images with different rules reject each
-/// other's leaders.
+/// View v is justified by the QC of v − 1 and no TC, or by the TC of v − 1 with an earlier QC at least as new as the
+/// TC's newest. A vote carries no certificate: it is for an incorporated block. Allowed rejections: messages of an
+/// unknown epoch, and blocks whose protocol state the software does not support (the node exits). Under a leader rule,
+/// two forks may have two honest leaders in one view, and images with different rules reject each other's leaders.
 /// </remarks>
 internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
     "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)
@@ -160,9 +159,8 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
     }
 }
 
-/// <remarks>
-/// With less than a quorum of fit nodes nothing is owed: then flow-go too stalls in one view and repeats itself.
-/// </remarks>
+/// <remarks>Not required without a quorum of healthy nodes: flow-go then also stalls in one view, rebroadcasting its
+/// timeouts.</remarks>
 internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, views advance by a QC or by a TC.", cast)
 {
@@ -193,7 +191,7 @@ internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
     }
 }
 
-/// <remarks>A restart forgets the votes and timeout objects, so the same certificate may come about again.</remarks>
+/// <remarks>A restart loses votes and timeout objects, so the same certificate may be built again.</remarks>
 internal sealed class OncePerView : Oracle
 {
     private const int FewEnoughToKeep = 64;
@@ -252,9 +250,9 @@ internal sealed class OncePerView : Oracle
 }
 
 /// <remarks>
-/// The first part is owed while two quorums share an honest member. A leader is held to the second over restarts too;
-/// what it publishes is what it built. <c>OneContentPerBlock</c> says whether it leads the view. Certificates are seen
-/// where they are assembled, built upon, or reported.
+/// Unique certification is required only while any two quorums share an honest member. Proposing once holds across
+/// restarts, and a leader must publish what it built. <c>OneContentPerBlock</c> checks that it leads the view.
+/// Certificates are observed when assembled, built upon or reported.
 /// </remarks>
 internal sealed class OneBlockPerView(Cast cast) : Oracle(
     "At most one block of a view is certified, and an honest leader proposes once in a view.", cast)
