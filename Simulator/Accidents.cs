@@ -3,23 +3,23 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Takes nodes down now and then, each by itself.</summary>
-/// <remarks>The time until a node's next accident is a draw by its own key and count, so neither other nodes nor what
-/// happens in the run change it. Where nodes have operators, those start it again; elsewhere it starts by itself.
-/// </remarks>
+/// <summary>Injects random crashes and outages, independently per node.</summary>
+/// <remarks>The time to a node's next failure is drawn by its key and failure count, so neither other nodes nor the
+/// course of the run change it. Operators, if any, restart the node; otherwise it restarts automatically.</remarks>
 /// <param name="nodes">The population.</param>
-/// <param name="luck">The draws of the run.</param>
+/// <param name="luck">The run's randomness.</param>
 /// <param name="operations">The operators; null where there are none.</param>
-/// <param name="give">Takes an order for a node, and when it is due.</param>
+/// <param name="give">Schedules an order for a node.</param>
 internal sealed class Accidents(
     IReadOnlyList<NodeSpec> nodes, Luck luck, Operations? operations, Action<SimTime, int, Order> give)
 {
     private readonly ulong[] keys = NodeSpec.Keys(nodes);
 
-    /// <summary>The run begins. Outages and crashes are drawn apart, so that a node may have both.</summary>
-    /// <param name="outages">Who is down for a while then; null for nobody.</param>
-    /// <param name="crashes">Whose operators take as long as for any restart.</param>
-    /// <param name="isSpared">Whether a crash in a role at a time is left out; it moves none of the others.</param>
+    /// <summary>Schedules the first failures. Outages and crashes are drawn separately, so a node may have
+    /// both.</summary>
+    /// <param name="outages">Fixed-length outages; null for none.</param>
+    /// <param name="crashes">Crash rates; operators take their usual restart time.</param>
+    /// <param name="isSpared">Whether to skip a role's crash at a time; other crashes do not move.</param>
     public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
     {
         foreach (CrashRate rate in crashes)
@@ -34,10 +34,10 @@ internal sealed class Accidents(
         foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, 0);
     }
 
-    /// <param name="kind">What happens.</param>
-    /// <param name="last">When the node's last one was over, or the start of the run.</param>
+    /// <param name="kind">The kind of failure.</param>
+    /// <param name="last">When the node's previous failure ended, or the start of the run.</param>
     /// <param name="node">The node.</param>
-    /// <param name="count">How many it had before.</param>
+    /// <param name="count">The number of its earlier failures.</param>
     private void Await(Kind kind, SimTime last, int node, ulong count)
     {
         SimTime at = kind.Times.Next(luck, keys[node], last, count);
@@ -57,9 +57,9 @@ internal sealed class Accidents(
         }));
     }
 
-    /// <summary>What happens to nodes by accident.</summary>
+    /// <summary>A kind of random failure.</summary>
     /// <param name="Times">When it happens.</param>
-    /// <param name="Lasting">How long it is down; null for as long as a restart takes.</param>
-    /// <param name="IsLeftOut">Whether one that is due at a time does not happen.</param>
+    /// <param name="Lasting">The downtime; null for the duration of a restart.</param>
+    /// <param name="IsLeftOut">Whether to skip a failure due at a time.</param>
     private sealed record Kind(EventTimes Times, SimDuration? Lasting, Predicate<SimTime>? IsLeftOut = null);
 }

@@ -4,13 +4,14 @@ using FlowSim.HotStuff;
 
 namespace FlowSim;
 
-/// <summary>The timers of all nodes on the agenda.</summary>
-/// <remarks>For a timer, an event's sender is its generation and its payload its name, none for the view's.</remarks>
+/// <summary>Schedules all nodes' timers on the event queue.</summary>
+/// <remarks>In a timer event, the sender field holds the generation and the payload the kind (null for the view
+/// timer).</remarks>
 internal sealed class Alarms(Agenda agenda, int nodes)
 {
     private readonly Timers timers = new(nodes * TimerNames.Count);
 
-    /// <summary>Forgets what a node waits for, as a crash does.</summary>
+    /// <summary>Cancels a node's timers, as in a crash.</summary>
     public void Clear(int node)
     {
         for (int kind = 0; kind < TimerNames.Count; kind++) timers.Clear(kind * nodes + node);
@@ -23,10 +24,10 @@ internal sealed class Alarms(Agenda agenda, int nodes)
         if (timers.Set(slot, at)) Queue(node, kind, slot);
     }
 
-    /// <summary>Whether an entry that came up is a timer that expires now, and not a sleeper or a stale one.</summary>
+    /// <summary>Whether a dequeued entry is a timer that expires now, and is neither early nor stale.</summary>
     /// <param name="due">The entry.</param>
-    /// <param name="now">When it came up.</param>
-    /// <param name="input">What its node is told.</param>
+    /// <param name="now">When it was dequeued.</param>
+    /// <param name="input">The input for its node.</param>
     public bool Fires(in Event due, SimTime now, out InputKind input)
     {
         TimerKind kind = due.Payload is TimerKind named ? named : TimerKind.View;
@@ -57,23 +58,21 @@ internal sealed class Alarms(Agenda agenda, int nodes)
         node, timers.GenerationOf(slot), kind == TimerKind.View ? null : TimerNames.Of(kind));
 }
 
-/// <summary>One lazy timer per node and kind; a slot numbers both.</summary>
-/// <remarks>
-/// A node re-arms its view timer every view. Only its deadline moves; the queue holds one entry per slot, which goes
-/// back to sleep if it wakes before the deadline. An entry that a nearer deadline has overtaken is recognised as stale.
-/// </remarks>
+/// <summary>One lazy timer per slot (node and kind).</summary>
+/// <remarks>A node re-arms its view timer every view. Only the deadline moves; the queue holds one entry per slot,
+/// which is requeued if it is dequeued early. An entry superseded by an earlier deadline is stale.</remarks>
 internal sealed class Timers(int slots)
 {
-    /// <summary>What an entry in the queue is when it comes up.</summary>
+    /// <summary>The state of a dequeued entry.</summary>
     public enum EntryState
     {
         /// <summary>The timer expires now.</summary>
         Due,
 
-        /// <summary>The deadline has moved on; the entry goes back to sleep.</summary>
+        /// <summary>The deadline was postponed; the entry is requeued.</summary>
         Early,
 
-        /// <summary>Another entry stands for the timer.</summary>
+        /// <summary>Superseded by another entry.</summary>
         Stale,
     }
 
@@ -85,7 +84,7 @@ internal sealed class Timers(int slots)
 
     public int GenerationOf(int slot) => generation[slot];
 
-    /// <summary>Forgets a deadline, as a crash does.</summary>
+    /// <summary>Cancels a timer, as in a crash.</summary>
     public void Clear(int slot)
     {
         deadline[slot] = SimTime.Never;
@@ -103,7 +102,7 @@ internal sealed class Timers(int slots)
         return true;
     }
 
-    /// <summary>Judges an entry that came up.</summary>
+    /// <summary>Classifies a dequeued entry.</summary>
     public EntryState Wake(int slot, int entryGeneration, SimTime now)
     {
         if (entryGeneration != generation[slot]) return EntryState.Stale;
@@ -126,7 +125,7 @@ internal sealed class Timers(int slots)
     }
 }
 
-/// <summary>What each node takes the time to be.</summary>
+/// <summary>The nodes' local clocks, as offsets from true time.</summary>
 public sealed class Clocks(IReadOnlyList<NodeFault> faults)
 {
     private readonly (NodeFault Fault, SimDuration Offset)[] skews =

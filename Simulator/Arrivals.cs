@@ -4,14 +4,14 @@ using FlowSim.Specs;
 
 namespace FlowSim;
 
-/// <summary>Puts clients' calls on the agenda, one after the other.</summary>
-/// <remarks>A call's time, node and content are draws named by its number, so that two sets meet the same clients.
-/// </remarks>
+/// <summary>The workload generator: schedules client calls one at a time.</summary>
+/// <remarks>A call's time, node and content are drawn by its number, so two parameter sets get the same
+/// workload.</remarks>
 internal sealed class Arrivals
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Size and computation limit of a transaction of the service account: a client's by default.</summary>
+    /// <summary>Size and computation limit of a service-account transaction: the client defaults.</summary>
     private const long GovernanceBytes = 1_000;
     private const long GovernanceGas = 1_000;
 
@@ -70,14 +70,14 @@ internal sealed class Arrivals
         agenda.Push(at, EventClass.Call, node, node, call);
     }
 
-    /// <summary>A call has come; the newest one brings the next.</summary>
+    /// <summary>A call has arrived; the newest one schedules the next.</summary>
     public void Came(ClientCall call)
     {
         if (ReferenceEquals(call, newest)) Next();
     }
 
-    /// <summary>A call has met a node that is down: a client waits for its node, the service account tries the next.
-    /// </summary>
+    /// <summary>A call reached an offline node: a client waits for it, the service account tries the next
+    /// node.</summary>
     public void IsDown(SimTime now, int node, ClientCall call)
     {
         if (call.Contract is null)
@@ -90,7 +90,7 @@ internal sealed class Arrivals
         agenda.Push(now + Patience, EventClass.Call, next, next, call);
     }
 
-    /// <summary>A node has started: clients that still wait for it call again.</summary>
+    /// <summary>A node has started: its waiting clients retry.</summary>
     public void IsBack(SimTime now, int node)
     {
         for (int left = waiting.Count; left > 0; left--)
@@ -102,8 +102,8 @@ internal sealed class Arrivals
         }
     }
 
-    /// <summary>The service account repeats what it has sent of an upgrade's announcement, at the same intervals.
-    /// </summary>
+    /// <summary>The service account resends an upgrade's announcement transactions, at the original
+    /// intervals.</summary>
     public void AnnounceAgain(SimTime now)
     {
         GovernanceAct[] sent = [.. governance.Where(act => act.At < now && act.Call is ContractCall.SetFreezePeriod
@@ -112,7 +112,7 @@ internal sealed class Arrivals
         Govern([.. sent.Select(act => act with { At = now + (act.At - sent.Min(first => first.At)) })]);
     }
 
-    /// <summary>The service account's transactions, each to some access node.</summary>
+    /// <summary>Sends each service-account transaction to a random access node.</summary>
     private void Govern(IReadOnlyList<GovernanceAct> acts)
     {
         foreach (GovernanceAct act in acts)

@@ -10,7 +10,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Makes the core that a node runs, from its disk.</summary>
+/// <summary>Builds a node's core from its disk.</summary>
 internal sealed class Boot
 {
     private readonly RunSpec spec;
@@ -58,13 +58,13 @@ internal sealed class Boot
     /// <summary>The members of each cluster, epoch by epoch; none without a pipeline.</summary>
     public IReadOnlyList<IReadOnlyList<NodeId>> Clusters => engines?.Clusters ?? [];
 
-    /// <summary>Which image is where; null in worlds without any.</summary>
+    /// <summary>Each node's image; null in runs without images.</summary>
     public Installations? Installations { get; }
 
-    /// <summary>A spork: whatever nodes have left, they begin at one root.</summary>
-    /// <param name="fleet">The nodes, none of them up.</param>
+    /// <summary>Performs a spork: all nodes restart from one new root.</summary>
+    /// <param name="fleet">The nodes, all down.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
-    /// <returns>The node whose chain the root goes on from, and the root.</returns>
+    /// <returns>The node whose chain the root extends, and the root.</returns>
     public (int Node, Block Root) BeginAnew(Fleet fleet, SimTime begins)
     {
         NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(fleet.DiskOf)];
@@ -90,20 +90,20 @@ internal sealed class Boot
                 BeginAtRoot(node, disks[node]);
         }
 
-        // A backup that is refused later is replaced by the root, so that must not be forgotten.
+        // The root replaces a backup that is refused later, so the archive must retain it.
         if (spec.Upgrade.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
             _ = new Ledger(archive, snapshot.Head.Height);
         return (highest, snapshot.Head);
     }
 
-    /// <summary>A node whose backup is of before the spork takes the spork's root instead.</summary>
+    /// <summary>A node with a pre-spork backup bootstraps from the spork's root instead.</summary>
     public void BeginAtRoot(int node, Fleet fleet)
     {
         fleet.Wipe(node);
         BeginAtRoot(node, fleet.DiskOf(node));
     }
 
-    /// <summary>The spork's root takes the place of what is on a disk.</summary>
+    /// <summary>Replaces a disk's content by the spork's root.</summary>
     private void BeginAtRoot(int node, NodeDisk disk)
     {
         disk.Chain?.Discard();
@@ -112,16 +112,16 @@ internal sealed class Boot
         disk.Schema = 0;
     }
 
-    /// <summary>The root that a node's next process begins at; null when it goes on from its disk.</summary>
+    /// <summary>The root that a node's next process bootstraps from; null if it resumes from disk.</summary>
     public Block? RootOf(int node, DiskLoss lost) =>
         spork is { } born && (born.IsDue(node) || (lost == DiskLoss.Everything && joining?.IsLater(node) != true))
             ? born.Snapshot.Head
             : null;
 
-    /// <summary>A node that starts; one that joins later asks for a snapshot first.</summary>
+    /// <summary>Builds a starting node's core; a joining node first requests a snapshot.</summary>
     /// <param name="node">Index into the population.</param>
-    /// <param name="disk">What the node has; empty before its first start.</param>
-    /// <param name="lost">What is missing from that by now.</param>
+    /// <param name="disk">The node's disk; empty before its first start.</param>
+    /// <param name="lost">What the disk has lost.</param>
     public ICore Core(int node, NodeDisk disk, DiskLoss lost)
     {
         if (disk.Written is null && RootOf(node, lost) is not null) BeginAtRoot(node, disk);
@@ -179,12 +179,12 @@ internal sealed class Boot
     private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,
         ledger, peers.Of(node, identities[node], ledger, epochs), isFirst ? Elapsed(config, node) : SimDuration.Zero);
 
-    /// <summary>Before the run nodes started at any time, so their timers are at any place between two polls.</summary>
+    /// <summary>Nodes started at arbitrary times before the run, so their poll timers have random phases.</summary>
     private SimDuration Elapsed(SyncConfig config, int node) =>
         new(Luck.Below(elapsed.Draw(keys[node]), config.PollInterval.Nanoseconds));
 
-    /// <summary>How many ledgers begin at the root: of all that do not join later, and of those that go back to it.
-    /// </summary>
+    /// <summary>How many ledgers begin at the root: those of the initial nodes, and of nodes that restart with a wiped
+    /// disk.</summary>
     private int Readers()
     {
         int readers = 0;
@@ -200,14 +200,13 @@ internal sealed class Boot
     }
 }
 
-/// <summary>Whom each node asks for blocks: the committee of its last final block.</summary>
+/// <summary>Each node's sync peers: the committee of its latest finalized block.</summary>
 /// <remarks>A table per committee, the same for all nodes of a run.</remarks>
 internal sealed class SyncPeers(Luck luck, ulong[] keys)
 {
     private readonly Luck.Purpose draws = luck.For("peers to synchronise with");
     private readonly Dictionary<Committee, PeerTable> tables = [];
 
-    /// <summary>The peers of a node.</summary>
     public Peers Of(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
         new(draws.About(keys[node]), () => TableOf(Current(ledger, epochs)), identity);
 
@@ -225,7 +224,7 @@ internal sealed class SyncPeers(Luck luck, ulong[] keys)
     }
 }
 
-/// <summary>The nodes of a run that are no members of its first epoch, and what they know before they join.</summary>
+/// <summary>The nodes that join after the first epoch, and their bootstrap configuration.</summary>
 internal sealed class JoiningNodes
 {
     private readonly RunSpec spec;
@@ -245,7 +244,7 @@ internal sealed class JoiningNodes
     /// <summary>Whether a node joins after the run has begun.</summary>
     public bool IsLater(int node) => spec.Nodes[node].FirstEpoch > 0;
 
-    /// <summary>What a node knows before it has a snapshot: some access nodes by name, as an operator does.</summary>
+    /// <summary>A joining node's configuration: like an operator, it knows only some access nodes.</summary>
     public JoinStart Of(int node, NodeId identity, Func<Snapshot, ICore> born) => new(identity,
         spec.Nodes[node].FirstEpoch, protocol.Joining,
         attempt => servers[(int)Luck.Below(draws.Draw(keys[node], attempt), servers.Count)], born);

@@ -3,10 +3,10 @@ using FlowSim.Network;
 
 namespace FlowSim;
 
-/// <summary>Timeout objects that went to many, and for whom each is still to be looked at.</summary>
-/// <remarks>When a copy arrives follows from its object, so it is found out for whoever has to know.</remarks>
+/// <summary>A log of broadcast timeout objects, with each one's pending receivers.</summary>
+/// <remarks>A copy's arrival time follows from its object, so it is computed on demand.</remarks>
 /// <param name="nodes">How many nodes the run has.</param>
-/// <param name="longest">No copy takes longer once it has left.</param>
+/// <param name="longest">The maximum latency of a copy after sending.</param>
 internal sealed class Broadcasts(int nodes, SimDuration longest)
 {
     private readonly int words = (nodes + 63) / 64;
@@ -16,7 +16,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
     private int[]? audience;
     private int count;
 
-    /// <summary>The number of the oldest that is kept.</summary>
+    /// <summary>The number of the oldest retained object.</summary>
     public long First { get; private set; }
 
     /// <summary>The number of the next one.</summary>
@@ -24,10 +24,9 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
 
     public bool IsFull => count == log.Length;
 
-    /// <summary>An object by its number.</summary>
     public Message.Timeout this[long number] => log[(int)(number - First)].Message;
 
-    /// <summary>Keeps one more; nobody has to look at it yet.</summary>
+    /// <summary>Appends an object, with no pending receivers yet.</summary>
     public void Add(in Broadcast broadcast)
     {
         if (!ReferenceEquals(audience, broadcast.Audience))
@@ -39,14 +38,14 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         log[count++] = broadcast;
     }
 
-    /// <summary>A node will have to look at the newest one, or be counted among those it came to.</summary>
+    /// <summary>Marks the newest object as pending for a node: it will be read, or counted as delivered.</summary>
     public void Open(int node) => open[(count - 1) * words + (node >> 6)] |= 1UL << (node & 63);
 
-    /// <summary>Takes out a node's copy.</summary>
-    /// <param name="number">Of which object.</param>
+    /// <summary>Removes a node's pending copy.</summary>
+    /// <param name="number">The object's number.</param>
     /// <param name="node">The node.</param>
     /// <param name="copy">The copy.</param>
-    /// <returns>False if it has none, or has looked at it.</returns>
+    /// <returns>False if no copy is pending.</returns>
     public bool TryTake(long number, int node, out Copy copy)
     {
         int at = (int)(number - First);
@@ -59,7 +58,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return true;
     }
 
-    /// <summary>When and in which turn an object arrives at a node.</summary>
+    /// <summary>An object's arrival time and sequence number at a node.</summary>
     public Copy CopyFor(in Broadcast broadcast, int node)
     {
         int turn = TurnOf(broadcast, node);
@@ -70,8 +69,8 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return new Copy(arrival, broadcast.Sequence + turn, broadcast.Message);
     }
 
-    /// <summary>Forgets the oldest, all of whose copies have arrived, and makes room.</summary>
-    /// <returns>To how many they came that never looked.</returns>
+    /// <summary>Drops the oldest objects whose copies have all arrived, and makes room.</summary>
+    /// <returns>How many of their copies arrived unread.</returns>
     public long Forget(SimTime now)
     {
         int old = 0;
@@ -89,7 +88,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return came;
     }
 
-    /// <summary>To how many copies came before an event that never were looked at.</summary>
+    /// <summary>How many unread copies arrived before an event.</summary>
     public long Came(in Event until)
     {
         long came = 0;

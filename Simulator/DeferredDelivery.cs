@@ -20,8 +20,8 @@ internal sealed class DeferredDelivery(
 
     private readonly Effects effects = new();
 
-    /// <summary>The latest place in the order of events that the run has reached. An event can cause one of an earlier
-    /// class in the same instant.</summary>
+    /// <summary>The furthest position reached in the event order. An event can cause one of an earlier class in the
+    /// same instant.</summary>
     private (SimTime At, ulong Order) reached;
 
     /// <summary>The arrivals that were handled without an event.</summary>
@@ -49,7 +49,7 @@ internal sealed class DeferredDelivery(
     }
 
     /// <summary>Delivers the mail that arrives before the run ends.</summary>
-    /// <param name="end">The first event that the run does not have.</param>
+    /// <param name="end">The first event beyond the run's end.</param>
     public void Conclude(in Event end)
     {
         Prepare(end);

@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>When the DKGs of a run take place by the epochs' targets.</summary>
+/// <summary>The scheduled DKG periods of a run, from the epochs' target times.</summary>
 /// <remarks>The periods follow from the spec alone, so they are the same whatever happens in a run.</remarks>
 internal static class DkgPeriods
 {

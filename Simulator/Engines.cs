@@ -13,7 +13,7 @@ using FlowSim.Verifying;
 
 namespace FlowSim;
 
-/// <summary>Makes the engine of a node by its role, with what all nodes of a run share.</summary>
+/// <summary>Builds a node's engine by role, and holds the state that all nodes share.</summary>
 internal sealed class Engines
 {
     private readonly RunSpec run;
@@ -48,7 +48,7 @@ internal sealed class Engines
         commons = new EpochCommons(new Evolutions(), new EpochCommittees(run.Nodes.Count));
     }
 
-    /// <summary>The block that everybody trusts from the start.</summary>
+    /// <summary>The trusted root block.</summary>
     public Block Root { get; }
 
     public Roster Roster { get; }
@@ -58,9 +58,9 @@ internal sealed class Engines
 
     /// <summary>The engine of a node; null when its role has none.</summary>
     /// <param name="node">Index into the population.</param>
-    /// <param name="start">What it finds.</param>
-    /// <param name="seams">A test's engines in their place.</param>
-    /// <param name="epochs">What the node knows of epochs; its keeper tells it more.</param>
+    /// <param name="start">Its initial state.</param>
+    /// <param name="seams">Replacement engines, for tests.</param>
+    /// <param name="epochs">The node's known epochs; its state keeper updates them.</param>
     public IEngine? Make(int node, EngineStart start, Seams seams, KnownEpochs epochs)
     {
         if (run.Protocol is not { } protocol) return RoleEngine(node, start, seams.Engine);
@@ -78,10 +78,10 @@ internal sealed class Engines
         return seams.Keeper?.Invoke(start, keeper) ?? keeper;
     }
 
-    /// <summary>The epochs that a node knows which starts from a disk; null when all are planned.</summary>
+    /// <summary>The epochs known from a disk; null when all are planned.</summary>
     public KnownEpochs? Known(Disk disk) => commons?.Committees.Known(StateKeeper.StateOf(disk.Finalized));
 
-    /// <summary>The main chain has a new root: what all nodes share of it is brought up to that.</summary>
+    /// <summary>Advances the shared main-chain state to a spork's root.</summary>
     public void BeginAnew(Ledger chain, Height from)
     {
         collections.Follow(chain, from);
@@ -119,11 +119,12 @@ internal sealed class Engines
             _ => [],
         };
 
-    /// <summary>What ends a node at a boundary. Those that execute and verify see to that in their engines.</summary>
+    /// <summary>Stops a node at a version boundary. Execution and verification engines handle that
+    /// themselves.</summary>
     private IReadOnlyList<IEpochPart> FinalityStopOf(int node, EngineStart start) =>
         StopOf(node, start.Image) is { } control ? [new FinalityStop(control, start)] : [];
 
-    /// <remarks>The keys of a root's epoch come with the bootstrap files, whatever the node had before.</remarks>
+    /// <remarks>The root epoch's keys come with the bootstrap files, replacing any earlier ones.</remarks>
     private static BeaconKeys KeysOf(EngineStart start, KeeperDisk? disk) =>
         start.Snapshot is { Head: var head } && head.IsSporkRoot()
             ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(head))
@@ -132,7 +133,7 @@ internal sealed class Engines
                 ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(start.Root))
                 : BeaconKeys.None);
 
-    /// <summary>A node's view of the finalized collections: it begins where the node does.</summary>
+    /// <summary>A node's view of the finalized collections, from its bootstrap height.</summary>
     private CollectionLedger LedgerOf(int node, EngineStart start)
     {
         if (start.Snapshot is { Head: var head })
@@ -141,9 +142,9 @@ internal sealed class Engines
         return collectionLedgers[node] ??= new CollectionLedger(collections);
     }
 
-    /// <summary>What a process executes with: its image, or one behaviour for every block.</summary>
-    /// <remarks>A process is named by its node and its last final block. One that starts again while finality stands
-    /// still has the name of the one before, and what is random in it comes out as before.</remarks>
+    /// <summary>A process's virtual machine: its image's behaviours, or one behaviour for every block.</summary>
+    /// <remarks>A process is identified by its node and latest finalized block. So a restart during a finalization
+    /// stall keeps the id, and repeats the same random outcomes.</remarks>
     private VirtualMachine MachineOf(int node, EngineStart start) => new(start.Image is { } image
         ? run.Upgrade!.Strategy.BehavioursOf(image, start.Beacons ?? new SealedBeacons())
         : spec.BehaviourOf(node), sensitivity)
@@ -166,7 +167,7 @@ internal sealed class Engines
         return upgrade.Strategy.VerifierStop(ReferenceEquals(image, upgrade.FirstOf(node)));
     }
 
-    /// <summary>What a process finds indexed, or learns from its snapshot.</summary>
+    /// <summary>The version beacons from a process's disk and snapshot.</summary>
     private static SealedBeacons BeaconsOf(EngineStart start, KeeperDisk? disk)
     {
         var beacons = new SealedBeacons();
@@ -177,10 +178,10 @@ internal sealed class Engines
     }
 }
 
-/// <summary>What a chain with a protocol state and system contracts starts from.</summary>
+/// <summary>The genesis state of a chain with a protocol state and system contracts.</summary>
 internal static class Genesis
 {
-    /// <summary>What epochs are made of: the plan of members, and the lengths that all epochs of a run share.</summary>
+    /// <summary>The epoch planner: planned membership, and the lengths that all epochs share.</summary>
     public static EpochPlanner Planner(RunSpec run, ProtocolSpec protocol, EpochTable table) =>
         new(table, new ContractsSpec
         {
@@ -192,7 +193,7 @@ internal static class Genesis
             FreezePeriod = protocol.FreezePeriod,
         });
 
-    /// <summary>The root block: everybody of the first epoch voted, and has a key.</summary>
+    /// <summary>The root block: every member of the first epoch voted and has a key.</summary>
     public static Block Root(RunSpec run, ProtocolSpec protocol, EpochPlanner planner)
     {
         EpochTiming first = run.Epochs[0];

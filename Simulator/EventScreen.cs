@@ -7,10 +7,10 @@ namespace FlowSim;
 /// <summary>A random crash or restore.</summary>
 /// <param name="Node">The index of its node.</param>
 /// <param name="At">When it is due.</param>
-/// <param name="State">When the node had the state from which it starts again.</param>
+/// <param name="State">The time of the state that the node restarts from.</param>
 public readonly record struct DueEvent(int Node, SimTime At, SimTime State);
 
-/// <summary>Says without simulating whether a random crash or restore is due in a role under a seed.</summary>
+/// <summary>Predicts, without simulating, whether a seed schedules a random crash or restore in a role.</summary>
 /// <remarks>An event that is due does not take place if its node is offline then, or has not joined.</remarks>
 public sealed class EventScreen
 {

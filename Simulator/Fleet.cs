@@ -7,11 +7,9 @@ using FlowSim.Verifying;
 
 namespace FlowSim;
 
-/// <summary>The nodes' processes and disks: which are up, which stand still, and since when.</summary>
-/// <remarks>
-/// What a process has going (checks, publications, timers) dies with it. An internal event is of a dead process if it
-/// was pushed before the present one started.
-/// </remarks>
+/// <summary>The nodes' processes and disks: which are up or paused, and since when.</summary>
+/// <remarks>A process's pending work (validations, publications, timers) dies with it. An internal event belongs to a
+/// dead process if it was queued before the current one started.</remarks>
 internal sealed class Fleet
 {
     private readonly Func<int, NodeDisk, DiskLoss, ICore> boot;
@@ -35,20 +33,20 @@ internal sealed class Fleet
     /// <summary>The honest replica of a node that is up, if it has one.</summary>
     public Replica? ReplicaOf(int node) => processes[node].Running.Replica;
 
-    /// <summary>Whether a message can change nothing at a node any more, whenever it arrives.</summary>
+    /// <summary>Whether a message is permanently obsolete at a node, whenever it arrives.</summary>
     public bool IsPast(int node, Message message) =>
         ReplicaOf(node)?.IsPast(message) ?? CoreOf(node).Core?.IsPast(message) == true;
 
     public bool IsUp(int node) => processes[node].Running.Core is not null;
 
-    /// <summary>Until when a node stands still; past when it does not.</summary>
+    /// <summary>When a node's pause ends; in the past if it is not paused.</summary>
     public SimTime StandsUntil(int node) => processes[node].StandsUntil;
 
-    /// <summary>Whether an internal event was made by the process that is running now.</summary>
+    /// <summary>Whether an internal event belongs to the running process.</summary>
     public bool IsCurrent(in Event due) => due.Sequence >= processes[due.Node].BornAt;
 
     /// <summary>Starts a process from its disk, or from the root when there is nothing on it.</summary>
-    /// <param name="node">Whose.</param>
+    /// <param name="node">The node.</param>
     /// <param name="sequence">The number of the next event.</param>
     /// <param name="lost">What is missing from the disk.</param>
     public void Start(int node, long sequence, DiskLoss lost)
@@ -57,7 +55,7 @@ internal sealed class Fleet
         processes[node].BornAt = sequence;
     }
 
-    /// <summary>A joining node has its snapshot, and with it the parts of its core.</summary>
+    /// <summary>Refreshes a joining node's shortcuts once its snapshot has created its core.</summary>
     public void Bootstrapped(int node) => processes[node].Running = new RunningCore(CoreOf(node).Core!);
 
     /// <summary>Kills a process; only its disk remains.</summary>
@@ -99,17 +97,15 @@ internal sealed class Fleet
     /// <summary>Copies a node's disk to a node that is down.</summary>
     public void Copy(int from, int to) => Replace(to, DiskOf(from).Copy());
 
-    /// <summary>A node that is down loses all that is on its disk.</summary>
+    /// <summary>Erases the disk of a node that is down.</summary>
     public void Wipe(int node) => Replace(node, new NodeDisk());
 
-    /// <summary>Copies of disks are of no use any more.</summary>
     public void ForgetBackups()
     {
         foreach (NodeDisk backup in backups.Values) backup.Chain?.Discard();
         backups.Clear();
     }
 
-    /// <summary>Freezes a process for a while.</summary>
     public void Freeze(int node, SimTime until) => processes[node].StandsUntil = SimTime.Max(StandsUntil(node), until);
 
     private void Replace(int node, NodeDisk disk)
@@ -118,7 +114,7 @@ internal sealed class Fleet
         disks[node] = disk;
     }
 
-    /// <summary>All that is asked about a node at each of its events, together in memory.</summary>
+    /// <summary>The fields read at each of a node's events, adjacent in memory.</summary>
     private struct Process
     {
         public RunningCore Running;
@@ -128,7 +124,7 @@ internal sealed class Fleet
 }
 
 /// <summary>A node's disk: what outlives its process. It is backed up, restored, copied and lost as a whole.</summary>
-/// <remarks>The image is no part of it: operators install that apart (<see cref="Installations"/>).</remarks>
+/// <remarks>It excludes the image, which operators install separately (<see cref="Installations"/>).</remarks>
 internal sealed class NodeDisk
 {
     /// <summary>What the core has written; null as long as the node has no root.</summary>
@@ -137,22 +133,22 @@ internal sealed class NodeDisk
     /// <summary>The finalized chain; null as long as the node has no root.</summary>
     public Ledger? Chain { get; set; }
 
-    /// <summary>The layout of both: an image starts on its own or an older one only.</summary>
+    /// <summary>The database schema version: an image starts only on its own or an older one.</summary>
     public int Schema { get; set; }
 
-    /// <summary>When the last migration to that layout is over.</summary>
+    /// <summary>When the last migration to that schema ends.</summary>
     public SimTime MigratedAt { get; set; }
 
     /// <summary>The last finalized height; 0 without a root.</summary>
     public Height Head => Written?.Finalized.Height ?? default;
 
-    /// <summary>How many chunks a verification node has found fault with, by its log.</summary>
+    /// <summary>How many chunk faults a verification node has logged.</summary>
     public int Faults => OfRole is VerificationDisk disk ? disk.Faults : 0;
 
     /// <summary>What the engine of the node's role has written.</summary>
     public object? OfRole => (Written?.Engine as KeeperDisk)?.Role ?? Written?.Engine;
 
-    /// <summary>Operators change what the engine of the node's role has written; its process is down.</summary>
+    /// <summary>Applies an operator's repair to the role engine's persisted state, while the process is down.</summary>
     public void Mend(Remedy what)
     {
         if (Written is not { } written) return;
@@ -162,7 +158,6 @@ internal sealed class NodeDisk
         Written = written with { Engine = engine };
     }
 
-    /// <summary>The same on a disk of its own.</summary>
     public NodeDisk Copy() =>
         new() { Written = Written, Chain = Chain?.Copy(), Schema = Schema, MigratedAt = MigratedAt };
 }

@@ -3,14 +3,13 @@ using FlowSim.Specs;
 
 namespace FlowSim;
 
-/// <summary>How long a run that is given as views waits for its chain's next one.</summary>
+/// <summary>Stall detection for a run whose length is given in views.</summary>
 /// <remarks>
-/// <para>A chain may be slow and live: leaders are away, and timeouts grow. So the run has no time of its own. It is
-/// over early only if the chain stands still for good.</para>
-/// <para>Nodes that hear each other and have a quorum leave a view within about two of its timeouts. They get three,
-/// ten minutes for slow links and nodes, and the length of an outage where nodes go down now and then. This counts from
-/// the last thing that held them up: a fault, or an operator who has yet to start a consensus node again. For either to
-/// end the run waits a day at most.</para>
+/// <para>A chain may be slow but live, with offline leaders and growing timeouts. So the run has no time limit, and
+/// ends early only on a permanent stall.</para>
+/// <para>A connected quorum leaves a view within about two timeouts. The limit is three, plus ten minutes for slow
+/// links and nodes, plus the length of a random outage, if any. It counts from the end of the last obstacle: a fault,
+/// or a consensus node awaiting its operator's restart. The run waits at most a day for either.</para>
 /// </remarks>
 internal sealed class Patience
 {
@@ -35,10 +34,10 @@ internal sealed class Patience
         WaitFrom(SimTime.Zero);
     }
 
-    /// <summary>When the run is over if nothing happens until then.</summary>
+    /// <summary>When the run ends unless there is progress.</summary>
     public SimTime End { get; private set; }
 
-    /// <summary>Takes what may bring the chain on.</summary>
+    /// <summary>Extends the deadline on events that may allow progress.</summary>
     public void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;

@@ -6,7 +6,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Carries out what faults and operators do to nodes.</summary>
+/// <summary>Applies faults and operator actions to nodes.</summary>
 internal sealed class Processes
 {
     private readonly RunSpec spec;
@@ -23,15 +23,15 @@ internal sealed class Processes
     /// <summary>Backups of nodes that have no state yet.</summary>
     private readonly List<(int Node, int Backup)> waitingBackups = [];
 
-    /// <summary>The time of the order that is carried out.</summary>
+    /// <summary>The time of the current order.</summary>
     private SimTime clock;
 
     /// <param name="spec">The run.</param>
-    /// <param name="agenda">Where orders wait.</param>
+    /// <param name="agenda">The event queue.</param>
     /// <param name="boot">Makes cores.</param>
-    /// <param name="fleet">Who is up.</param>
-    /// <param name="observation">Hears of it.</param>
-    /// <param name="forget">Drops what a process had going.</param>
+    /// <param name="fleet">The processes and disks.</param>
+    /// <param name="observation">Receives the notices.</param>
+    /// <param name="forget">Drops a process's pending work.</param>
     /// <param name="announceAgain">Has governance repeat the announcement of the upgrade.</param>
     public Processes(RunSpec spec, Agenda agenda, Boot boot, Fleet fleet, Observation observation, Action<int> forget,
         Action<SimTime> announceAgain)
@@ -50,7 +50,7 @@ internal sealed class Processes
         }
     }
 
-    /// <summary>Puts on the agenda what is known from the start.</summary>
+    /// <summary>Schedules the orders known from the start.</summary>
     public void Begin()
     {
         Orders.Schedule(agenda, spec.Nodes.Count, spec.NodeFaults);
@@ -61,7 +61,7 @@ internal sealed class Processes
             new RandomRestores(rate, upgrade, spec.Nodes, new Luck(spec.Seed), operations!, Take, IsSpared).Begin();
     }
 
-    /// <summary>A node may have its first state now: the backups that wait for it are taken.</summary>
+    /// <summary>Takes a node's pending backups once it has a state.</summary>
     public void Bootstrapped(SimTime now, int node)
     {
         if (waitingBackups.Count == 0 || fleet.ChainOf(node) is null) return;
@@ -70,7 +70,7 @@ internal sealed class Processes
         waitingBackups.RemoveAll(waiting => waiting.Node == node);
     }
 
-    /// <summary>Does what is due to a node.</summary>
+    /// <summary>Executes a due order.</summary>
     public void CarryOut(SimTime now, int node, Order order)
     {
         clock = now;
@@ -127,14 +127,13 @@ internal sealed class Processes
         }
     }
 
-    /// <summary>The run ends.</summary>
     public void End(SimTime now) => operations?.End(now);
 
     /// <summary>A process ends.</summary>
     /// <param name="now">The time.</param>
-    /// <param name="node">Whose.</param>
+    /// <param name="node">The node.</param>
     /// <param name="cause">Why.</param>
-    /// <param name="why">What an outdated process stated as its reason.</param>
+    /// <param name="why">The reason that an outdated process reported.</param>
     public void Stop(SimTime now, int node, StopCause cause, Notice? why = null)
     {
         fleet.Stop(node);
@@ -216,9 +215,9 @@ internal sealed class Processes
         Bootstrapped(now, node);
     }
 
-    /// <summary>When a node's database has the layout of its next image; if it is an older one, its migration begins.
-    /// </summary>
-    /// <remarks>From its begin on there is no way back. What a node gets anew has the right layout.</remarks>
+    /// <summary>When a node's database has its next image's schema; starts the migration if the schema is
+    /// older.</summary>
+    /// <remarks>A migration is irreversible once started. A new database needs none.</remarks>
     private SimTime MigratedAt(SimTime now, int node)
     {
         NodeDisk disk = fleet.DiskOf(node);
@@ -232,7 +231,7 @@ internal sealed class Processes
 
     private void BackUp(SimTime now, int node, Order.BackUp order)
     {
-        // Between a spork and its start a node has nothing to copy but the root, which is there anyway.
+        // Between a spork and its restart, a node has only the root, which needs no backup.
         if (boot.RootOf(node, DiskLoss.Nothing) is not null) return;
         if (order.WaitsForState && fleet.ChainOf(node) is null)
         {
@@ -253,7 +252,7 @@ internal sealed class Processes
         Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
     }
 
-    /// <remarks>A node that has never run has no disk, and to its operator it is too early for a copy.</remarks>
+    /// <remarks>A node that has never run has no disk, so the copy is skipped.</remarks>
     private void CopyDisk(SimTime now, int node, int from)
     {
         if (fleet.DiskOf(node).Written is null || fleet.DiskOf(from).Written is null) return;
@@ -266,8 +265,7 @@ internal sealed class Processes
     private bool IsSpared(Role role, SimTime at) =>
         DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
 
-    /// <summary>Puts an order on the agenda; a fault that holds the node down is stronger than a start.
-    /// </summary>
+    /// <summary>Schedules an order; a fault that holds the node down overrides a start.</summary>
     private void Take(SimTime due, int node, Order order)
     {
         if (order is not Order.Start || !Orders.IsHeldDown(node, due, spec.NodeFaults))
@@ -284,10 +282,10 @@ internal sealed class Processes
     }
 }
 
-/// <summary>Puts every process's start, and every crash and pause, on the agenda.</summary>
+/// <summary>Schedules every process's start, crashes and pauses.</summary>
 internal static class Orders
 {
-    /// <summary>Whoever is down from the first instant on does not start before its window ends.</summary>
+    /// <summary>A node that is down at time zero starts only when its fault ends.</summary>
     public static void Schedule(Agenda agenda, int nodes, IReadOnlyList<NodeFault> faults)
     {
         for (int node = 0; node < nodes; node++)

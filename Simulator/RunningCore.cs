@@ -48,7 +48,7 @@ internal readonly struct RunningCore
     public bool Reads(NodeId from, Message message, bool asksAdmission) =>
         WorthOf(from, message, asksAdmission) == Worth.Reading;
 
-    /// <summary>What a message from a sender is worth now.</summary>
+    /// <summary>Classifies a sender's message before validation.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Worth WorthOf(NodeId from, Message message, bool asksAdmission) =>
         !asksAdmission || Core!.Admits(from, message) ? WorthOf(message) : Worth.Nothing;
@@ -69,7 +69,7 @@ internal readonly struct RunningCore
         };
     }
 
-    /// <summary>Takes a checked message.</summary>
+    /// <summary>Handles a validated message.</summary>
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
     {
         MessageKind kind = message.CachedKind;
@@ -81,7 +81,7 @@ internal readonly struct RunningCore
         else role.Receive(now, from, message, into);
     }
 
-    /// <summary>Takes any other input.</summary>
+    /// <summary>Handles any other input.</summary>
     public void Step(SimTime now, in Input input, Effects into)
     {
         if (input.Kind is InputKind.TimerFired or InputKind.SyncTimerFired) StepChain(now, input, into);

@@ -18,11 +18,11 @@ namespace FlowSim;
 /// </remarks>
 internal static class SporkRoot
 {
-    /// <summary>Puts the root onto a chain, and gives the snapshot that all start from.</summary>
+    /// <summary>Appends the root to a chain, and returns the snapshot that all nodes start from.</summary>
     /// <param name="chain">The highest finalized chain of any node; the root is appended to it.</param>
-    /// <param name="disks">What all nodes left; null of those that never ran.</param>
+    /// <param name="disks">The nodes' disks; null for those that never ran.</param>
     /// <param name="beacons">The version beacons that a node of that chain has indexed.</param>
-    /// <param name="knowledge">Which of them the snapshot tells.</param>
+    /// <param name="knowledge">Which of them the snapshot includes.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
     public static Snapshot On(
         Ledger chain, IReadOnlyList<Disk?> disks, SealedBeacons beacons, BeaconKnowledge knowledge, SimTime begins)
@@ -63,13 +63,13 @@ internal static class SporkRoot
     }
 }
 
-/// <summary>What nodes start from after a spork: its root, and the little of their disks that stays.</summary>
+/// <summary>The nodes' state after a spork: its root, and the retained part of their disks.</summary>
 /// <remarks>
-/// Everybody's protocol database is gone. A collection node keeps its collections, as a guarantee may be in flight.
-/// Whoever comes with a disk of the chain before is refused as a peer in flow-go, whose network keys and messages carry
-/// the spork's identity; here the operator notices, and the node takes the root.
+/// All protocol databases are deleted. A collection node keeps its collections, as a guarantee may be in flight.
+/// flow-go refuses a peer with a pre-spork disk, since network keys and messages carry the spork id; here the operator
+/// notices, and the node bootstraps from the root.
 /// </remarks>
-/// <param name="snapshot">The root's.</param>
+/// <param name="snapshot">The root snapshot.</param>
 /// <param name="nodes">How many nodes there are.</param>
 internal sealed class SporkStart(Snapshot snapshot, int nodes)
 {
@@ -81,15 +81,15 @@ internal sealed class SporkStart(Snapshot snapshot, int nodes)
     public bool IsDue(int node) => isDue[node];
 
     /// <summary>The disk with which a node begins at the root.</summary>
-    /// <param name="node">Whose.</param>
-    /// <param name="left">What it had before; null for nothing.</param>
+    /// <param name="node">The node.</param>
+    /// <param name="left">Its previous disk; null for none.</param>
     public Disk Prepare(int node, Disk? left)
     {
         isDue[node] = true;
         return Disk.Bootstrapped(snapshot.Head) with { Engine = Kept(left?.Engine as KeeperDisk) };
     }
 
-    /// <summary>What a process starts from beside its disk; it has begun then.</summary>
+    /// <summary>Returns the root snapshot once, at a node's first start after the spork.</summary>
     public Snapshot? Take(int node)
     {
         if (!isDue[node]) return null;

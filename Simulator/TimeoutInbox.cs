@@ -1,8 +1,8 @@
 namespace FlowSim;
 
-/// <summary>A timeout object on its way to one node.</summary>
+/// <summary>A timeout object in flight to one node.</summary>
 /// <param name="At">When it arrives.</param>
-/// <param name="Sequence">The number of its arrival among all events.</param>
+/// <param name="Sequence">Its arrival's event sequence number.</param>
 /// <param name="Message">The object.</param>
 internal readonly record struct Copy(SimTime At, long Sequence, Message.Timeout Message)
 {
@@ -13,23 +13,22 @@ internal readonly record struct Copy(SimTime At, long Sequence, Message.Timeout 
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, Message.Signer.Index, Message);
 }
 
-/// <summary>The timeout objects on their way to one node, and those that it checks.</summary>
+/// <summary>The timeout objects in flight to one node, and those it is validating.</summary>
 internal sealed class TimeoutInbox
 {
-    /// <summary>So many objects can be on their way to a node at once.</summary>
+    /// <summary>The maximum number of objects in flight to a node; also the index mask.</summary>
     public const ulong Places = (1 << PlaceBits) - 1;
 
     private const int PlaceBits = 20;
 
     private Copy[] arrivals = new Copy[16];
 
-    /// <summary>How many objects are on their way.</summary>
     public int Arrivals { get; private set; }
 
-    /// <summary>Objects that will have been checked, or are the node's own.</summary>
+    /// <summary>Pending validation completions, and the node's own objects.</summary>
     public List<Event> Checks { get; } = [];
 
-    /// <summary>Nothing is due before.</summary>
+    /// <summary>Nothing is due before this time.</summary>
     public SimTime Earliest { get; set; } = SimTime.Never;
 
     public bool IsEmpty => Arrivals + Checks.Count == 0;
@@ -45,7 +44,7 @@ internal sealed class TimeoutInbox
         Earliest = SimTime.Min(Earliest, arrival.At);
     }
 
-    /// <summary>Adds an object that will have been checked.</summary>
+    /// <summary>Adds a pending validation completion.</summary>
     public void Add(in Event check)
     {
         Checks.Add(check);
@@ -54,7 +53,7 @@ internal sealed class TimeoutInbox
 
     /// <summary>Finds what arrives before an event, in order.</summary>
     /// <param name="until">The event.</param>
-    /// <param name="places">Gets the place of each; there is more above.</param>
+    /// <param name="places">Receives each one's index in the low bits, with its time above.</param>
     /// <returns>How many there are.</returns>
     public int Arrived(in Event until, ref ulong[] places)
     {
@@ -62,7 +61,7 @@ internal sealed class TimeoutInbox
         int count = 0;
         for (int i = 0; i < Arrivals; i++)
         {
-            // Of equal times the one that was added first is first.
+            // Equal times keep insertion order.
             if (arrivals[i].IsBefore(until))
                 places[count++] = ((ulong)(arrivals[i].At - Earliest).Nanoseconds << PlaceBits) | (uint)i;
         }
@@ -71,7 +70,7 @@ internal sealed class TimeoutInbox
         return count;
     }
 
-    /// <summary>Drops what arrived before an event, and says how much that was.</summary>
+    /// <summary>Drops the arrivals before an event, and returns their number.</summary>
     public int Forget(in Event until)
     {
         int kept = 0;
@@ -91,14 +90,14 @@ internal sealed class TimeoutInbox
         return forgotten;
     }
 
-    /// <summary>The process has ended: drops its checks and what came before, and says how much came.</summary>
+    /// <summary>On process exit, drops validations and earlier arrivals; returns the number of arrivals.</summary>
     public int Abandon(in Event exit)
     {
         Checks.Clear();
         return Forget(exit);
     }
 
-    /// <summary>Gives everything a turn among all events.</summary>
+    /// <summary>Moves everything to the main event queue.</summary>
     public void PutBack(int node, Agenda agenda)
     {
         for (int i = 0; i < Arrivals; i++) agenda.PutBack(arrivals[i].ArrivalAt(node));
@@ -108,14 +107,14 @@ internal sealed class TimeoutInbox
         Earliest = SimTime.Never;
     }
 
-    /// <summary>Gives the ends of checks a turn among all events.</summary>
+    /// <summary>Moves the validation completions to the main event queue.</summary>
     public void PutBackChecks(Agenda agenda)
     {
         foreach (Event check in Checks.Items()) agenda.PutBack(check);
         Checks.Clear();
     }
 
-    /// <summary>The first check that is over before an event; -1 if none is.</summary>
+    /// <summary>The first validation that completes before an event; -1 if none does.</summary>
     public int FirstCheck(in Event until)
     {
         ReadOnlySpan<Event> checks = Checks.Items();
@@ -128,7 +127,7 @@ internal sealed class TimeoutInbox
     public Event Take(int check)
     {
         Event taken = Checks[check];
-        // Their order in the list means nothing.
+        // The list's order is irrelevant.
         Checks[check] = Checks[^1];
         Checks.RemoveAt(Checks.Count - 1);
         return taken;

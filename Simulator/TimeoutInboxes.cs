@@ -7,13 +7,12 @@ using FlowSim.Specs;
 
 namespace FlowSim;
 
-/// <summary>Lets nodes count timeout objects late where nobody can tell.</summary>
+/// <summary>Defers the processing of timeout objects where that is unobservable.</summary>
 /// <remarks>
-/// When a view is lost, every node tells every other, and a node acts on two of these objects: the one by which more
-/// than a third of the weight gave up, and the one by which more than two thirds did. Until either can come, the others
-/// need no turn among all events: they are handled in their order, but only when the node's state is asked for, or when
-/// <see cref="Next"/> comes. A node that leaves the view before need not look at them at all. Whatever may make a node
-/// act is given its turn in time.
+/// When a view fails, every node broadcasts a timeout object, but a node acts on only two: those that take the weight
+/// above one third and above two thirds. Until either can arrive, the others bypass the main event queue: they are
+/// processed in order, but only when the node's state is needed, or at <see cref="Next"/>. A node that leaves the view
+/// earlier skips them. Any object that may trigger an action is queued in time.
 /// </remarks>
 internal sealed class TimeoutInboxes : IAside, IGatherer
 {
@@ -51,20 +50,20 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         agenda.Aside = this;
     }
 
-    /// <summary>When some node has to be looked at, before anything else that is due then.</summary>
+    /// <summary>When a node must next be updated, before any other event at that time.</summary>
     public SimTime Next { get; private set; } = SimTime.Never;
 
-    /// <summary>Objects that came to a node which was up.</summary>
+    /// <summary>Objects delivered to a running node.</summary>
     public long Delivered { get; private set; }
 
-    /// <summary>Checks that had no turn of their own.</summary>
+    /// <summary>Validations completed outside the main event queue.</summary>
     public long Checks { get; private set; }
 
-    /// <summary>The inboxes of a run; null where a timeout object may do more than count, or where nothing would be
+    /// <summary>A run's inboxes; null if a timeout object may have effects beyond being counted, or nothing would be
     /// gained.</summary>
-    /// <remarks>Whoever lies, or has lost what it signed, may send objects that others reject, and say so.
-    /// After a spork, objects of two chains may meet. With ejections or message formats, whether an object is read
-    /// depends on when it is looked at.</remarks>
+    /// <remarks>A Byzantine node, or one that lost its safety data, may send objects whose rejection is reported. After
+    /// a spork, objects of two chains may mix. With ejections or message formats, whether an object is read depends on
+    /// when it is processed.</remarks>
     public static TimeoutInboxes? Of(RunSpec spec, Seams seams, Agenda agenda, Fleet fleet, Links links,
         Processing processing, WorkScheduler work) =>
         spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade is not { MaySpork: true }
@@ -124,7 +123,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
             return true;
         }
 
-        // What is due at once may be the one that makes the node act, as it has counted others since it was looked at.
+        // An object due now may trigger an action, as the node has counted others since its last update.
         bool isOwn = entry.From == node;
         if (isOwn && (vigil.Left < 1 || entry.At == agenda.Now)) return false;
         inbox.Add(entry);
@@ -132,7 +131,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         return true;
     }
 
-    /// <summary>Looks at the nodes that have to be looked at now.</summary>
+    /// <summary>Updates the nodes that are due now.</summary>
     public void LookAround()
     {
         SimTime now = Next;
@@ -150,7 +149,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         }
     }
 
-    /// <summary>Handles what a node has to know before an event.</summary>
+    /// <summary>Processes a node's deferred objects, as needed, before an event.</summary>
     /// <returns>False if the event cannot concern a replica of the main chain.</returns>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Prepare(in Event next)
@@ -161,8 +160,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         return true;
     }
 
-    /// <summary>A process is about to end itself. What it has counted by then may be on its disk; the rest is lost.
-    /// </summary>
+    /// <summary>A process is about to exit. Objects counted by then may affect its disk; the rest are lost.</summary>
     public void Exits(in Event cause)
     {
         CatchUp(cause.Node, cause);
@@ -171,7 +169,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         (vigils[cause.Node].View, vigils[cause.Node].Wake) = (0, SimTime.Never);
     }
 
-    /// <summary>Goes on after an event at a node.</summary>
+    /// <summary>Replans a node after its event.</summary>
     public void GoOn(in Event done)
     {
         int node = done.Node;
@@ -191,8 +189,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Plan(node, done.At);
     }
 
-    /// <summary>Counts what came before the run ended.</summary>
-    /// <param name="end">The first event that the run does not have.</param>
+    /// <summary>Counts the arrivals before the run's end.</summary>
+    /// <param name="end">The first event beyond the run's end.</param>
     public void Conclude(in Event end)
     {
         Delivered += broadcasts.Came(end);
@@ -208,7 +206,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         if (!isBehind) CatchUp(node, next);
     }
 
-    /// <summary>One object more is on its way to a node.</summary>
+    /// <summary>Accounts for one more object in flight to a node.</summary>
     private void Await(ref Vigil vigil)
     {
         vigil.Spare--;
@@ -251,7 +249,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     private ref readonly Copy ArrivalOf(TimeoutInbox inbox, int number) =>
         ref inbox[(int)(due[number] & TimeoutInbox.Places)];
 
-    /// <summary>Whether a worker of the node begins at once to check an object that arrives.</summary>
+    /// <summary>Starts validating an arriving object; false if it is ignored or must wait for a worker.</summary>
     private bool Begins(in Copy copy, int node, Replica core)
     {
         if (core.WorthOf(copy.Message) != Worth.Reading) return false;
@@ -262,7 +260,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         return true;
     }
 
-    /// <summary>An object has been checked.</summary>
+    /// <summary>Counts a validated object.</summary>
     private void Count(in Event check, Replica core)
     {
         Checks++;
@@ -272,9 +270,9 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         work.CheckNext(check.At, check.Node, timeout);
     }
 
-    /// <summary>Finds out until when a node surely only counts.</summary>
+    /// <summary>Computes until when a node is guaranteed only to count.</summary>
     /// <param name="node">The node.</param>
-    /// <param name="now">Everything before is done.</param>
+    /// <param name="now">All earlier events are processed.</param>
     private void Plan(int node, SimTime now)
     {
         TimeoutInbox inbox = inboxes[node];
@@ -299,13 +297,13 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Next = SimTime.Min(Next, vigil.Wake);
     }
 
-    /// <summary>Before this instant a node cannot count more objects than it has to spare.</summary>
-    /// <remarks>A worker takes some time for each; the node's own needs no check.</remarks>
+    /// <summary>The earliest time at which a node can cross a threshold.</summary>
+    /// <remarks>Each object takes a worker a minimum time; the node's own needs no validation.</remarks>
     private SimTime Bound(SimTime now, int left) => now
         + processing.ShortestTimeoutCheck.Times(Math.Max(0, left - 1) / processing.TimeoutWorkers + 1);
 
-    /// <summary>Takes out the copies that have come to a node since it entered its view, or still will.</summary>
-    /// <remarks>What only repeats an object that it has counted need not come.</remarks>
+    /// <summary>Moves a node's pending copies, broadcast since it entered its view, into its inbox.</summary>
+    /// <remarks>Rebroadcasts of objects that it has counted are skipped.</remarks>
     private void Look(int node)
     {
         ref Vigil vigil = ref vigils[node];
@@ -321,7 +319,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         vigil.Seen = broadcasts.End;
     }
 
-    /// <summary>Something happens to a node's process: whatever has still to come to it gets its turn.</summary>
+    /// <summary>On a change to a node's process, moves its outstanding objects to the main event queue.</summary>
     private void Recall(int node, in Event order)
     {
         for (long number = broadcasts.First; number < broadcasts.End; number++)
@@ -340,27 +338,27 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Delivered += broadcasts.Forget(agenda.Now);
     }
 
-    /// <summary>Keeps what comes to a node that is down, as it may start again before.</summary>
+    /// <summary>Keeps objects for an offline node, as it may restart before they arrive.</summary>
     private void AddToLost(TimeoutInbox inbox, in Copy copy)
     {
         if (inbox.IsFull) inbox.Forget(new Event(agenda.Now, default, 0, 0, 0, null));
         inbox.Add(copy);
     }
 
-    /// <summary>What a node waits for.</summary>
+    /// <summary>A node's deferral state.</summary>
     private struct Vigil
     {
         /// <summary>The view whose objects it counts; 0 if it does not.</summary>
         public ulong View;
 
-        /// <summary>The latest view of which an object had its turn. Until the node is there, each may make it act.
-        /// </summary>
+        /// <summary>The highest view with an object that went through the main queue. Until the node reaches it, any
+        /// object may trigger an action.</summary>
         public ulong Ahead;
 
-        /// <summary>It has looked at all objects before this one.</summary>
+        /// <summary>The number of the first broadcast that it has not examined.</summary>
         public long Seen;
 
-        /// <summary>How many objects it could count when it was last looked at.</summary>
+        /// <summary>How many objects it could count without acting, as of its last update.</summary>
         public int Left;
 
         /// <summary>How many more may be sent to it before it can act.</summary>
@@ -369,10 +367,10 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         /// <summary>How many more may be sent to it before it can drop one.</summary>
         public int Room;
 
-        /// <summary>It cannot act before; never if it has nothing to count.</summary>
+        /// <summary>The earliest time it can act; never if it has nothing to count.</summary>
         public SimTime Bound;
 
-        /// <summary>When it has to be looked at.</summary>
+        /// <summary>When it must next be updated.</summary>
         public SimTime Wake;
     }
 }

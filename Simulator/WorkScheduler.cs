@@ -3,30 +3,30 @@ using FlowSim.Network;
 
 namespace FlowSim;
 
-/// <summary>What an unread message is worth to a node as things stand.</summary>
+/// <summary>Classifies a message at a node before validation.</summary>
 internal delegate Worth Appraisal(int node, int from, Message message);
 
-/// <summary>Puts the end of what takes a node time on the agenda.</summary>
+/// <summary>Schedules the completion of nodes' time-consuming work.</summary>
 internal sealed class WorkScheduler(Agenda agenda, Processing processing, Appraisal worthOf, int nodes)
 {
-    /// <summary>When each node's last view change is on disk. It signs nothing before.</summary>
+    /// <summary>When each node's last view change is persisted; it signs nothing earlier.</summary>
     private readonly SimTime[] viewPersisted = new SimTime[nodes];
 
     /// <summary>A node changes its view, and writes its liveness data.</summary>
     public void PersistView(SimTime now, int node, View view) =>
         viewPersisted[node] = processing.PersistedView(MaySign(now, node), node, view);
 
-    /// <summary>A new process has no write under way.</summary>
+    /// <summary>A new process has no pending write.</summary>
     public void Forget(int node) => viewPersisted[node] = SimTime.Zero;
 
-    /// <summary>When a message may leave that is signed now.</summary>
+    /// <summary>When a message signed now may be sent.</summary>
     /// <remarks>Votes and timeout objects wait for the safety data; a proposal's was written before.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Vote or Message.Timeout
             ? processing.Persisted(MaySign(now, node), node, message)
             : now;
 
-    /// <summary>Checks a proposal that came with others, unless it lacks its parent.</summary>
+    /// <summary>Validates a proposal from a batch, unless its parent is missing.</summary>
     public void Check(SimTime now, int node, int from, Message proposal, bool isUnchecked)
     {
         SimTime? done = isUnchecked
@@ -35,14 +35,14 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
         if (done is { } at) agenda.PushChecked(at, node, from, proposal);
     }
 
-    /// <summary>Checks a cached proposal whose parent has come.</summary>
+    /// <summary>Validates a cached proposal whose parent has arrived.</summary>
     public void CheckFirst(SimTime now, int node, int from, Message proposal)
     {
         if (processing.CheckedFirst(now, node, from, proposal) is { } done)
             agenda.PushChecked(done, node, from, proposal);
     }
 
-    /// <summary>Whoever checked a message takes the next one that is still worth it.</summary>
+    /// <summary>The worker that finished a message takes the next one that still needs handling.</summary>
     public void CheckNext(SimTime now, int node, Message done)
     {
         while (processing.TryGoOn(node, done, out int from, out Message? next))
@@ -67,10 +67,10 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
             new Publication(proposal, target, ready));
     }
 
-    /// <summary>Does a job.</summary>
+    /// <summary>Schedules a job's completion.</summary>
     /// <param name="now">True time.</param>
-    /// <param name="node">Who does it.</param>
-    /// <param name="job">What is done.</param>
+    /// <param name="node">The node.</param>
+    /// <param name="job">The job.</param>
     /// <param name="offset">How far the node's clock is ahead.</param>
     public void Begin(SimTime now, int node, Job job, SimDuration offset)
     {

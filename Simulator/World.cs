@@ -9,7 +9,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>One loop that hands inputs to cores and carries out their effects. It holds no protocol rule.</summary>
+/// <summary>The event loop: passes inputs to cores and executes their effects. It holds no protocol rule.</summary>
 internal sealed partial class World
 {
     private const int EventsAtATime = 1 << 12;
@@ -35,7 +35,7 @@ internal sealed partial class World
     private readonly DeferredDelivery? deferred;
     private readonly Effects effects = new();
 
-    /// <summary>Whether a node may refuse a sender; otherwise nobody is asked.</summary>
+    /// <summary>Whether a node may refuse a sender; otherwise the check is skipped.</summary>
     private readonly bool asksAdmission;
     private readonly bool persistsViews;
     private SimTime now;
@@ -109,7 +109,7 @@ internal sealed partial class World
         return new RunResult(observation.Digest.Text, observation.Checkpoints, end, deliveries, events);
     }
 
-    /// <summary>Some thousand events, so that the caller can ask now and then whether to go on.</summary>
+    /// <summary>Runs a batch of events, so that the caller can check for cancellation between batches.</summary>
     /// <returns>False once the run is over.</returns>
     private bool RunSome()
     {
@@ -210,7 +210,7 @@ internal sealed partial class World
         }
     }
 
-    /// <summary>What a process had going dies with it.</summary>
+    /// <summary>Drops the previous process's pending work.</summary>
     private void Forget(int node)
     {
         alarms.Clear(node);
@@ -253,7 +253,7 @@ internal sealed partial class World
         else Take(due, message);
     }
 
-    /// <summary>A checked message reaches the protocol, and whoever checked it goes on.</summary>
+    /// <summary>Passes a validated message to the protocol, and frees its worker.</summary>
     private void Take(in Event done, Message message)
     {
         Tell(PassageStage.Taken, done);
@@ -271,7 +271,7 @@ internal sealed partial class World
         if (fleet.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
     }
 
-    /// <summary>What a message is worth to a node as things stand; what is worth nothing is thrown away.</summary>
+    /// <summary>Classifies a message before validation, and reports it if it is discarded.</summary>
     private Worth Appraise(int node, int from, Message message)
     {
         Worth worth = fleet.CoreOf(node).WorthOf(audiences.IdentityOf(from), message, asksAdmission);
@@ -295,7 +295,7 @@ internal sealed partial class World
         CarryOut(due, offset);
     }
 
-    /// <summary>Takes a step into the digest.</summary>
+    /// <summary>Adds a step to the digest.</summary>
     private void Record(in Event due, InputKind kind, ulong key)
     {
         if (observation.Deeds is not null) TellDeed(due, kind);
@@ -309,7 +309,7 @@ internal sealed partial class World
         observation.Deeds!(new Deed(now, due.Node, isMessage ? due.From : -1, input), observation.Digest);
     }
 
-    /// <summary>Tells whoever watches the network; nothing is made when nobody does.</summary>
+    /// <summary>Notifies the network probes; allocates nothing if there are none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Tell(PassageStage stage, in Event due)
     {

@@ -6,7 +6,6 @@ namespace FlowSim;
 /// <content>Carries out what cores ask for.</content>
 internal sealed partial class World
 {
-    /// <summary>Carries out the effects of a step.</summary>
     private void CarryOut(in Event due, SimDuration offset)
     {
         StopCause? exit = null;
@@ -29,8 +28,7 @@ internal sealed partial class World
     private void UpdatePresence(int node) =>
         gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
 
-    /// <summary>The reason that a process states among the effects of the step with which it stops as outdated.
-    /// </summary>
+    /// <summary>The reason among the effects of the step in which a process exits as outdated.</summary>
     private Notice? WhyOutdated()
     {
         for (int i = 0; i < effects.Count; i++)
@@ -42,8 +40,8 @@ internal sealed partial class World
         return null;
     }
 
-    /// <param name="node">Whose effect it is.</param>
-    /// <param name="effect">What it asks for, in its own time.</param>
+    /// <param name="node">The emitting node.</param>
+    /// <param name="effect">The effect, in the node's local time.</param>
     /// <param name="offset">How far its clock is ahead.</param>
     private void CarryOut(int node, in Effect effect, SimDuration offset)
     {
@@ -96,7 +94,7 @@ internal sealed partial class World
         }
     }
 
-    /// <remarks>What is known or lacks its parent takes no time.</remarks>
+    /// <remarks>A known proposal, or one whose parent is missing, takes no time.</remarks>
     private void Check(int node, NodeId from, Message proposal)
     {
         Worth worth = fleet.CoreOf(node).WorthOf(from, proposal, asksAdmission: false);
