@@ -1,39 +1,37 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>What is known of a number.</summary>
+/// <summary>The censoring of a value.</summary>
 public enum Bound : byte
 {
-    /// <summary>The number itself.</summary>
+    /// <summary>Uncensored: the exact value.</summary>
     None,
 
-    /// <summary>The truth is not smaller: what was measured had not ended when the run did.</summary>
+    /// <summary>Right-censored (a lower bound): the run ended first.</summary>
     AtLeast,
 
-    /// <summary>The truth is not larger.</summary>
+    /// <summary>Left-censored (an upper bound).</summary>
     AtMost,
 
-    /// <summary>The number describes a part only, and the rest may be anything: the chain had stopped.</summary>
+    /// <summary>Partial: the chain halted, and the unobserved rest may be anything.</summary>
     InPart,
 }
 
-/// <summary>A number of which the end of a run may have left a bound only.</summary>
-/// <remarks>
-/// Whatever is concluded must hold wherever between <see cref="Low"/> and <see cref="High"/> the truth lies. So a run
-/// never gains by what it did not finish.
-/// </remarks>
+/// <summary>A possibly censored value: the run's end may leave only a bound.</summary>
+/// <remarks>Conclusions must hold for any true value between <see cref="Low"/> and <see cref="High"/>, so a run never
+/// benefits from what it did not finish.</remarks>
 /// <param name="Value">The number, or the bound.</param>
-/// <param name="Bound">What is known.</param>
+/// <param name="Bound">The kind of censoring.</param>
 public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
 {
     public static implicit operator Bounded(double value) => new(value);
 
-    /// <summary>The least that the truth may be.</summary>
+    /// <summary>The smallest possible true value.</summary>
     public double Low => Bound is Bound.AtMost or Bound.InPart ? double.NegativeInfinity : Value;
 
-    /// <summary>The most that the truth may be.</summary>
+    /// <summary>The largest possible true value.</summary>
     public double High => Bound is Bound.AtLeast or Bound.InPart ? double.PositiveInfinity : Value;
 
-    /// <summary>The distance from 0.</summary>
+    /// <summary>The absolute value.</summary>
     public Bounded Magnitude => Bound switch
     {
         Bound.AtLeast when Value < 0 => new Bounded(0, Bound.AtLeast),
@@ -43,13 +41,13 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
         _ => throw new InvalidOperationException($"{Bound} has no magnitude"),
     };
 
-    /// <summary>Whether the truth is certain to lie within some limits.</summary>
+    /// <summary>Whether the true value is certainly within the limits.</summary>
     public bool IsWithin(double? min, double? max) => !(Low < min) && !(High > max);
 
-    /// <summary>A number less another.</summary>
+    /// <summary>This value minus another.</summary>
     public Bounded Less(Bounded other) => new(Value - other.Value, Of(Low - other.High, High - other.Low));
 
-    /// <summary>The same as signed text, of the numbers as they are printed, so that the three add up.</summary>
+    /// <summary>The signed difference of the rounded values, so that the three printed numbers add up.</summary>
     internal string LessText(Bounded other, int decimals, string unit = "")
     {
         double gap = Printed(Printed(Value, decimals) - Printed(other.Value, decimals), decimals);
@@ -58,14 +56,14 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
             : Sign(bound) + (gap > 0 ? "+" : gap < 0 ? "-" : "") + Text(Math.Abs(gap), decimals) + unit;
     }
 
-    /// <summary>A number as it is printed with so many decimals.</summary>
+    /// <summary>A number rounded as it is printed.</summary>
     internal static double Printed(double value, int decimals) =>
         double.Parse(Text(value, decimals), CultureInfo.InvariantCulture);
 
     private static string Text(double value, int decimals) =>
         value.ToString("F" + decimals.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
-    /// <summary>What the ends of a range leave known.</summary>
+    /// <summary>The censoring implied by a range's infinite ends.</summary>
     public static Bound Of(double low, double high) => (double.IsNegativeInfinity(low), double.IsPositiveInfinity(high))
         switch
     {
@@ -75,7 +73,7 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
         (true, true) => Bound.InPart,
     };
 
-    /// <summary>What is known of a sum of some numbers.</summary>
+    /// <summary>The censoring of a sum.</summary>
     public static Bound OfSum(IEnumerable<Bounded> numbers)
     {
         (double low, double high) = (0, 0);
@@ -83,10 +81,11 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
         return Of(low, high);
     }
 
-    /// <remarks>Written by hand, as the one that a record gets would print <see cref="Magnitude"/> for ever.</remarks>
+    /// <remarks>Overridden, as the record's generated version would print <see cref="Magnitude"/>
+    /// recursively.</remarks>
     public override string ToString() => Sign(Bound) + Value.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>A sign before the number: <c>≥ </c> for at least, nothing for the number itself.</summary>
+    /// <summary>A value's prefix: <c>≥ </c> for a lower bound, nothing if exact.</summary>
     public static string Sign(Bound bound) => bound switch
     {
         Bound.None or Bound.InPart => "",

@@ -27,19 +27,19 @@ internal static class BoundedMean
     /// <summary>The upper end alone.</summary>
     public static double High(IEnumerable<double> values, double most) => Upper([.. values, most]);
 
-    /// <summary>Evidence that the mean is further from the worst possible value than a limit is. If it is not, the
-    /// evidence ever reaches K with a probability of at most 1/K, whatever the distribution.</summary>
+    /// <summary>An e-value for the mean being further from the worst possible value than a limit is. Under the null
+    /// hypothesis, it ever reaches K with probability at most 1/K, whatever the distribution.</summary>
     /// <remarks>It is the mean capital of three constant bets (Waudby-Smith and Ramdas 2024).</remarks>
     public static double Evidence(IReadOnlyList<double> values, double worst, double limit) =>
         ((double[])[0.2, 0.5, 0.999]).Average(stake => values.Aggregate(1.0, (capital, value) =>
             capital * (1 - stake + stake * Math.Abs(worst - value) / Math.Max(Math.Abs(worst - limit), 1e-9))));
 
-    /// <summary>Seeds in all with which 80% of studies would show the difference, if the estimates hold; null if it is
-    /// within the margin, or needs more than <see cref="SeedsNeeded.Most"/>.</summary>
+    /// <summary>The total seeds for 80% power, if the estimates hold; null if the difference is within the margin, or
+    /// needs more than <see cref="SeedsNeeded.Most"/>.</summary>
     /// <param name="sample">The differences so far.</param>
     /// <param name="interval">Their confidence interval.</param>
     /// <param name="margin">The equivalence margin.</param>
-    /// <param name="evidence">What the sequential test asks for.</param>
+    /// <param name="evidence">The sequential test's e-value threshold.</param>
     public static int? SeedsFor(PairedSample sample, Estimate interval, double margin, double evidence)
     {
         double effect = Math.Abs(sample.Mean) - margin;

@@ -2,43 +2,42 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>A figure with its 95 % confidence interval and the number of runs behind it.</summary>
+/// <summary>A point estimate with its confidence interval (95 %; 90 % for medians) and sample size.</summary>
 /// <param name="Value">The point estimate.</param>
-/// <param name="Low">Lower bound; not a number where there is no interval, infinite where runs ended too early to give
-/// one.</param>
+/// <param name="Low">Lower bound; NaN without an interval, infinite if censoring leaves it open.</param>
 /// <param name="High">Upper bound; the same.</param>
 /// <param name="Unit">Unit of all three.</param>
 /// <param name="N">Independent runs.</param>
 public sealed record Estimate(double Value, double Low, double High, string Unit, int N)
 {
-    /// <summary>Share of intervals that cover the truth.</summary>
+    /// <summary>The nominal coverage.</summary>
     public const double Confidence = 0.95;
 
     /// <summary>Relative differences below this are rounding.</summary>
     internal const double Rounding = 1e-12;
 
-    /// <summary>Whether the interval may lie unevenly about the value, so that both ends are printed.</summary>
+    /// <summary>Whether the interval may be asymmetric, so that both ends are printed.</summary>
     public bool IsRange { get; init; }
 
     /// <summary>Whether runs differ though both ends of the interval are the same.</summary>
     public bool IsMixed { get; init; }
 
-    /// <summary>Runs that left a bound only, as they ended too early.</summary>
+    /// <summary>The number of censored runs.</summary>
     public int Unfinished { get; init; }
 
-    /// <summary>What is known of the value. A median can be known though an end of its interval is not.</summary>
+    /// <summary>The value's censoring. A median can be exact even if an end of its interval is censored.</summary>
     public Bound Bound => Span is var (least, most)
         ? Bounded.Of(least < Value ? double.NegativeInfinity : 0, most > Value ? double.PositiveInfinity : 0)
         : IsRange && Unfinished == 0 ? Bound.None : Bounded.Of(Low, High);
 
-    /// <summary>The least and the most that the mean of these runs can be, where censored values have a worst case.
-    /// The interval then covers both. Null otherwise.</summary>
+    /// <summary>The smallest and largest possible sample mean, if censored values have a worst case; the interval then
+    /// covers both. Null otherwise.</summary>
     internal (double Least, double Most)? Span { get; init; }
 
-    /// <summary>False for a single run, which says nothing about its own error.</summary>
+    /// <summary>False for a single run, which gives no error estimate.</summary>
     public bool HasInterval => !double.IsNaN(Low) && !double.IsNaN(High);
 
-    /// <summary>False where all runs came out alike, so that an interval about their mean says nothing.</summary>
+    /// <summary>False if all runs are identical, so that the interval is uninformative.</summary>
     public bool HasSpread => IsRange ? IsMixed || High > Low : HalfWidth > Rounding / 2 * Math.Abs(Value);
 
     private double HalfWidth => double.IsInfinity(High) ? Value - Low : double.IsInfinity(Low) ? High - Value
@@ -56,8 +55,8 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         return new Estimate(mean, mean - half, mean + half, unit, n);
     }
 
-    /// <summary>The mean over runs that may have left a bound only: then the mean of the bounds bounds the truth, and
-    /// one side of the interval stands.</summary>
+    /// <summary>The mean over possibly censored runs: the mean of the bounds bounds the true mean, and one side of the
+    /// interval remains valid.</summary>
     public static Estimate? OfMean(IReadOnlyList<Bounded> runs, string unit)
     {
         if (OfMean([.. runs.Select(run => run.Value)], unit) is not { } mean) return null;
@@ -70,7 +69,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         };
     }
 
-    /// <summary>The value alone, where its interval stands elsewhere.</summary>
+    /// <summary>The value without its interval.</summary>
     /// <param name="decimals">Digits after the point.</param>
     /// <param name="isDifference">Whether it gets an explicit sign.</param>
     public string ToValueText(int decimals, bool isDifference = false) =>
@@ -88,7 +87,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     public string ToSignedText(int decimals) => Bound == Bound.InPart ? "unknown"
         : $"{Bounded.Sign(Bound)}{(Value > 0 ? "+" : "")}{Text(Value, decimals)} {IntervalText(decimals)}";
 
-    /// <summary>The same without n, where that stands elsewhere.</summary>
+    /// <summary>The same without n.</summary>
     /// <param name="decimals">Digits after the point.</param>
     /// <param name="isDifference">Whether it gets an explicit sign.</param>
     public string ToBareText(int decimals, bool isDifference = false) => isDifference && Bound == Bound.InPart
@@ -107,7 +106,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
             : $"{value} ± {HalfWidthText(decimals)}";
     }
 
-    /// <summary>A mean that stands beside this median: <c>, mean 2.45</c>, or nothing.</summary>
+    /// <summary>The mean to print beside a median: <c>, mean 2.45</c>, or nothing.</summary>
     /// <param name="mean">The mean; null for none.</param>
     /// <param name="decimals">Digits after the point.</param>
     /// <param name="isDifference">Whether it gets an explicit sign.</param>
@@ -120,7 +119,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
             ? FormattableString.Invariant($", and unknown after the halt in {Unfinished}")
         : FormattableString.Invariant($", censored in {Unfinished}");
 
-    /// <summary>For figures of any magnitude, by significant digits: <c>1.24E-06 ± 3.1E-07 (n=10)</c>.</summary>
+    /// <summary>For values of any magnitude, by significant digits: <c>1.24E-06 ± 3.1E-07 (n=10)</c>.</summary>
     public string ToShortText(int digits)
     {
         string format = "G" + digits.ToString(CultureInfo.InvariantCulture);
@@ -148,7 +147,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         (true, true) => "[unknown]",
     };
 
-    /// <summary>A small interval must not read as none.</summary>
+    /// <summary>A small interval must not print as zero.</summary>
     private string HalfWidthText(int decimals)
     {
         double half = HalfWidth;
@@ -178,18 +177,17 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     }
 }
 
-/// <summary>Whether a mean over runs is as expected but for a margin, by two one-sided t tests (TOST).</summary>
-/// <remarks>
-/// That no difference is shown does not show that there is none; this does. Schuirmann (1987), J. Pharmacokinet.
-/// Biopharm. 15, 657.
-/// </remarks>
+/// <summary>Equivalence test by two one-sided t tests (TOST): whether a mean is within a margin of its expected
+/// value.</summary>
+/// <remarks>A non-significant difference does not establish equivalence; this test does. Schuirmann (1987), J.
+/// Pharmacokinet. Biopharm. 15, 657.</remarks>
 /// <param name="Estimate">The mean with its 95 % interval.</param>
-/// <param name="Expected">What it should be.</param>
-/// <param name="Margin">The difference that would matter; positive.</param>
-/// <param name="P">The greater of the two p values: chance of such runs if the difference were a whole margin.</param>
+/// <param name="Expected">The expected value.</param>
+/// <param name="Margin">The equivalence margin; positive.</param>
+/// <param name="P">The larger of the two p-values, each for a true difference of one margin.</param>
 public sealed record ExpectedMean(Estimate Estimate, double Expected, double Margin, double P)
 {
-    /// <summary>Chance of calling equivalent what is a margin away.</summary>
+    /// <summary>The probability of falsely claiming equivalence at the margin.</summary>
     public const double Significance = 0.05;
 
     public bool IsShown => P < Significance;
@@ -204,7 +202,7 @@ public sealed record ExpectedMean(Estimate Estimate, double Expected, double Mar
         return new ExpectedMean(estimate, expected, margin, TailBeyond(slack, estimate));
     }
 
-    /// <summary>The one-sided p value of a mean that lies this far inside the nearer bound.</summary>
+    /// <summary>The one-sided p-value of a mean this far inside the nearer bound.</summary>
     private static double TailBeyond(double slack, Estimate estimate)
     {
         double quantile = StudentT.InvCDF(0, 1, estimate.N - 1, (1 + Estimate.Confidence) / 2);

@@ -1,29 +1,30 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>From differences to a claim: a difference that is shown and matters, equivalence, or neither.</summary>
+/// <summary>The verdict on paired differences: a significant difference beyond the margin, equivalence, or
+/// neither.</summary>
 /// <remarks>
-/// Both rest on <see cref="SequentialTest"/>, so that seeds can be added until it is decided. A difference is claimed
-/// when it is shown to lie beyond the margin: its p-value, adjusted by <see cref="Holm"/> over all claims of a
-/// comparison, is at most 5 %. Equivalence is shown metric by metric.
+/// Both use <see cref="SequentialTest"/>, so seeds can be added until the test decides. A difference beyond the margin
+/// is claimed when its p-value, adjusted by <see cref="Holm"/> over all claims of a comparison, is at most 5 %.
+/// Equivalence is tested per metric.
 /// </remarks>
 public static class Judgement
 {
-    /// <summary>Chance of any false difference in a comparison.</summary>
+    /// <summary>The family-wise error rate of a comparison.</summary>
     public const double Alpha = 0.05;
 
-    /// <summary>Whether a difference that so many pairs show is one in most runs only: what is rare may outweigh it.
-    /// </summary>
+    /// <summary>Whether, with this few pairs, a difference holds only for most runs: rare outcomes may outweigh
+    /// it.</summary>
     public static bool IsOfMost(Claim claim, int pairs) =>
         pairs < SequentialTest.FewestForMean && claim is (Claim.Better or Claim.Worse or Claim.Differs);
 
-    /// <summary>The claim of a complete sample.</summary>
-    /// <remarks>Of bounds a claim must hold wherever the truth lies. Their mean bounds the true one, so that a
-    /// difference beyond them is shown as soon as theirs is; that there is none never is.</remarks>
-    /// <param name="sample">Set less baseline.</param>
-    /// <param name="typical">By how much a pair typically differs. If rare pairs outweigh it, neither set is better.
-    /// </param>
+    /// <summary>The verdict on a complete sample.</summary>
+    /// <remarks>With censored values, a verdict must hold for any true values. Their mean bounds the true mean, so it
+    /// can establish a difference, but never equivalence.</remarks>
+    /// <param name="sample">The differences: set minus baseline.</param>
+    /// <param name="typical">The typical difference of a pair. If rare pairs outweigh it, neither set is
+    /// better.</param>
     /// <param name="adjustedP">The adjusted p-value of a difference beyond the margin.</param>
-    /// <param name="margin">Half-width of what counts as equal, in the unit of the sample; null for none.</param>
+    /// <param name="margin">The equivalence margin, in the sample's unit; null for none.</param>
     /// <param name="isHigherGood">Whether a positive difference is good; null if neither sign is.</param>
     public static Claim Of(
         PairedSample sample, double typical, double adjustedP, double? margin, bool? isHigherGood)
@@ -40,7 +41,7 @@ public static class Judgement
             : Claim.Worse;
     }
 
-    /// <summary>The same for the mean of a count or share of which less is better, with its interval.</summary>
+    /// <summary>The same for the mean of a count or proportion where lower is better, with its interval.</summary>
     internal static Claim OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin) =>
         !sample.HasError ? Claim.Undecided
         : sample is { Mean: 0, HasSpread: false } && difference.Span is null ? Claim.Identical
@@ -49,19 +50,20 @@ public static class Judgement
         : Claim.Undecided;
 }
 
-/// <summary>What a set is, held against the baseline by one metric.</summary>
+/// <summary>A verdict: how a parameter set compares with the baseline on one metric.</summary>
 public enum Claim
 {
     /// <summary>No seed was measured in both.</summary>
     NotMeasured,
 
-    /// <summary>Some seeds were measured in one of the two only; those left may be the lucky ones.</summary>
+    /// <summary>Censoring prevents a verdict, or some seeds were measured in only one set, which may bias the
+    /// rest.</summary>
     Incomplete,
 
-    /// <summary>Neither a difference nor equivalence is shown.</summary>
+    /// <summary>Neither a difference nor equivalence is significant.</summary>
     Undecided,
 
-    /// <summary>Every pair agrees: nothing shows, which does not bound what is rare.</summary>
+    /// <summary>All pairs are identical, which does not rule out rare differences.</summary>
     Identical,
 
     /// <summary>The difference lies within the margin.</summary>
@@ -73,15 +75,15 @@ public enum Claim
     /// <summary>There is a difference, in the bad direction.</summary>
     Worse,
 
-    /// <summary>There is a difference, and the metric has no good direction, or none that holds here.</summary>
+    /// <summary>There is a difference, but the metric has no good direction, or rare pairs outweigh the typical
+    /// one.</summary>
     Differs,
 }
 
-/// <summary>What some runs may have missed because it is rare.</summary>
+/// <summary>How frequent an event may be that a sample did not contain.</summary>
 public static class Missed
 {
-    /// <summary>The greatest share of runs that may have an event of which so many runs showed none. A more
-    /// frequent one shows in 95 of 100 such studies.</summary>
+    /// <summary>The 95 % upper confidence bound on the probability of an event that none of these runs had.</summary>
     public static double Share(int runs)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(runs);
@@ -96,29 +98,27 @@ public static class Missed
         + FormattableString.Invariant($"{100 * Share(runs):G2}% of {whom}");
 }
 
-/// <summary>How many seeds would likely decide what the seeds so far left open.</summary>
-/// <remarks>
-/// The least number whose evidence would suffice in 80 of 100 studies, if mean and deviation are as they are now. Both
-/// are estimates of the seeds so far: a guide for planning, no promise.
-/// </remarks>
+/// <summary>Sample size estimation: how many seeds would likely decide an open comparison.</summary>
+/// <remarks>The smallest number with 80 % power, at the current mean and standard deviation. Both are estimates, so
+/// this is a planning guide, not a guarantee.</remarks>
 public static class SeedsNeeded
 {
-    /// <summary>More than this is not worth naming.</summary>
+    /// <summary>Larger sample sizes are not reported.</summary>
     public const int Most = 500;
 
-    /// <summary>In 80 of 100 studies t is at most this much smaller than expected.</summary>
+    /// <summary>The one-sided normal quantile for 80 % power.</summary>
     private const double OneSided = 0.84;
 
-    /// <summary>In 80 of 100 studies t is at most this far off, to either side.</summary>
+    /// <summary>The two-sided normal quantile for 80 % power.</summary>
     private const double TwoSided = 1.28;
 
-    /// <summary>How many standard deviations the worst of some forty normal differences is off.</summary>
+    /// <summary>The expected extreme of about forty normal differences, in standard deviations.</summary>
     private const double UsualWorst = 2.2;
 
-    /// <summary>Seeds in all; null if even the most would not do.</summary>
+    /// <summary>The total seeds; null if even the maximum is too few.</summary>
     /// <param name="sample">The seeds so far.</param>
-    /// <param name="margin">Half-width of what counts as equal; null for none.</param>
-    /// <param name="evidence">What a difference must be shown with.</param>
+    /// <param name="margin">The equivalence margin; null for none.</param>
+    /// <param name="evidence">The e-value that a difference needs.</param>
     public static int? Of(PairedSample sample, double? margin, double evidence)
     {
         if (!sample.HasError) return null;

@@ -6,15 +6,15 @@ namespace FlowSim.Analysis.Statistics;
 /// <summary>The median over independent runs with the interval between two order statistics.</summary>
 /// <remarks>
 /// The number of runs below the true median is binomial (n, ½), whatever the distribution. So the interval also holds
-/// where something rare happens in some runs, which makes Student's interval of a mean far too narrow. It covers the
-/// truth in at least 9 of 10 studies; fewer than five runs have none.
+/// with rare outliers, which make Student's interval of a mean far too narrow. Coverage is at least 90 %; fewer than
+/// five runs give no interval.
 /// </remarks>
 public static class Median
 {
-    /// <summary>Least share of intervals that cover the truth.</summary>
+    /// <summary>The minimum coverage.</summary>
     public const double Confidence = 0.9;
 
-    /// <summary>Fewer runs have no interval.</summary>
+    /// <summary>The minimum sample size for an interval.</summary>
     public static readonly int Fewest = Enumerable.Range(1, 10).First(n => Rank(n) > 0);
 
     private static readonly ConcurrentDictionary<int, int> Ranks = new();
@@ -37,7 +37,7 @@ public static class Median
             };
     }
 
-    /// <summary>The median over runs that may have left a bound only: exact unless it falls among them.</summary>
+    /// <summary>The median over possibly censored runs: exact unless it falls among the censored ones.</summary>
     public static Estimate? Of(IReadOnlyList<Bounded> runs, string unit)
     {
         if (Of([.. runs.Select(run => run.Low)], unit) is not { } low) return null;
@@ -63,13 +63,11 @@ public static class Median
     }
 }
 
-/// <summary>A quantile over independent runs with bounds that assume no distribution.</summary>
-/// <remarks>
-/// The bounds are order statistics: the number of runs below the true quantile is binomial. Each side may err with 2.5
-/// %. A tail has no upper bound until there are runs enough: 72 for the 95th percentile.
-/// </remarks>
+/// <summary>A quantile over independent runs with distribution-free confidence bounds.</summary>
+/// <remarks>The bounds are order statistics: the number of runs below the true quantile is binomial. Each side errs
+/// with probability at most 2.5 %. An upper bound needs enough runs: 72 for the 95th percentile.</remarks>
 /// <param name="Q">Which quantile, 0 to 1.</param>
-/// <param name="Value">The least run that a share of Q does not exceed.</param>
+/// <param name="Value">The empirical quantile (nearest rank).</param>
 /// <param name="Low">Lower bound; negative infinity if there is none.</param>
 /// <param name="High">Upper bound; positive infinity if there is none.</param>
 /// <param name="N">Independent runs.</param>
@@ -92,7 +90,7 @@ public sealed record RunQuantile(double Q, double Value, double Low, double High
             high <= n ? sorted[high - 1] : double.PositiveInfinity, n);
     }
 
-    /// <summary>The quantile over runs that may have left a bound only.</summary>
+    /// <summary>The quantile over possibly censored runs.</summary>
     public static RunQuantile? Of(IReadOnlyList<Bounded> runs, double q)
     {
         if (Of([.. runs.Select(run => run.Value)], q) is not { } quantile) return null;
@@ -101,7 +99,7 @@ public sealed record RunQuantile(double Q, double Value, double Low, double High
         return quantile with { Low = low.Low, High = high.High, Bound = Bounded.Of(low.Value, high.Value) };
     }
 
-    /// <summary>What is known of the value.</summary>
+    /// <summary>The value's censoring.</summary>
     public Bound Bound { get; init; }
 
     /// <summary>For instance <c>p95 0.41 (0.30 to 0.52)</c>, or <c>(0.30 or more)</c>.</summary>

@@ -1,48 +1,47 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>A test of paired differences that may be looked at after every seed, and continued until it decides.
-/// </summary>
+/// <summary>An anytime-valid test of paired differences: it may be evaluated after every seed, until it
+/// decides.</summary>
 /// <remarks>
-/// <para>An ordinary test errs in 5 % of the cases if it is looked at once; whoever adds seeds until it shows
-/// something errs much more often. This one errs in at most 5 % however often one looks, as its evidence reaches K
-/// with a chance of at most 1/K in the whole course of a study without a difference (Ville's inequality). The
-/// evidence is how much likelier the differences are if the mean is off by some standard deviations (normal, variance
-/// 1) than if it is not: Wang and Ramdas, Anytime-valid t-tests and confidence sequences for Gaussian means with
-/// unknown variance (2025), theorem 4.9; Rouder et al. (2009), equation 1, at a fixed g of 1. It is made of sums,
-/// products, quotients and one square root, which every processor rounds alike.</para>
-/// <para>That holds for differences that are about normal. Rare harm is not, and no test of a mean can exclude what
-/// never came up (Bahadur and Savage 1956). So a few seeds speak for <em>most runs</em> only, which a sign test has
-/// to show too: that holds for any distribution. Only <see cref="FewestForMean"/> pairs speak for the mean, and only
-/// if it would still be shown if the worst of them had come once more.</para>
+/// <para>A fixed-sample test has a 5 % false-positive rate if evaluated once, and far more if seeds are added until it
+/// is significant. This one stays within 5 % under optional stopping: under the null hypothesis, its e-value (evidence)
+/// ever reaches K with probability at most 1/K (Ville's inequality). The e-value is the Bayes factor for a standardized
+/// effect with a normal prior of variance 1, against no effect: Wang and Ramdas, Anytime-valid t-tests and confidence
+/// sequences for Gaussian means with unknown variance (2025), theorem 4.9; Rouder et al. (2009), equation 1, at a fixed
+/// g of 1. It uses only sums, products, quotients and one square root, which all processors round identically.</para>
+/// <para>That assumes roughly normal differences. Rare harm is not normal, and no test of a mean can exclude unobserved
+/// outcomes (Bahadur and Savage 1956). So a small sample supports a claim about <em>most runs</em> only, which a
+/// distribution-free sign test must confirm. A claim about the mean needs <see cref="FewestForMean"/> pairs, and must
+/// still hold with the worst pair counted twice.</para>
 /// </remarks>
 public static class SequentialTest
 {
-    /// <summary>Least evidence against either end of the margin for equivalence. Only one side of an end
-    /// counts, so that 10 errs as rarely as 20 does for a difference.</summary>
+    /// <summary>The e-value needed against each end of the margin for equivalence. Each test is one-sided, so 10 has
+    /// the error rate that 20 has for a difference.</summary>
     public const double Equivalence = 10;
 
-    /// <summary>Fewer pairs never speak for the mean: what comes in one run of thirteen is missed by 40 seeds in 4 % of
-    /// the studies, and may be what matters.</summary>
+    /// <summary>The minimum pairs for a claim about the mean: 40 seeds miss an outcome of one run in thirteen, which
+    /// may matter, with 4 % probability.</summary>
     public const int FewestForMean = 40;
 
-    /// <summary>Least evidence that most pairs differ to one side.</summary>
+    /// <summary>The sign test's e-value threshold.</summary>
     private const double Most = 20;
 
-    /// <summary>Chance, in a whole course of looks, of as much evidence for a difference beyond a margin where there is
-    /// none: in the mean, or before there are pairs enough, in most runs.</summary>
+    /// <summary>The anytime-valid p-value for a difference beyond the margin: in the mean or, with too few pairs, in
+    /// most runs.</summary>
     public static double P(PairedSample sample, double margin) =>
         sample.HasSign && Math.Abs(sample.Mean) > margin && (sample.N >= FewestForMean || IsMostly(sample))
             ? Math.Min(1, 1 / AgainstMean(sample, End(sample, margin)))
             : 1;
 
-    /// <summary>Whether the differences are shown to lie within a margin.</summary>
+    /// <summary>Whether the differences are significantly within a margin.</summary>
     public static bool IsEquivalent(PairedSample sample, double margin) =>
         sample.N - sample.SameRuns >= FewestForMean && Math.Abs(sample.Mean) < margin
         && AgainstMean(sample, End(sample, margin)) >= Equivalence;
 
-    /// <summary>Evidence against a mean.</summary>
-    /// <remarks>Of differences that are all the same only the side says anything. The evidence is then how much
-    /// likelier that is if the chance of a side may be anything than if it is one half.</remarks>
+    /// <summary>The e-value against a hypothesized mean.</summary>
+    /// <remarks>If all differences are equal, only their sign is informative. The e-value is then the Bayes factor of a
+    /// uniform prior on the sign's probability against one half.</remarks>
     public static double AgainstMean(PairedSample sample, double mean)
     {
         if (!sample.HasError || sample.Mean == mean) return 1;
@@ -54,20 +53,20 @@ public static class SequentialTest
         return Evidence(tested.N, tested.N * off * off);
     }
 
-    /// <summary>Whether most pairs are shown to differ to the side of the mean.</summary>
+    /// <summary>Whether significantly more than half of the pairs have the mean's sign.</summary>
     private static bool IsMostly(PairedSample sample) =>
         IsMostly(sample.N, sample.Mean < 0 ? sample.Below : sample.Above);
 
-    /// <summary>Whether so many of n pairs show that most differ to their side.</summary>
+    /// <summary>Whether this many of n pairs are a significant majority.</summary>
     internal static bool IsMostly(int n, int there) => 2 * there > n && OfSigns(n, there) >= Most;
 
     /// <summary>The end of the margin on the side of the mean.</summary>
     private static double End(PairedSample sample, double margin) => sample.Mean < 0 ? -margin : margin;
 
-    /// <summary>Evidence of n differences all on one side.</summary>
+    /// <summary>The e-value of n differences with the same sign.</summary>
     public static double OfSigns(int n) => OfSigns(n, n);
 
-    /// <summary>Evidence of n differences of which so many are on one side.</summary>
+    /// <summary>The e-value of n differences, this many with one sign.</summary>
     public static double OfSigns(int n, int there)
     {
         double evidence = Math.ScaleB(1, n) / (n + 1);
@@ -75,7 +74,7 @@ public static class SequentialTest
         return evidence;
     }
 
-    /// <summary>Evidence of n differences with this t, squared.</summary>
+    /// <summary>The e-value of n differences with this squared t statistic.</summary>
     public static double Evidence(int n, double tSquared)
     {
         double explained = tSquared / (n - 1);
@@ -83,8 +82,8 @@ public static class SequentialTest
         return Math.Sqrt(Power(ratio, n) / (1 + n));
     }
 
-    /// <summary>Fewest pairs that can show a difference at all, however clear it is.</summary>
-    /// <param name="evidence">What is asked of them.</param>
+    /// <summary>The fewest pairs that can make any difference significant.</summary>
+    /// <param name="evidence">The e-value threshold.</param>
     public static int Fewest(double evidence)
     {
         int n = 2;
@@ -105,17 +104,17 @@ public static class SequentialTest
     }
 }
 
-/// <summary>Differences of pairs, as far as tests need them.</summary>
+/// <summary>Summary statistics of paired differences.</summary>
 /// <param name="N">Pairs.</param>
 /// <param name="Mean">Mean difference.</param>
-/// <param name="Deviation">Standard deviation of the differences; not a number for a single pair.</param>
+/// <param name="Deviation">Standard deviation of the differences; NaN for a single pair.</param>
 public sealed record PairedSample(int N, double Mean, double Deviation)
 {
     /// <summary>The sample of some differences; null without any.</summary>
     public static PairedSample? Of(IReadOnlyList<double> differences) =>
         Of([.. differences.Select(difference => (Bounded)difference)]);
 
-    /// <summary>The sample of differences of which some may be bounds.</summary>
+    /// <summary>The sample of possibly censored differences.</summary>
     public static PairedSample? Of(IReadOnlyList<Bounded> differences)
     {
         int n = differences.Count;
@@ -143,20 +142,20 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
     /// <summary>The largest.</summary>
     public double Most { get; init; } = Mean;
 
-    /// <summary>Pairs that are certain to differ to the negative side.</summary>
+    /// <summary>Pairs whose difference is certainly negative.</summary>
     public int Below { get; init; }
 
-    /// <summary>Those to the positive side.</summary>
+    /// <summary>Pairs whose difference is certainly positive.</summary>
     public int Above { get; init; }
 
-    /// <summary>Pairs whose two runs took the same course, as what differs between the sets never came up. They say
-    /// nothing about how much it changes where it does.</summary>
+    /// <summary>Pairs with identical runs, because the difference between the sets was never triggered. They say
+    /// nothing about its effect when it is.</summary>
     public int SameRuns { get; init; }
 
-    /// <summary>What is known of the mean.</summary>
+    /// <summary>The mean's censoring.</summary>
     public Bound Bound { get; init; }
 
-    /// <summary>Whether the sign of the mean is that of the truth: a bound tells only of what lies beyond it.</summary>
+    /// <summary>Whether censoring leaves the sign of the mean certain.</summary>
     public bool HasSign => Bound switch
     {
         Bound.None => true,
@@ -166,11 +165,11 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
         _ => throw new InvalidOperationException($"{Bound} has no sign"),
     };
 
-    /// <summary>Whether the sample says anything about its own error.</summary>
+    /// <summary>Whether the sample has an error estimate.</summary>
     public bool HasError => N > 1;
 
-    /// <summary>False if the differences are the same but for rounding, as those of rare counts may be: a t test would
-    /// then be certain of anything.</summary>
+    /// <summary>False if the differences are equal up to rounding, as those of rare counts may be: a t test would then
+    /// be degenerate.</summary>
     public bool HasSpread => Deviation > Estimate.Rounding * Math.Abs(Mean);
 
     /// <summary>The sample with one more pair.</summary>
@@ -183,12 +182,12 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
     }
 }
 
-/// <summary>Holm's step-down adjustment: of all claims made, the chance that any is false stays below α.</summary>
+/// <summary>Holm's step-down adjustment: keeps the family-wise error rate below α.</summary>
 /// <remarks>Holm, A simple sequentially rejective multiple test procedure (1979), also with weights: what matters most
 /// may take a larger share of α. No independence is needed.</remarks>
 public static class Holm
 {
-    /// <summary>Adjusted p-values in the order given: a claim stands if its own is at most α.</summary>
+    /// <summary>Adjusted p-values in input order: a claim is significant if its own is at most α.</summary>
     /// <param name="claims">p-values with their weights, which are positive.</param>
     public static double[] Adjusted(IReadOnlyList<(double P, double Weight)> claims)
     {
