@@ -66,7 +66,8 @@ internal static class RuleRolloutText
         { RunsWithHalt: > 0 } =>
             $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(one)}.",
         { AddsMessage: true } =>
-            $"The new rules (not in flow-go) can ship node by node if old nodes ignore QC messages: {Evidence(one)}.",
+            "The new rules (not in flow-go) can ship node by node if old nodes relay QC messages: "
+                + $"{Evidence(one)}.",
         _ => $"The new rules (not in flow-go) can ship node by node: {Evidence(one)}.",
     };
 

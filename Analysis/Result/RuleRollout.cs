@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Result;
 public sealed record RuleRollout(
     string Set, bool IsNodeByNode, bool ChangesLeaders, int Runs, int RunsWithDispute, int RunsWithHalt)
 {
-    /// <summary>Whether only some images broadcast QCs.</summary>
+    /// <summary>Whether a later image broadcasts QCs, and the first does not.</summary>
     public bool AddsMessage { get; init; }
 
     /// <summary>The runs in which a node of any role diverged.</summary>

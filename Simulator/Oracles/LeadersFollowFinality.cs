@@ -9,7 +9,11 @@ internal sealed class LeadersFollowFinality(Cast cast) : Oracle(
 
     public override IReadOnlyList<Type> Hears { get; } = cast.Leaders is null
         ? []
-        : [typeof(Notice.Finalized), typeof(Notice.Bootstrapped), typeof(Notice.Built), typeof(Notice.Incorporated)];
+        :
+        [
+            typeof(Notice.Finalized), typeof(Notice.Bootstrapped), typeof(Notice.Restored), typeof(Notice.Built),
+            typeof(Notice.Incorporated),
+        ];
 
     public override void On(in TraceEvent entry)
     {
@@ -20,6 +24,9 @@ internal sealed class LeadersFollowFinality(Cast cast) : Oracle(
                 break;
             case Notice.Bootstrapped { Head: var head }:
                 finalized[entry.Node.Index] = head.Height;
+                break;
+            case Notice.Restored { Head: var height }:
+                finalized[entry.Node.Index] = height;
                 break;
             case Notice.Built { Block: var block }:
                 Judge(entry, block);

@@ -14,7 +14,7 @@ internal static class RulesFormat
 
     private static readonly ScalarShape<LeaderRule> LeaderName = NameOf<ILeaderRule, LeaderRule>(
         "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
-        (Reputation, new LeaderRule(null, UsualPenalty)));
+        (Reputation, new LeaderRule(null, UsualPenalty, Inherits: true)));
 
     private static readonly Field<LeaderRule> Name = new("name", LeaderName, $"The rule. Default {Reputation}.");
 
@@ -31,7 +31,11 @@ internal static class RulesFormat
             LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey], LeaderRuleOf)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         rules => new LeaderRule(rules.Leaders, rules.LeaderPenalty),
-        (rules, chosen) => rules with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty });
+        (rules, chosen) => rules with
+        {
+            Leaders = chosen.Own,
+            LeaderPenalty = chosen.Inherits && rules.LeaderPenalty > 0 ? rules.LeaderPenalty : chosen.Penalty,
+        });
 
     private static readonly Setting<Parameters>[] Direct =
     [
@@ -72,11 +76,13 @@ internal static class RulesFormat
     /// <summary>Whether a key is one of <see cref="All"/>.</summary>
     public static bool Has(string key) => All.Any(setting => Is(setting, key));
 
-    /// <summary>The keys of a set, with one of <see cref="All"/> in its place.</summary>
+    /// <summary>The keys of a set, with one of <see cref="All"/> in its place. Other leader rules than
+    /// reputation ignore a penalty.</summary>
     public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
     {
         YamlMapping rules = set.Find(Key.Key) as YamlMapping ?? new YamlMapping(value.At, []);
         YamlNode? before = rules.Find(Leaders.Field.Key);
+        if (Is(Penalty, key) && before is YamlScalar { Text: not Reputation }) return set;
         YamlMapping leaders = before as YamlMapping ?? new YamlMapping(value.At, []).With(Name.Key, before);
         return set.With(Key.Key, Is(Penalty, key) ? rules.With(Leaders.Field.Key, leaders.With(key, value))
             : Is(Leaders, key) && value.Text is Reputation ? rules.With(key, leaders.With(Name.Key, value))
@@ -116,7 +122,7 @@ internal static class RulesFormat
         LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
         if (!at.Has(PenaltyKey)) return rule;
         return rule.Name is Reputation
-            ? rule with { Penalty = (ulong)at.Get(PenaltyKey) }
+            ? rule with { Penalty = (ulong)at.Get(PenaltyKey), Inherits = false }
             : throw at.Error($"'penalty' applies only to '{Reputation}', not to '{rule.Name}'; remove it", PenaltyKey);
     }
 
@@ -149,7 +155,8 @@ internal static class RulesFormat
         }
     }
 
-    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty)
+    /// <remarks>A rule without a written penalty inherits that of the scenario.</remarks>
+    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty, bool Inherits = false)
     {
         public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);
     }

@@ -15,9 +15,16 @@ internal static class RuleEvaluation
     /// <summary>Whether any set of a scenario has such rules.</summary>
     public static bool Compares(Scenario scenario) => scenario.Sets.Any(set => set.Parameters.Rules is not null);
 
-    /// <summary>The metric that a comparison of rules always shows.</summary>
-    public static string[] Price(OnRecord records) =>
-        Compares(records.Scenario) && !records.IsStudy ? [PipelineMetrics.MessagesPerBlock.Name] : [];
+    /// <summary>The metrics that a comparison of rules always shows.</summary>
+    /// <remarks>Finality latency ends when the first node finalizes. That flatters <c>finalize-on-qc</c> if only the
+    /// next leader has the QC, so the time over all nodes stands beside it.</remarks>
+    public static string[] Price(OnRecord records) => !Compares(records.Scenario) || records.IsStudy ? [] :
+    [
+        PipelineMetrics.MessagesPerBlock.Name,
+        .. records.Scenario.Sets.Any(set => set.Parameters.Rules is { FinalizesOnQc: true, BroadcastsQc: false })
+            ? (string[])[FinalityTimes.P50.Name]
+            : [],
+    ];
 
     /// <summary>A record with <c>messages-per-block</c>, also if its run has no pipeline.</summary>
     /// <remarks>Only for scenarios with rules: one more metric changes the adjusted p-values of all others.</remarks>
@@ -36,7 +43,8 @@ internal static class RuleEvaluation
     ];
 
     /// <summary>The sets whose images differ in them; null for none.</summary>
-    /// <remarks>Seeds that were screened for a rare cause are no sample, so their runs are not counted.</remarks>
+    /// <remarks>Seeds that were screened for a rare cause are no sample, so their runs are not counted. A spork
+    /// changes all nodes at once, so it is no rollout.</remarks>
     public static RuleRollout[]? Rollouts(OnRecord records)
     {
         RuleRollout[] all =
@@ -44,13 +52,15 @@ internal static class RuleEvaluation
             .. from set in records.Runs.GroupBy(one => one.Run.Set.Name, StringComparer.Ordinal)
                let spec = set.First().Run.Spec
                where records.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
-               let runs = set.Select(one => one.Record.Measurement).ToArray()
+                   && spec.Upgrade!.Strategy.Spork is null
+               let runs = set.Select(one => one.Record.Measurement).Where(run => !StaysInactive(spec, run)).ToArray()
                where runs.Any(run => ChangesRules(spec, run))
                select new RuleRollout(set.Key, spec.AllRules.All(rules => rules.Activation is null),
                    spec.MayDisputeLeaders, runs.Length, runs.Count(run => run[LeaderDispute.Kind.Name] > 0),
                    runs.Count(run => run.Halted is not null || run.UnsealedSince is not null))
                {
-                   AddsMessage = spec.AllRules.DistinctBy(rules => rules.BroadcastsQc).Skip(1).Any(),
+                   AddsMessage = spec.ImageParameters[0].Rules is not { BroadcastsQc: true }
+                       && spec.AllRules.Any(rules => rules.BroadcastsQc),
                    RunsWithDivergence = runs.Count(run => run[DivergenceMetrics.DivergedNodes.Name] > 0),
                    RunsWithStall = runs.Count(run =>
                        run[DivergenceMetrics.FinalityLost.Name] > 0 || run[DivergenceMetrics.SealingLost.Name] > 0),
@@ -67,6 +77,12 @@ internal static class RuleEvaluation
             .Where(image => run.Starts.Any(start => start.Role is Role.Consensus
                 && start.Image.Equals(image.First.Name, StringComparison.Ordinal)))
             .Select(image => image.Second.Rules).Distinct()];
-        return used is [_, _, ..] or [{ Activation: not null }];
+        return used.Select(rules => (rules ?? ConsensusRules.FlowGo) with { Activation = null })
+            .Concat(used.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>()).Distinct().Skip(1).Any();
     }
+
+    /// <summary>Whether the rules wait for an activation that never came, although the network stayed live.</summary>
+    private static bool StaysInactive(RunSpec spec, Measurement run) =>
+        spec.AllRules.Any(rules => rules.Activation is not null) && run is { Halted: null, UnsealedSince: null }
+        && run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is null);
 }

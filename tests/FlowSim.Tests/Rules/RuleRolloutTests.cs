@@ -5,6 +5,20 @@ namespace FlowSim.Tests.Rules;
 /// <summary>Images and upgrade studies that change the consensus rules.</summary>
 public sealed class RuleRolloutTests
 {
+    private const string AllRoles = """
+        format: 2
+        scenarios:
+          - name: small
+            question: What happens?
+            profile: mainnet-2026
+            nodes: { consensus: 7, collection: 2, execution: 3, verification: 3, access: 1 }
+            pipeline: { clusters: 1, workload: { rate: 0.2 }, switches: { ledger: service } }
+            epoch: { views: 1000, target-view-time: 800ms }
+            seeds: 1
+            duration: 90s
+
+        """;
+
     [Test, Long]
     public void Reputation_needs_a_protocol_version_and_its_disputes_are_divergences()
     {
@@ -24,7 +38,7 @@ public sealed class RuleRolloutTests
     [Test, Long]
     public void Early_finality_can_ship_node_by_node() => Assert.That(
         Simulate.Yaml(Study("broadcast-qc: true, finalize-on-qc: true", "strategies: [rolling]")).Scenarios.Single()
-            .Answer, Does.StartWith("The new rules (not in flow-go) can ship node by node if old nodes ignore QC"));
+            .Answer, Does.StartWith("The new rules (not in flow-go) can ship node by node if old nodes relay QC"));
 
     [Test, Long]
     public void Under_a_protocol_version_rules_begin_at_the_activation_view()
@@ -68,6 +82,33 @@ public sealed class RuleRolloutTests
         Simulate.Yaml(SomeRules.Scenario("upgrade: { images: [ { name: old, version: 0.41.0 }, { name: new, version: "
             + $"0.42.0, parameters: {{ rules: {{ broadcast-qc: true }} }} }} ], strategy: {{ name: rolling }}{rollouts}"
             + " }")).Scenarios.Single().RuleRollouts is not null, Is.EqualTo(isEvidence));
+
+    [Test, Long]
+    public void A_release_without_new_rules_has_no_verdict_on_them() => Assert.That(
+        Simulate.Yaml(Study("leaders: { penalty: 0 }", "strategies: [protocol-version]")
+            .Replace("1..2", "1", StringComparison.Ordinal)).Scenarios.Single().RuleRollouts, Is.Null);
+
+    [Test]
+    public void A_spork_is_no_rollout() => Assert.That(Simulate.Yaml(AllRoles + """
+            protocol: { staking-views: 900, dkg-phase-views: 20, safety-threshold: 20, extension-views: 100 }
+            sets: [ { name: base } ]
+            upgrade:
+              images:
+                - { name: old, version: 0.41.0 }
+                - { name: new, version: 0.42.0, parameters: { rules: { leaders: reputation } } }
+              strategy: { name: spork, image: new, at: 30s, preparation: 5s }
+              operators: { downtime: 5s, swap-delay: 5s }
+        """).Scenarios.Single(), Has.Property("Runs").EqualTo(1).And.Property("RuleRollouts").Null);
+
+    [Test]
+    public void A_copied_database_brings_its_finalized_blocks() => Assert.That(Simulate.Yaml(AllRoles + """
+            sets: [ { name: base, rules: { leaders: reputation } } ]
+            faults: [ { crash: { nodes: [execution-002] }, during: 10s..50s } ]
+            upgrade:
+              images: [ { name: old, version: 0.41.0 } ]
+              mistakes: [ { act: clone-database, of: { nodes: [execution-002] }, from: execution-001, at: 51s } ]
+              operators: { downtime: 5s }
+        """).Scenarios.Single().Problems.Select(problem => problem.Kind), Has.None.EqualTo(ProblemKind.InternalError));
 
     [Test]
     public void A_strategy_without_a_switch_for_consensus_rules_is_refused() => Assert.That(

@@ -24,6 +24,18 @@ public sealed class RulesFormatTests
             [new() { BroadcastsQc = true, FinalizesOnQc = true, LeaderPenalty = 70 }, new() { BroadcastsQc = true }]));
 
     [Test]
+    public void A_set_that_names_reputation_again_keeps_the_penalty() => Assert.That(
+        Runs("parameters: { rules: { leaders: { penalty: 70 } } }\n    sets: [ { name: a, rules: { leaders: "
+            + "reputation } }, { name: b, rules: { leaders: { penalty: 9 } } } ]")
+            .Select(run => run.Spec.Parameters.Rules!.LeaderPenalty), Is.EqualTo((ulong[])[70, 9]));
+
+    [TestCase("leaders: [flow-go, reputation], penalty: [40]")]
+    [TestCase("penalty: [40], leaders: [flow-go, reputation]")]
+    public void Only_reputation_takes_a_swept_penalty(string keys) => Assert.That(
+        Runs($"sweep: {{ {keys} }}").Select(run => run.Spec.Parameters.Rules),
+        Is.EqualTo((ConsensusRules?[])[null, new() { LeaderPenalty = 40 }]));
+
+    [Test]
     public void A_sweep_varies_rules_and_their_numbers() => Assert.That(
         Runs("sweep: { penalty: [0, 40], broadcast-qc: [false, true] }").Select(run => run.Spec.Parameters.Rules),
         Is.EqualTo((ConsensusRules?[])
