@@ -220,6 +220,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyActivation = text.Expanded?.Activation,
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],
+            ChangesOnlyRules = text.Expanded?.ChangesOnlyRules ?? false,
             ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
             EstimatedArms = text.Expanded?.EstimatedArms ?? [],
             StudySource = otherwise is null ? text.Expanded?.Source : null,

@@ -24,6 +24,18 @@ public sealed class RulesFormatTests
             [new() { BroadcastsQc = true, FinalizesOnQc = true, LeaderPenalty = 70 }, new() { BroadcastsQc = true }]));
 
     [Test]
+    public void A_set_that_names_reputation_again_keeps_the_penalty() => Assert.That(
+        Runs("parameters: { rules: { leaders: { penalty: 70 } } }\n    sets: [ { name: a, rules: { leaders: "
+            + "reputation } }, { name: b, rules: { leaders: { penalty: 9 } } } ]")
+            .Select(run => run.Spec.Parameters.Rules!.LeaderPenalty), Is.EqualTo((ulong[])[70, 9]));
+
+    [TestCase("leaders: [flow-go, reputation], penalty: [40]")]
+    [TestCase("penalty: [40], leaders: [flow-go, reputation]")]
+    public void Only_reputation_takes_a_swept_penalty(string keys) => Assert.That(
+        Runs($"sweep: {{ {keys} }}").Select(run => run.Spec.Parameters.Rules),
+        Is.EqualTo((ConsensusRules?[])[null, new() { LeaderPenalty = 40 }]));
+
+    [Test]
     public void A_sweep_varies_rules_and_their_numbers() => Assert.That(
         Runs("sweep: { penalty: [0, 40], broadcast-qc: [false, true] }").Select(run => run.Spec.Parameters.Rules),
         Is.EqualTo((ConsensusRules?[])
@@ -41,6 +53,24 @@ public sealed class RulesFormatTests
         using Written files = new Written()
             .With("s.yaml", SomeRules.Scenario($"sets: [ {{ name: a, rules: {{ {rules} }} }} ]"));
         Assert.That(files.Mistake(), Does.StartWith("s.yaml:12:").And.Contain(said));
+    }
+
+    [Test]
+    public void Without_a_pipeline_only_a_scenario_with_rules_reports_messages()
+    {
+        string Text(string rules) => SomeRules
+            .Scenario($"sets: [ {{ name: base }}, {{ name: new, rules: {{ {rules} }} }} ]")
+            .Replace("1..2", "1", StringComparison.Ordinal);
+
+        Assert.That(Simulate.Yaml(Text("")).Scenarios.Single().Find("messages-per-block", "base"), Is.Null);
+        ScenarioResult result = Simulate.Yaml(Text("broadcast-qc: true")).Scenarios.Single();
+        foreach (PlannedRun run in Plan.Of(Written.Load(Text("broadcast-qc: true"))))
+        {
+            double blocks = run.Spec.Trace().Select(entry => entry.Notice).OfType<Notice.Finalized>()
+                .Max(finalized => finalized.Block.Height.Value);
+            Assert.That(result.Find("messages-per-block", run.Set.Name)!.Estimate!.Value,
+                Is.EqualTo(Simulation.Run(run.Spec, []).Deliveries / blocks).Within(1e-9));
+        }
     }
 
     [Test, Long]
