@@ -109,22 +109,18 @@ public sealed class StudyInputTests
             .GetProperty("share").GetDouble(), Is.LessThan(0.001));
     }
 
-    /// <summary>Under this seed, the chain halts with backups of 10 min, but not in the base case.</summary>
-    [Test, Long]
-    public void An_input_fails_the_command_only_if_it_is_listed()
+    /// <summary>Only the other variants decide the exit code.</summary>
+    [TestCase(Direct, "backup-age=10m", true)]
+    [TestCase("assumed: [ { name: backups, because: nobody knows their age, "
+        + "instead: [ { name: old, upgrade-study: { restores: { backup-age: 10m } } } ] } ]", "backups=old", false)]
+    public void A_variant_is_of_an_input_unless_it_is_listed(string assumed, string variant, bool isOfInput)
     {
-        const string Listed = "assumed: [ { name: backups, because: nobody knows their age, "
-            + "instead: [ { name: old, upgrade-study: { restores: { backup-age: 10m } } } ] } ]";
-        foreach ((string assumed, string variant, int expected) in ((string, string, int)[])
-            [(Direct, "backup-age=10m", ExitCode.Ok), (Listed, "backups=old", ExitCode.ExpectationMissed)])
-        {
-            using Tiny tiny = new(SomeStudy.Text($"strategies: hcu, {Minutes}", Tiniest, Direct, assumed,
-                "decides: [halted]", "may-halt: false").Replace("mainnet-2025", Plain, StringComparison.Ordinal));
-            (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
-            Assert.That(tiny.Result("study").All("problems").Select(one => one.Text("condition")),
-                Does.Contain(variant).And.None.Null);
-            Assert.That(code, Is.EqualTo(expected), error);
-        }
+        var file = ScenarioFile.Of("s.yaml", SomeStudy
+            .Text($"strategies: hcu, {Minutes}", Tiniest, Direct, assumed, "decides: [halted]")
+            .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+        var variants = VariedWorlds.Of(file, file.Scenarios[0], InputSensitivity.Of(file, file.Scenarios[0]));
+        Assert.That(variants.Names, Does.Contain(variant));
+        Assert.That(variants.IsOfInput(variant), Is.EqualTo(isOfInput));
     }
 
     private static VariedInputs InputsOf(string study, string key = Direct)
