@@ -169,12 +169,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
         HeightPrecautions.Of(order, PlanFor(order));
 
-    /// <remarks>Nodes learn of a change to the boundary only from a seal.</remarks>
     public override string CallOff(BriefOrder order) =>
-        $"Governance may cancel until {order.Clock.Time(SimDuration.Zero - Frozen)}, for instance if fewer than two "
-            + "execution nodes are ready. Then the boundary is frozen. A cancellation counts only once it is sealed, "
-            + "so never cancel while sealing has stalled. Once it is sealed, turn off all restart scripts, and return "
-            + $"upgraded nodes to {PlanFor(order).Previous}.";
+        $"Governance only, until {order.Clock.Time(SimDuration.Zero - Frozen)}. Never while sealing has stalled.";
 
     public override string InsteadOfFaulty(BriefOrder order) =>
         $"Wait for a fixed release: {PlanFor(order).Previous} cannot execute beyond the height.";

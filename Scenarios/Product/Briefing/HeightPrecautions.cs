@@ -23,6 +23,9 @@ internal static class HeightPrecautions
                 + "while it is stopped. A recovery needs both."),
             ("Check the boundary", "Execution nodes must have logged 'New version beacon found' with the upgrade "
                 + "height as stop_height. If they have not, upgrade no node, start no script, and call."),
+            ("To cancel", "Cancel if fewer than two execution nodes are ready, before the boundary is frozen. Nodes "
+                + "learn of it only from a seal. Once it is sealed, turn off all restart scripts, and return upgraded "
+                + $"nodes to {old}."),
             .. plan.Steps.Where(step => step.IsScripted).Select(step => ("To restart a verification node",
                 $"It does not stop by itself. Have a script read {FinalizedHeight} every second from the node's own "
                     + $"endpoint, not from Prometheus. Once it is at least {ByHeight.Trigger(order, step)}, the "
