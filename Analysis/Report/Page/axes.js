@@ -34,7 +34,7 @@ const widthOf = (text, size = 14, isBold = false) => {
 };
 
 /**
- * A text that is cut to a width if need be, and then has the whole as its tooltip.
+ * A text that loses its middle if it is too wide, as labels often differ only at the end. The tooltip has all of it.
  * @param {Attributes} attributes
  * @param {string} text
  * @param {number} width
@@ -42,8 +42,10 @@ const widthOf = (text, size = 14, isBold = false) => {
 const clipped = (attributes, text, width, size = 14, isBold = false) => {
   const whole = widthOf(text, size, isBold);
   if (whole <= width) return shape('text', attributes, text);
-  const kept = text.slice(0, Math.max(1, Math.floor(text.length * width / whole) - 2));
-  return shape('text', attributes, `${kept}…`, shape('title', {}, text));
+  const kept = Math.max(1, Math.floor(text.length * width / whole) - 2);
+  const tail = Math.floor(kept * 0.4);
+  const short = `${text.slice(0, kept - tail)}…${text.slice(text.length - tail)}`;
+  return shape('text', attributes, short, shape('title', {}, text));
 };
 
 /** Whether cards stand below each other and grow with their charts, as on a phone. */

@@ -33,7 +33,7 @@ internal static class StepText
             + "If its ledger no longer has that state (it keeps 500), restore an earlier backup. Install the version "
             + "for the next block."),
         RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
-            + "predates the first unsealed block. Use the version for that block, and "
+            + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
             + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "
             + "approvals."),
         RunbookStep.ClearForkEvidence => ("clear the fork", "Restart all consensus nodes, so that they forget old "

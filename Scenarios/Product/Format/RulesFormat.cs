@@ -14,7 +14,7 @@ internal static class RulesFormat
 
     private static readonly ScalarShape<LeaderRule> LeaderName = NameOf<ILeaderRule, LeaderRule>(
         "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
-        (Reputation, new LeaderRule(null, UsualPenalty, Inherits: true)));
+        (Reputation, new LeaderRule(null, UsualPenalty)));
 
     private static readonly Field<LeaderRule> Name = new("name", LeaderName, $"The rule. Default {Reputation}.");
 
@@ -31,11 +31,7 @@ internal static class RulesFormat
             LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey], LeaderRuleOf)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         rules => new LeaderRule(rules.Leaders, rules.LeaderPenalty),
-        (rules, chosen) => rules with
-        {
-            Leaders = chosen.Own,
-            LeaderPenalty = chosen.Inherits && rules.LeaderPenalty > 0 ? rules.LeaderPenalty : chosen.Penalty,
-        });
+        (rules, chosen) => rules with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty });
 
     private static readonly Setting<Parameters>[] Direct =
     [
@@ -122,7 +118,7 @@ internal static class RulesFormat
         LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
         if (!at.Has(PenaltyKey)) return rule;
         return rule.Name is Reputation
-            ? rule with { Penalty = (ulong)at.Get(PenaltyKey), Inherits = false }
+            ? rule with { Penalty = (ulong)at.Get(PenaltyKey) }
             : throw at.Error($"'penalty' applies only to '{Reputation}', not to '{rule.Name}'; remove it", PenaltyKey);
     }
 
@@ -155,8 +151,7 @@ internal static class RulesFormat
         }
     }
 
-    /// <remarks>A rule without a written penalty inherits that of the scenario.</remarks>
-    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty, bool Inherits = false)
+    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty)
     {
         public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);
     }

@@ -23,12 +23,6 @@ public sealed class RulesFormatTests
         Is.EqualTo((ConsensusRules[])
             [new() { BroadcastsQc = true, FinalizesOnQc = true, LeaderPenalty = 70 }, new() { BroadcastsQc = true }]));
 
-    [Test]
-    public void A_set_that_names_reputation_again_keeps_the_penalty() => Assert.That(
-        Runs("parameters: { rules: { leaders: { penalty: 70 } } }\n    sets: [ { name: a, rules: { leaders: "
-            + "reputation } }, { name: b, rules: { leaders: { penalty: 9 } } } ]")
-            .Select(run => run.Spec.Parameters.Rules!.LeaderPenalty), Is.EqualTo((ulong[])[70, 9]));
-
     [TestCase("leaders: [flow-go, reputation], penalty: [40]")]
     [TestCase("penalty: [40], leaders: [flow-go, reputation]")]
     public void Only_reputation_takes_a_swept_penalty(string keys) => Assert.That(
