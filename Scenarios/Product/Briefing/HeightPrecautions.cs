@@ -1,4 +1,3 @@
-using FlowSim.Scenarios.Planning;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;

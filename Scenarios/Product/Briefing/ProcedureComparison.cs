@@ -2,7 +2,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
 using static System.FormattableString;
 

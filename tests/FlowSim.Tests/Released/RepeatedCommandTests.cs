@@ -84,7 +84,8 @@ public sealed class RepeatedCommandTests(string commit)
     [Test]
     public void Corrected_files_keep_their_scenarios()
     {
-        foreach (string name in Files(".csv").Where(name => IsCorrected(name) && !name.Contains('/')))
+        foreach (string name in Files(".csv").Where(name => IsCorrected(name)
+            && !name.Contains('/', StringComparison.Ordinal)))
             Assert.That(Kept.Cells(Text($"now/{name}"), "scenario").Distinct(StringComparer.Ordinal),
                 Is.SupersetOf(Kept.Cells(Text($"results/{name}"), "scenario").Distinct(StringComparer.Ordinal)), name);
     }
