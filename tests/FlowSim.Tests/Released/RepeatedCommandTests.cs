@@ -99,6 +99,9 @@ public sealed class RepeatedCommandTests(string commit)
             Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
                     "file", "program", "answer")
                 .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
+                // A correction: the limits of a nightly pool held for one look only.
+                .Where(change => !Regex.IsMatch(change, @"^\.pooled\[\d+\]\.(low|high): .* instead of ",
+                    RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1)))
                 .Where(change => !(IsCorrected(name) || IsCorrected(name.Split('/')[^2]))
                     || change.EndsWith(" is missing", StringComparison.Ordinal)));
     }

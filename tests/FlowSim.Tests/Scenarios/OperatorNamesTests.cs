@@ -37,6 +37,8 @@ public sealed class OperatorNamesTests
 
     private static readonly (string Name, string File, int Line)[] OfBrief =
     [
+        ("consensus_compliance_sealed_height", "module/metrics/compliance.go", 95),
+        ("stop_height", "engine/execution/ingestion/stop/stop_control.go", 647),
         ("util rollback-executed-height", RollbackTool, 27), ("--height", RollbackTool, 35),
         ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
         ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
