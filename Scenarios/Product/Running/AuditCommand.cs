@@ -6,21 +6,20 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The verb <c>audit</c>: how far figures and verdicts of small studies hold in a file's worlds.</summary>
-/// <param name="options">What to run, and where it is kept.</param>
-/// <param name="studies">How many studies to draw of each world.</param>
-/// <param name="mostSeeds">How long each goes on.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>audit</c> command: measures the error rates of estimates and verdicts from small samples of a file's
+/// runs.</summary>
+/// <param name="studies">Subsamples to draw per scenario.</param>
+/// <param name="mostSeeds">Maximum seeds per subsample.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class AuditCommand(
     RunOptions options, int studies, int mostSeeds, TextWriter output, TextWriter error, int? columns)
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Makes the runs that are missing, and audits scenario by scenario.</summary>
-    /// <returns>One of <see cref="ExitCode"/>: a promise that is not kept is a missed expectation.</returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <summary>Simulates the missing runs and audits each scenario.</summary>
+    /// <returns>An <see cref="ExitCode"/>; missing a nominal coverage or error rate counts as a missed expectation.
+    /// </returns>
+    /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel)
     {
         Batch batch = new(ScenarioFile.Load(options.File, options.Selection), options, output, error, columns);

@@ -11,13 +11,10 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The runs of one command. It calls <see cref="Simulate"/>, evaluates each scenario, passes the outcomes to
-/// <see cref="Export"/>, and ends with <see cref="Finish"/>.</summary>
-/// <param name="file">The file.</param>
-/// <param name="options">What was asked of it.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong; synchronized.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The runs of one command. The command calls <see cref="Simulate"/>, evaluates each scenario, passes the
+/// outcomes to <see cref="Export"/>, and ends with <see cref="Finish"/>.</summary>
+/// <param name="error">Receives error messages; must be synchronized.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed partial class Batch(
     ScenarioFile file, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
@@ -28,17 +25,18 @@ public sealed partial class Batch(
     private IReadOnlyList<PlannedRun> runs = [];
     private TimeSpan cpuBeside;
 
-    /// <summary>The exit code, if it was interrupted or could not write.</summary>
+    /// <summary>The exit code after an interruption or a failed write; otherwise null.</summary>
     private int? stopped;
 
-    /// <summary>What a caller threw while runs were simulated. It is no fault of the results folder.</summary>
+    /// <summary>An I/O exception thrown by the caller's callback, which must not be blamed on the results folder.
+    /// </summary>
     private Exception? ofCaller;
 
     internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns) { IsShort = IsShort };
 
     internal FolderExporter Files => field ??= new FolderExporter(Folder, options, IsShort ? TextWriter.Null : output)
     {
-        // The only scenario's example ends the output instead.
+        // With a single scenario, the final summary prints the replay command instead.
         TellsExample = !HasSummary || runs.Any(run =>
             !run.Scenario.NameInFile.Equals(runs[0].Scenario.NameInFile, StringComparison.Ordinal)),
     };
@@ -50,8 +48,8 @@ public sealed partial class Batch(
             ? one.Format.CsvFiles(one) : null!,
     };
 
-    /// <summary>All runs of the file, under the names that watched or unwatched runs have.</summary>
-    /// <remarks>A shard is given its own runs instead.</remarks>
+    /// <summary>All runs of the file. Their ids depend on whether the invariant oracles are enabled.</summary>
+    /// <remarks>A shard sets this to its own runs.</remarks>
     public IReadOnlyList<PlannedRun> Plan
     {
         get
@@ -63,60 +61,60 @@ public sealed partial class Batch(
         internal init;
     }
 
-    /// <summary>The other worlds that are wanted; null for all that the file names.</summary>
+    /// <summary>The model variants to simulate; null for all that the file names.</summary>
     public IReadOnlyList<string>? Worlds { get; init; }
 
-    /// <summary>The page of the file.</summary>
     public PageReport Page => field ??= NewPage();
 
-    /// <summary>Told how far the runs are; null for nobody.</summary>
+    /// <summary>Optional callback that receives each progress line.</summary>
     public Action<string>? Progressed { get; init; }
 
-    /// <summary>The file whose page it is; null for that of the runs.</summary>
+    /// <summary>The scenario file that the HTML report belongs to; null for the simulated file.</summary>
     public string? PageOf { get; init; }
 
-    /// <summary>That file, if this batch reports one of its searches.</summary>
+    /// <summary>The user's scenario file, if this batch reports one of its <c>tune</c> searches.</summary>
     internal ScenarioFile? Searched { get; init; }
 
-    /// <summary>Whether the page is named in the output.</summary>
+    /// <summary>Whether the path of the HTML report is printed.</summary>
     public bool TellsPage { get; init; } = true;
 
-    /// <summary>The page that was written; null for none.</summary>
+    /// <summary>The path of the HTML report; null if none was written.</summary>
     public string? PageFile { get; private set; }
 
-    /// <summary>Whether it is known of a run that the protocol breaks there, so that it need not be told.</summary>
+    /// <summary>Selects runs whose protocol violation is already known and is not printed again.</summary>
     public Predicate<PlannedRun> IsKnownToBreak { get; init; } = _ => false;
 
-    /// <summary>Runs in which the protocol broke, as more nodes are at fault than it tolerates.</summary>
+    /// <summary>Runs that violated a protocol invariant because faulty nodes exceeded the tolerated threshold.
+    /// </summary>
     public IReadOnlyList<FinishedRun> Broken => [.. finished.Where(done => done.Failure is { IsResult: true })];
 
-    /// <summary>Runs that have no result, as a worker was lost or FlowSim made a mistake.</summary>
+    /// <summary>Runs without a result because of a lost worker or an internal error.</summary>
     public IReadOnlyList<FinishedRun> Failed => [.. finished.Where(done => done.Failure is { IsResult: false })];
 
-    /// <summary>Whether notes on the plan and runs on record were told before.</summary>
+    /// <summary>Whether an earlier batch already printed the notes on the plan and the cache.</summary>
     public bool IsContinued { get; init; }
 
-    /// <summary>Whether what is on record is reported. A part of a study says nothing by itself.</summary>
+    /// <summary>Whether results are reported. False for a shard, which holds only part of a study.</summary>
     public bool IsReported { get; init; } = true;
 
-    /// <summary>Whether it ends with a line for each scenario, the report's path and the next command.</summary>
+    /// <summary>Whether the output ends with a line per scenario, the report's path and the next command.</summary>
     internal bool HasSummary { get; init; }
 
     /// <inheritdoc cref="TerminalExporter.IsShort"/>
     internal bool IsShort { get; init; }
 
-    /// <summary>Whether it was interrupted or could not write.</summary>
+    /// <summary>Whether the batch was interrupted or a write failed.</summary>
     internal bool IsStopped => stopped is not null;
 
     /// <summary>Whether a scenario whose runs all failed gets a result too.</summary>
     internal bool PublishesFailures { get; init; }
 
-    /// <summary>Simulates the runs that are not cached, at once; then loads them, one scenario at a time.</summary>
-    /// <param name="chosen">The runs that are asked for. What the plan has of them in other worlds is made too.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
-    /// <param name="early">Gets each scenario that is complete while later ones are simulated, in order and one at a
-    /// time, on the thread of a worker; null to get them all afterwards.</param>
-    /// <returns>The other scenarios that have runs; none if it was stopped.</returns>
+    /// <summary>Eagerly simulates the uncached runs, then lazily loads the results one scenario at a time.</summary>
+    /// <param name="chosen">The requested runs. Their planned counterparts in model variants are simulated too.</param>
+    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
+    /// <param name="early">Receives each completed scenario while later ones are still simulating: in order, one at a
+    /// time, on a worker's thread. If null, all scenarios are returned afterwards.</param>
+    /// <returns>The remaining scenarios that have runs; empty if the batch was stopped.</returns>
     internal IEnumerable<OnRecord> Simulate(
         IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? early = null)
     {
@@ -155,7 +153,7 @@ public sealed partial class Batch(
         }
     }
 
-    /// <summary>The same runs in the wanted variants.</summary>
+    /// <summary>The counterparts of the chosen runs in the selected variants.</summary>
     internal IReadOnlyList<PlannedRun> Elsewhere(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
@@ -163,16 +161,16 @@ public sealed partial class Batch(
                 .Contains(run.Scenario.World, StringComparer.Ordinal) ?? true),
     ];
 
-    /// <summary>Has every exporter write an outcome, and counts it towards the exit code.</summary>
+    /// <summary>Passes an outcome to every exporter and counts it towards the exit code.</summary>
     internal void Export(ScenarioOutcome outcome)
     {
         foreach (IExporter exporter in (IExporter[])[Terminal, Files, Page]) exporter.Export(outcome);
         complaints.AddRange(outcome.Complaints);
     }
 
-    /// <summary>Writes the HTML report, and tells what failed.</summary>
-    /// <param name="missed">More lines that fail the command.</param>
-    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <summary>Writes the HTML report and prints the failures.</summary>
+    /// <param name="missed">Additional error messages that fail the command.</param>
+    /// <returns>An <see cref="ExitCode"/>.</returns>
     internal int Finish(params IReadOnlyList<string> missed)
     {
         complaints.AddRange(missed);
@@ -223,7 +221,7 @@ public sealed partial class Batch(
             if (options.Shard is null) new NameFiles(options.Out).Write(scenario, planned[scenario]);
         }
 
-        // Whoever repeats a part of a study need not see its runs break again.
+        // A restarted shard skips runs that already have a stored violation.
         PlannedRun[] due = [.. runs.Where(run =>
             options.Shard is null || options.IsFresh || !store.HasViolation(run.Id))];
         ProgressOutput shown = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
@@ -268,7 +266,7 @@ public sealed partial class Batch(
         }
 
         foreach (string line in complaints) error.Write(line + "\n");
-        // Reports read the records again: what somebody deleted or damaged meanwhile they know nothing of.
+        // Reports reread the cache, so they silently omit records deleted or damaged since the simulation.
         int gone = finished.Count(done => done.Failure is null && !Folder.Records.Has(done.Run.Id));
         if (gone > 0)
             error.Write(FormattableString.Invariant($"{options.Out}: {gone} cached runs were deleted or damaged ")
@@ -299,7 +297,7 @@ public sealed partial class Batch(
         error.Write(failure.Trace);
     }
 
-    /// <summary>A page of the file that has nothing yet.</summary>
+    /// <summary>Creates an empty HTML report for the file.</summary>
     public PageReport NewPage() =>
         new(Plan, new PageCommand(Quote.Argument(options.File), CommandHint.Options(null, options.Out)))
         {
@@ -311,7 +309,8 @@ public sealed partial class Batch(
             EarlierResults = Searched is null ? [] : [.. options.Reports.SelectMany(report => report.Results)],
         };
 
-    /// <summary>What a failed run leaves behind, if the simulation itself found the fault.</summary>
+    /// <summary>The violation to store for a failed run; null unless the simulation itself detected the failure.
+    /// </summary>
     private Violation? ViolationOf(FinishedRun done) => done.Failure is { Digest: { } digest }
         ? new Violation(done.Run.Id, done.Run.Key, done.Failure.Line, digest, ReplayLine(done.Run))
         : null;
@@ -320,7 +319,7 @@ public sealed partial class Batch(
         $"{CommandHint.Program} run {CommandHint.OfRun(options, run.Key)} --fresh"
         + (options.Engine == QueueKind.Wheel ? "" : $" --engine {options.Engine.ToString().ToLowerInvariant()}");
 
-    /// <summary>The command that makes a failing run small.</summary>
+    /// <summary>The command line that minimizes a failing run.</summary>
     public string ShrinkLine(PlannedRun run) =>
         $"{CommandHint.Program} shrink {CommandHint.OfRun(options, run.Key, hasFolder: false)}";
 

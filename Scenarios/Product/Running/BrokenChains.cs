@@ -6,19 +6,19 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Tells that chains stopped or broke, before anything else is said of a scenario.</summary>
+/// <summary>Reports halts, forks and invariant violations, which precede all other results of a scenario.</summary>
 public static class BrokenChains
 {
-    /// <summary>A line per set and way to break: since when, and in how many runs.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="runs">Its runs on record.</param>
-    /// <param name="broken">Runs that ended as an invariant broke: what broke.</param>
+    /// <summary>One line per set and kind of failure, with its start time and number of runs.</summary>
+    /// <param name="runs">The scenario's cached runs.</param>
+    /// <param name="broken">The set and message of each run that violated an invariant.</param>
     public static IEnumerable<string> Lines(
         Scenario scenario, IReadOnlyList<Measurement> runs, IReadOnlyList<(string Set, string What)> broken) =>
         ProblemSearch.OfChains(scenario, runs, broken, runs)
             .Select(problem => ProblemText.Line(problem, scenario.Sets.Count > 1));
 
-    /// <summary>Whether that is a miss: a map or a grid asks where chains stop, and a scenario may allow it.</summary>
+    /// <summary>Whether the runs fail the command. A fork always does; a halt does unless the scenario allows halts or
+    /// is a map, grid or upgrade study.</summary>
     public static bool IsMissed(Scenario scenario, IReadOnlyList<Measurement> runs)
     {
         bool mayHalt = scenario.MayHalt || scenario is not { Map: null, Grid: null, Arms.Count: 0 };
@@ -27,31 +27,27 @@ public static class BrokenChains
     }
 }
 
-/// <summary>Tells runs that are not what their scenario asks for: they ended before their time, or before a fault.
-/// </summary>
-/// <remarks>
-/// A run given as time ends early if its epochs are used up. How long views take differs from set to set, so that one
-/// set may meet a fault that another never does. A run given as epochs or views that ends because its chain stands
-/// still for good is none of these: what it came to is the answer.
-/// </remarks>
+/// <summary>Detects truncated runs: those that ended before their planned time or before a scheduled fault.</summary>
+/// <remarks>A run whose length is a duration ends early if it exhausts its epochs. View durations differ between sets,
+/// so one set may reach a fault that another never does. A run whose length is in epochs or views is not truncated by a
+/// permanent halt: the halt is its result.</remarks>
 public static partial class CutShort
 {
-    /// <summary>Whether a run tells nothing of the cell that it is of: it is cut short, or has figures of two chains.
-    /// </summary>
+    /// <summary>Whether a run must be excluded from its map or grid cell because it was truncated or forked.</summary>
     public static bool TellsNothing(PlannedRun run, RunRecord record) =>
         IsCutShort(run, record) || record.Measurement.ForkedSince is not null;
 
-    /// <summary>Whether a run ended before its time or before a fault.</summary>
+    /// <summary>Whether a run ended before its planned time or a scheduled fault.</summary>
     public static bool IsCutShort(PlannedRun run, RunRecord record) =>
         UsedUp(run, record) || Missed(run, record).Any();
 
-    /// <summary>The faults of its scenario that a run ended before; none if its chain stopped first.</summary>
+    /// <summary>The faults scheduled after the run's end; empty if its chain halted.</summary>
     public static IEnumerable<WrittenFault> Missed(PlannedRun run, RunRecord record) =>
         record.Measurement.Halted is not null
             ? []
             : run.Met.Faults.Where(fault => !Met(fault, record));
 
-    /// <summary>Whether a fault began while the chain of a run was alive.</summary>
+    /// <summary>Whether a fault began before the run ended or halted.</summary>
     public static bool Met(WrittenFault fault, RunRecord record) =>
         fault.During.From.Nanoseconds < record.EndedAtNanoseconds
         && !(record.Measurement.Halted?.Since <= fault.During.From);

@@ -7,10 +7,10 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From runs on record to a grid.</summary>
+/// <summary>Builds a grid study from cached runs.</summary>
 public static class GridReport
 {
-    /// <summary>The grid of a scenario's runs; those that tell nothing of their cell are left out.</summary>
+    /// <summary>Builds the grid, excluding truncated and forked runs.</summary>
     public static GridStudy Of(OnRecord on, ScenarioGrid grid)
     {
         WrittenGrid text = grid.Text;
@@ -64,10 +64,9 @@ public static class GridReport
     }
 }
 
-/// <summary>From runs on record to a map.</summary>
+/// <summary>Builds a map study from cached runs.</summary>
 public static class MapReport
 {
-    /// <summary>The map of a scenario's runs.</summary>
     public static MapStudy Of(OnRecord on, ScenarioMap map)
     {
         var byCell = on.Runs.ToLookup(run => run.Run.Set.Name, System.StringComparer.Ordinal);

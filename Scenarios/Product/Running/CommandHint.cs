@@ -9,9 +9,10 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Arguments for commands that FlowSim prints, so that a pasted command acts on the same runs.</summary>
 internal static class CommandHint
 {
-    /// <summary>What starts this program: <c>flowsim</c>, or the user's program that has their rules.</summary>
+    /// <summary>The command that starts this program: <c>flowsim</c>, or the user's host program with custom rules.
+    /// </summary>
     public static string Program => RuleRegistry.Host is not { } host ? Build.Program
-        // The SDK sets this for 'dotnet run FILE.cs', which also builds an edited rule again.
+        // The SDK sets this for 'dotnet run FILE.cs', which also recompiles an edited rule.
         : AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
             ? $"dotnet run {Near(source)} --"
             : $"dotnet {Near(host)}";
@@ -20,7 +21,7 @@ internal static class CommandHint
     public static string Arguments(RunOptions options) =>
         Quote.Argument(options.File) + Options(options.Selection, options.Out);
 
-    /// <summary>The same for a script that runs on Linux, whichever system writes it.</summary>
+    /// <summary>Like <see cref="Arguments"/>, but quoted for a Linux script regardless of the current OS.</summary>
     public static string PosixArguments(RunOptions options) =>
         Quote.Shell(options.File.Replace(Path.DirectorySeparatorChar, '/'))
         + Options(options.Selection, options.Out.Replace(Path.DirectorySeparatorChar, '/'), Quote.Shell);
@@ -37,13 +38,13 @@ internal static class CommandHint
     public static string Timeline(RunOptions options, RunKey run) =>
         $"Timeline of one run: {Program} replay {OfRun(options, run)}\n";
 
-    /// <summary>The line that says how to print a scenario in full from the runs that are now cached.</summary>
+    /// <summary>The hint for printing one scenario in full from cached runs.</summary>
     public static string Details(RunOptions options, string scenario) => $"Details of one scenario: {Program} run "
         + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
         + (options.IsWatched ? "\n" : " --no-oracles\n");
 
-    /// <summary>The line that says how to separate a leader from the sets that are not yet ruled out; empty if no seeds
-    /// would, or if the command would not apply.</summary>
+    /// <summary>The hint for adding seeds until the leading set separates from the remaining candidates; empty if more
+    /// seeds would not help or the command does not apply.</summary>
     public static string Decide(RunOptions options, ScenarioResult result) =>
         result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
             and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }

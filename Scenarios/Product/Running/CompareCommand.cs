@@ -10,33 +10,28 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>What the user asked of <c>flowsim compare</c> beside its runs.</summary>
-/// <param name="Sets">Sets to compare, the baseline first unless it is named; null for all.</param>
-/// <param name="Baseline">The set that the others are held against; null for the first.</param>
-/// <param name="Metrics">Metrics to show; null for the headlines.</param>
+/// <summary>The options specific to <c>flowsim compare</c>.</summary>
+/// <param name="Sets">Sets to compare; null for all.</param>
+/// <param name="Baseline">The reference set; null for the first of <paramref name="Sets"/>.</param>
+/// <param name="Metrics">Metrics to show; null for the headline metrics.</param>
 /// <param name="IsAll">Whether to show every metric.</param>
-/// <param name="MostSeeds">Adds seeds until it is decided, up to this many; null for those of the file.</param>
+/// <param name="MostSeeds">The seed limit of <c>--until-decided</c>; null to use the file's seeds.</param>
 public sealed record ComparisonOptions(IReadOnlyList<string>? Sets, string? Baseline, IReadOnlyList<string>? Metrics,
     bool IsAll, int? MostSeeds = null);
 
-/// <summary>The verb <c>compare</c>: makes what is missing, and judges sets against a baseline.</summary>
-/// <param name="run">What to run, and where it is kept.</param>
-/// <param name="compare">What to compare.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>compare</c> command: simulates missing runs and compares parameter sets with a baseline.</summary>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class CompareCommand(
     RunOptions run, ComparisonOptions compare, TextWriter output, TextWriter error, int? columns)
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>The metrics to show by today's names, whatever release the caller has them from.</summary>
+    /// <summary>The metrics to show, with names from earlier releases translated to current ones.</summary>
     private readonly IReadOnlyList<string>? metrics =
         compare.Metrics is { } named ? [.. named.Select(name => FirstNames.MetricNow(name) ?? name)] : null;
 
-    /// <summary>Compares, or stops when the token is cancelled.</summary>
-    /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <returns>An <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel)
     {
         foreach (string metric in metrics ?? []) RefuseUnknown(metric);
@@ -57,7 +52,8 @@ public sealed class CompareCommand(
         return code;
     }
 
-    /// <summary>Adds seeds until what decides is decided. Verdicts hold however often one looks.</summary>
+    /// <summary>Adds seeds until the primary metrics are decided. Verdicts are anytime-valid, so repeated testing is
+    /// safe.</summary>
     private int UntilDecided(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         while (true)
@@ -68,7 +64,7 @@ public sealed class CompareCommand(
         }
     }
 
-    /// <returns>The exit code, and the seeds to go on with if the comparison is not decided yet.</returns>
+    /// <returns>The exit code, and the next seed count if the comparison is still undecided.</returns>
     private (int Code, int? Seeds) Make(ScenarioFile file, Selection selection, CancellationToken cancel)
     {
         Batch batch = new(file, run, output, error, columns)
@@ -115,7 +111,7 @@ public sealed class CompareCommand(
         return (batch.Finish(), next);
     }
 
-    /// <summary>With how many seeds to continue while sets are not yet ruled out; null to stop.</summary>
+    /// <summary>The next seed count while several sets may still be the best; null to stop.</summary>
     private static int? SeedsToFindBest(ScenarioResult result, int most) =>
         result.Decision?.SeedsNeeded is { } needed && result.Seeds < most
             ? Math.Clamp(needed, result.Seeds + 1, Math.Min(most, 2 * result.Seeds))
@@ -131,7 +127,7 @@ public sealed class CompareCommand(
     }
 
     /// <param name="all">The runs of all sets.</param>
-    /// <param name="on">Those of the compared sets.</param>
+    /// <param name="on">The runs of the compared sets.</param>
     private ScenarioOutcome Compared(OnRecord all, OnRecord on)
     {
         JudgedStudy judged = on.Judged;
@@ -163,7 +159,7 @@ public sealed class CompareCommand(
         Others = [.. all.Others.Select(other => Ordered(other, sets))],
     };
 
-    /// <summary>A map or a grid is shown whole.</summary>
+    /// <summary>All cells of a map or grid; selecting a subset is an error.</summary>
     private string[] CellsOf(Scenario scenario) => compare is { Sets: null, Baseline: null }
         ? [.. scenario.Sets.Select(set => set.Name)]
         : throw new ScenarioException(

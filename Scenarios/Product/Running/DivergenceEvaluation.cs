@@ -6,12 +6,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From the runs of a scenario to its divergence result.</summary>
+/// <summary>Computes a scenario's divergence result from its runs.</summary>
 internal static class DivergenceEvaluation
 {
-    /// <summary>The result; null if no run has an upgrade.</summary>
-    /// <param name="planned">All runs of the scenario, and then of any variants of it.</param>
-    /// <param name="runs">Those that have a result.</param>
+    /// <summary>Returns null if no run has an upgrade.</summary>
+    /// <param name="planned">All runs of the scenario, followed by those of its variants.</param>
+    /// <param name="runs">The runs that have a result.</param>
     public static DivergenceResult? Of(
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> runs)
     {
@@ -20,7 +20,7 @@ internal static class DivergenceEvaluation
             .ToArray();
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
-        // Cases of a grid that only select other starts for grid.md are the same runs.
+        // Grid cases that differ only in which process starts grid.md shows share their runs; count them once.
         var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
             : $"{ScenarioGrid.PartsOf(set.Key)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
             StringComparer.Ordinal).ToArray();
@@ -50,7 +50,8 @@ internal static class DivergenceEvaluation
     private static string VariantOf(PlannedRun run, Scenario scenario) =>
         run.Scenario == scenario ? "" : $"@{run.Scenario.World}";
 
-    /// <summary>Rates scale with the share of chunks that images differ on, so the answer states it.</summary>
+    /// <summary>Describes the assumed fraction of chunks on which images differ, because divergence rates scale with
+    /// it.</summary>
     private static string[] AssumptionsOf(Image[] images)
     {
         string? rules = Shares(images.SelectMany(image => image.Behaviours)

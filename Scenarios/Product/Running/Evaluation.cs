@@ -8,12 +8,10 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From the runs of a scenario to its outcome. Pure: it reads no file and prints nothing.</summary>
+/// <summary>Computes a scenario's outcome from its runs, without any I/O.</summary>
 internal static class Evaluation
 {
-    /// <summary>The outcome of a scenario of any kind but a search. This is the one place that chooses the kind.
-    /// </summary>
-    /// <param name="on">The runs.</param>
+    /// <summary>Evaluates any scenario except a search. Only this method chooses the kind of study.</summary>
     /// <param name="ofSets">Evaluates parameter sets; null for <see cref="OfSets"/>.</param>
     public static ScenarioOutcome Of(OnRecord on, Func<OnRecord, ScenarioOutcome>? ofSets = null)
     {
@@ -24,7 +22,7 @@ internal static class Evaluation
                 return hasRuns ? Of(on, MapReport.Of(on, map)) : Framed(on, StudyKind.Map, ReportKind.Map);
             case { ComparesSets: true } when hasRuns:
                 ScenarioOutcome sets = ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
-                // A study that 0.2.0 accepted keeps the files of its grid.
+                // For compatibility, a study that was valid in 0.2.0 still gets its grid files.
                 return on.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(on, on.Scenario.Grid) };
             case { Grid: { } grid } when hasRuns:
                 return Of(on, GridReport.Of(on, grid));
@@ -36,8 +34,6 @@ internal static class Evaluation
     }
 
     /// <summary>The outcome of one or more parameter sets.</summary>
-    /// <param name="on">The runs.</param>
-    /// <param name="judged">Their verdicts.</param>
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
     public static ScenarioOutcome OfSets(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
@@ -81,7 +77,7 @@ internal static class Evaluation
         };
     }
 
-    /// <summary>What runs show without their plan: the metrics of their sets, and their halts.</summary>
+    /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
     /// <remarks>An upgrade gets no estimate or decision, as its answer depends on the plan's window.</remarks>
     public static ScenarioOutcome OfStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
@@ -122,7 +118,7 @@ internal static class Evaluation
         return framed with { Result = framed.Result with { Scoreboard = scores }, Grid = grid, Complaints = [] };
     }
 
-    /// <summary>What every kind of outcome has.</summary>
+    /// <summary>Builds the parts common to all kinds of outcome.</summary>
     public static ScenarioOutcome Framed(OnRecord on, StudyKind kind, ReportKind report = ReportKind.Summary)
     {
         ScenarioResult frame = Frame(on, kind);
@@ -137,7 +133,7 @@ internal static class Evaluation
         };
     }
 
-    /// <summary>What every kind of result has: the size of the study, its problems and its divergence rates.</summary>
+    /// <summary>Builds the parts common to all results: study size, problems and divergence rates.</summary>
     private static ScenarioResult Frame(OnRecord on, StudyKind kind)
     {
         Scenario scenario = on.Scenario;
@@ -169,8 +165,7 @@ internal static class Evaluation
         });
     }
 
-    /// <summary>The same result for a command whose exit code ignores one kind of problem. It is still reported.
-    /// </summary>
+    /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>
     public static ScenarioResult Tolerating(ScenarioResult result, ProblemKind kind) => result with
     {
         Problems = [.. result.Problems.Select(one => one.Kind == kind ? one with { Status = ResultStatus.Ok } : one)],

@@ -11,23 +11,22 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>A run that came to an end.</summary>
-/// <param name="Run">Which one.</param>
+/// <summary>A completed run, successful or failed.</summary>
 /// <param name="Deliveries">Messages simulated for it.</param>
-/// <param name="Failure">Why it has no numbers, if so.</param>
-/// <param name="IsReused">Whether its record was there and nothing was simulated.</param>
-/// <param name="Elapsed">Wall-clock time it took.</param>
+/// <param name="Failure">Why the run has no result; null on success.</param>
+/// <param name="IsReused">Whether the result came from the cache.</param>
+/// <param name="Elapsed">Wall-clock duration.</param>
 public sealed record FinishedRun(
     PlannedRun Run, long Deliveries, Failure? Failure, bool IsReused, TimeSpan Elapsed);
 
-/// <summary>Carries out planned runs, several at a time, each in a process of its own and recorded when done.</summary>
-/// <remarks>Only this process reads and writes records; a worker beside it does nothing but simulate.</remarks>
-/// <param name="store">Where records are and go.</param>
-/// <param name="file">The file whose runs these are.</param>
-/// <param name="workers">Runs at a time; the first worker is this process.</param>
-/// <param name="isFresh">Whether to simulate what is on record, too.</param>
-/// <param name="isWatched">Whether the oracles watch.</param>
-/// <param name="engine">Repeats each run, unless it is the wheel, which makes the runs.</param>
+/// <summary>Executes planned runs in parallel worker processes and caches each result.</summary>
+/// <remarks>Only this process reads and writes records; the other workers only simulate.</remarks>
+/// <param name="store">The run cache.</param>
+/// <param name="workers">Number of concurrent runs; the first worker is this process.</param>
+/// <param name="isFresh">Whether to simulate cached runs again.</param>
+/// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="engine">The event queue on which each run is repeated as a cross-check; the default, the timing wheel,
+/// means no repetition.</param>
 public sealed class Execution(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool isWatched,
     QueueKind engine = QueueKind.Wheel)
 {
@@ -36,16 +35,15 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     /// <summary>Processor time that other processes spent on runs.</summary>
     public TimeSpan CpuBeside { get; private set; }
 
-    /// <summary>What a worker's thread does after each run, instead of simulating. The other workers continue.
-    /// </summary>
+    /// <summary>Called on a worker's thread after each run. The other workers keep simulating meanwhile.</summary>
     internal Action? Between { get; init; }
 
-    /// <summary>Makes the runs that are not on record, each once however many ask for it; a cancelled run leaves
-    /// nothing behind.</summary>
+    /// <summary>Simulates each uncached run once, even if it is listed several times. A cancelled run stores nothing.
+    /// </summary>
     /// <param name="runs">The runs, in order.</param>
-    /// <param name="finished">Told of every run, one at a time, in the order of finishing.</param>
-    /// <param name="within">Told how much of its present run this process has simulated.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <param name="finished">Called for every run, serially, in order of completion.</param>
+    /// <param name="within">Receives the completed fraction of this process's current run.</param>
+    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     /// <exception cref="OperationCanceledException">Cancelled before the last run was done.</exception>
     /// <exception cref="System.IO.IOException">A record could not be written.</exception>
     public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, Action<double> within,
@@ -76,7 +74,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     private FinishedRun Finish(PlannedRun run, WorkSlot slot, CancellationToken cancel)
     {
         long begun = Stopwatch.GetTimestamp();
-        // What parts of a study have was checked when their files were read.
+        // Records from shards were validated when their files were read.
         if (!isFresh && !isRepeated && store.IsPacked(run.Id))
             return new FinishedRun(run, 0, null, IsReused: true, TimeSpan.Zero);
         RunRecord? known = isFresh ? null : store.Find(run);
@@ -98,7 +96,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
             IsReused: known is not null && !isRepeated, Stopwatch.GetElapsedTime(begun));
     }
 
-    /// <summary>The bytes of a run's record, or why there are none.</summary>
+    /// <summary>Returns the serialized record, or the failure.</summary>
     private static (byte[]? Record, Failure? Failure) Simulate(
         PlannedRun run, QueueKind on, WorkSlot slot, CancellationToken cancel)
     {
@@ -124,14 +122,12 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     private static long DeliveriesIn(byte[]? record) => record is null ? 0 : RecordText.DeliveriesIn(record);
 }
 
-/// <summary>Compares a run with its repetition on another engine, which must have the same digests and figures.
-/// </summary>
+/// <summary>Compares a run with its repetition on another event queue; digests and metrics must match.</summary>
 public static class QueueDifference
 {
-    /// <summary>Where two records of one run begin to differ; null if they agree.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="made">Its record.</param>
-    /// <param name="repeated">What the other engine made of it.</param>
+    /// <summary>Describes the first difference between two records of one run; null if they agree.</summary>
+    /// <param name="made">The record from the timing wheel.</param>
+    /// <param name="repeated">The record from the other queue.</param>
     public static Failure? Between(PlannedRun run, RunRecord made, RunRecord repeated)
     {
         if (string.Equals(made.Digest, repeated.Digest, StringComparison.Ordinal)
@@ -152,33 +148,31 @@ public static class QueueDifference
     }
 }
 
-/// <summary>The runs of a scenario file as work: a piece is a run, its result the text of a record.</summary>
-/// <remarks>
-/// Workers plan from the very bytes that the first process read, so a file that is edited meanwhile changes nothing.
-/// Records travel as text, because to read one and write it again costs time that one process alone does not need.
+/// <summary>Worker-pool work for a scenario file: each piece is one run and returns its serialized record.</summary>
+/// <remarks>Workers plan from the bytes that the parent process read, so editing the file meanwhile has no effect.
+/// Records stay serialized because parsing and rewriting them would add overhead that a single process does not have.
 /// </remarks>
-/// <param name="runs">The runs.</param>
-/// <param name="isWatched">Whether the oracles watch.</param>
-/// <param name="within">Told how much of the present run is simulated; null for nobody.</param>
+/// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="within">Optionally receives the completed fraction of the current run.</param>
 public sealed partial class RunWork(
     IEnumerable<PlannedRun> runs, bool isWatched, Action<double>? within = null) : IWork
 {
-    /// <summary>The kind of this work.</summary>
+    /// <summary>Identifies this type of work in a <see cref="WorkOrder"/>.</summary>
     public const string Kind = "runs";
 
     private readonly Dictionary<string, PlannedRun> byId =
         runs.DistinctBy(run => run.Id, StringComparer.Ordinal).ToDictionary(run => run.Id, StringComparer.Ordinal);
 
-    /// <summary>The file from which a worker plans each run that it is given; null if the runs are known.</summary>
+    /// <summary>The file from which a worker plans its runs; null if the runs were passed in.</summary>
     private ScenarioFile? File { get; init; }
 
-    /// <summary>By this a worker plans the runs of a file.</summary>
+    /// <summary>Packs the scenario file into a work order from which workers plan its runs.</summary>
     public static WorkOrder Order(ScenarioFile file, bool isWatched) =>
         WorkOrder.Of(Kind, JsonSerializer.Serialize(
             new Source(file.Files.Pack(), file.Others, isWatched),
             RunsJson.Default.Source));
 
-    /// <summary>Plans again.</summary>
+    /// <summary>Reconstructs the work from a work order.</summary>
     public static RunWork Of(WorkOrder order)
     {
         Source source = JsonSerializer.Deserialize(order.Text, RunsJson.Default.Source)!;
@@ -186,7 +180,7 @@ public sealed partial class RunWork(
         return new RunWork([], source.IsWatched) { File = file };
     }
 
-    /// <summary>The name of a piece.</summary>
+    /// <summary>Encodes a run and its event queue as a work item.</summary>
     public static string Piece(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
         FormattableString.Invariant($"{run.Id} {engine} {run.Spec.Seed} ")
         + $"{Uri.EscapeDataString(run.Scenario.Name)} {Uri.EscapeDataString(run.Set.Name)}";
@@ -203,12 +197,10 @@ public sealed partial class RunWork(
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
-    /// <summary>Makes a run and measures it.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="others">Who else watches.</param>
-    /// <param name="seams">What orders its events.</param>
-    /// <param name="cancel">Stops soon.</param>
-    /// <exception cref="InvariantViolation">FlowSim made a mistake, or too many nodes are at fault for the protocol.
+    /// <summary>Simulates and measures one run.</summary>
+    /// <param name="others">Additional trace probes.</param>
+    /// <param name="seams">Injection points, such as the event queue.</param>
+    /// <exception cref="InvariantViolation">An internal error, or more faulty nodes than the protocol tolerates.
     /// </exception>
     public static RunRecord Simulate(
         PlannedRun run, IReadOnlyList<IProbe> others, Seams seams, CancellationToken cancel) =>
@@ -232,9 +224,8 @@ public sealed partial class RunWork(
     private sealed partial class RunsJson : JsonSerializerContext;
 }
 
-/// <summary>Tells at each hundredth of a run's planned time how much of it is simulated.</summary>
-/// <param name="run">The run.</param>
-/// <param name="told">Gets the share; the last hundredth may take longer than planned.</param>
+/// <summary>Reports progress at every 1 % of a run's planned simulated time.</summary>
+/// <param name="told">Receives the completed fraction; the last 1 % may take longer than planned.</param>
 internal sealed class RunShare(PlannedRun run, Action<double> told) : IProbe
 {
     private const int Steps = 100;

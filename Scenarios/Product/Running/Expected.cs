@@ -6,12 +6,12 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Holds what a scenario expects against what its runs came to.</summary>
+/// <summary>Checks run results against a scenario's expectations.</summary>
 public static partial class Expected
 {
-    /// <summary>A line for every run that misses an expectation; none when all hold.</summary>
-    /// <remarks>Where the chain may halt, a number of cases is expected of the time until then: nothing more happens.
-    /// Any other figure must hold wherever the truth lies.</remarks>
+    /// <summary>One message per run and missed expectation.</summary>
+    /// <remarks>If the scenario allows halts, an event count is checked as of the halt, since no more events follow.
+    /// Any other censored value must meet the expectation over its whole possible range.</remarks>
     public static IReadOnlyList<string> Missed(Scenario scenario, IReadOnlyList<Measurement> runs) =>
     [
         .. from expectation in scenario.Expectations
@@ -24,7 +24,7 @@ public static partial class Expected
     public static IEnumerable<Expectation> MissedBy(Scenario scenario, Measurement run) =>
         scenario.Expectations.Where(expectation => !IsMet(scenario, expectation, run));
 
-    /// <summary>Whether a run meets an expectation; so does one of another set.</summary>
+    /// <summary>Whether a run meets an expectation; true if the expectation is for another set.</summary>
     public static bool IsMet(Scenario scenario, Expectation expectation, Measurement run)
     {
         if (!string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)) return true;
@@ -39,7 +39,7 @@ public static partial class Expected
         && unfinished == Unfinished.Nothing
         && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
 
-    /// <remarks>What could not be measured does not hold, nor what the end of the run left open.</remarks>
+    /// <remarks>An unmeasured value fails, as does a censored value that may lie outside the range.</remarks>
     private static bool Holds(Expectation expectation, Bounded? value) =>
         value is { } measured && measured.IsWithin(expectation.Min, expectation.Max);
 
@@ -65,7 +65,7 @@ public static partial class Expected
         };
     }
 
-    /// <summary>The value with the metric's decimals, and with more if it would seem to meet the expectation.</summary>
+    /// <summary>Formats the value with the metric's decimals, adding digits if rounding would hide the miss.</summary>
     private static string NumberOf(Expectation expectation, Bounded value)
     {
         const int Most = 15;

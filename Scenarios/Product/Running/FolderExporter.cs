@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Writes the files of a scenario, says where they are, and hands the result to the caller.</summary>
+/// <summary>Writes a scenario's report files, prints their location and passes the result to the caller.</summary>
 internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, TextWriter output) : IExporter
 {
     /// <summary>The folder of the last outcome.</summary>
@@ -16,7 +16,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     {
         Last = folder.Write(options.File, outcome, ReportFiles.All);
         options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
-        // A search names the folder of the user's file instead.
+        // A search prints the report folder of the user's scenario file instead.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
         string files = outcome switch
         {

@@ -3,12 +3,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Adds to a divergence result what a release with its own costs did to finality and sealing.</summary>
+/// <summary>Adds to a divergence result how a release with different processing times affected finality and sealing.
+/// </summary>
 internal static class ImpactEvaluation
 {
-    /// <param name="result">The result.</param>
-    /// <param name="planned">The planned runs of its scenario.</param>
-    /// <param name="arms">The runs of its arms, in their order.</param>
+    /// <param name="arms">The runs of each arm, ordered like the result's arms.</param>
     public static DivergenceResult WithImpact(
         this DivergenceResult result, IReadOnlyList<PlannedRun> planned, IReadOnlyList<ArmRuns> arms)
     {

@@ -8,8 +8,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The part of <c>sensitivity</c> that needs no runs: it decides the variants of a study's own inputs by the
-/// estimate from the schedule, and leaves the others to be simulated.</summary>
+/// <summary>The analytic part of <c>sensitivity</c>: evaluates variants of a study's inputs with the schedule-based
+/// estimate where possible, and lists the others for simulation.</summary>
 internal sealed class InputSensitivity
 {
     private readonly Scenario scenario;
@@ -50,7 +50,7 @@ internal sealed class InputSensitivity
         Result = new VariedInputs([.. simulated.Select(one => one.Name)], estimated, reversals, skipped);
     }
 
-    /// <summary>The variants that need runs.</summary>
+    /// <summary>The variants that need simulation.</summary>
     public IReadOnlyList<(string Name, string Assumption, string Instead)> Simulated { get; }
 
     /// <summary>The inputs that the study does not have.</summary>
@@ -76,20 +76,22 @@ internal sealed class InputSensitivity
         Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = Unused },
     };
 
-    /// <summary>The estimate knows no halts. So the file must not ask for them, and operators must not restart the
-    /// verification nodes, which halts sealing without any diverged execution node.</summary>
+    /// <summary>Whether the schedule-based estimate suffices. It ignores halts, so divergence must be the only primary
+    /// metric, and operators must not restart verification nodes, which halts sealing without any diverged execution
+    /// node.</summary>
     private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
         && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))
         && !scenario.HasRunbook && !scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
 
-    /// <summary>Null for a scenario that is no upgrade study.</summary>
+    /// <summary>Returns null unless the scenario is an upgrade study.</summary>
     public static InputSensitivity? Of(ScenarioFile file, Scenario scenario) =>
         scenario.StudySource is { } source ? new InputSensitivity(file, scenario, source) : null;
 
     private static PlannedRun FirstRun(Scenario study, int arm) =>
         Plan.BySeed(study, study.Sets[arm], isWatched: false)(study.Seeds[0]);
 
-    /// <summary>The divergence of each arm, estimated or zero by construction; null if one needs runs.</summary>
+    /// <summary>The divergence of each arm, estimated or zero by construction; null if any arm needs simulation.
+    /// </summary>
     private double[]? SharesIn(Scenario study)
     {
         IReadOnlyList<ScheduleEstimate> assumed = StudyEstimates.Of(scenario).All;

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From one strategy of a grid of orderings to its column of the limitations table.</summary>
+/// <summary>Computes one strategy's column of the limitations table from a grid of event orderings.</summary>
 internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 {
     private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;
@@ -61,8 +61,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private OrderingResult? ResultOf(Ordering ordering)
     {
         if (RunsOf(ordering.Name).MaxBy(run => OrderingOutcomes.In(run, ordering)) is not { } run) return null;
-        // A joiner with the old image has missed the announcement only if a restart with that image is safe. Otherwise
-        // the mechanism does not hold even the nodes of this role that have heard it.
+        // A diverged joiner counts as having missed the announcement only if a restart with the same image is safe.
+        // Otherwise the mechanism fails even for nodes of this role that received the announcement.
         int? limitation = OrderingOutcomes.DivergedIn(run, ordering) is not { } diverged ? null
             : ordering.IsImageNew && diverged.Image is OrderingGrid.New ? RefusesTooNew
             : ordering.Event is OrderingEvent.Join && ResultOf(ordering with { Event = OrderingEvent.Restart })
@@ -81,7 +81,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
             shown is null ? null : Shown(shown));
     }
 
-    /// <summary>The first part that fails, or else is open, decides.</summary>
+    /// <summary>Three-valued AND: returns the first failed part, else the first undecided part, else the first.
+    /// </summary>
     private static CriterionResult All(int number, params CriterionResult[] parts) =>
         parts.MinBy(part => part.IsMet switch { false => 0, null => 1, true => 2 })! with { Number = number };
 

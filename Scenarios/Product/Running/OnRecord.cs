@@ -10,18 +10,15 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Everything on record of one scenario: this call's runs and those of earlier calls.</summary>
-/// <param name="Scenario">The scenario.</param>
-/// <param name="Planned">Runs it has in all.</param>
-/// <param name="Runs">Those on record, in the order of the plan.</param>
+/// <summary>The cached runs of one scenario, from this command and earlier ones.</summary>
+/// <param name="Planned">The number of planned runs.</param>
+/// <param name="Runs">The cached runs, in plan order.</param>
 public sealed record OnRecord(
     Scenario Scenario, int Planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs)
 {
     /// <summary>Looks up a scenario's runs.</summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="plan">All runs of its file.</param>
-    /// <param name="store">Where records are.</param>
-    /// <param name="isWhole">Whether the course of views is wanted, if the scenario can show it.</param>
+    /// <param name="isWhole">Whether to keep per-view data, if the scenario's reports use it.</param>
     public static OnRecord Of(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, RecordStore store, bool isWhole = true) =>
         Of(scenario, plan, store.Find, isWhole);
@@ -37,13 +34,12 @@ public sealed record OnRecord(
             source.Simulate(file, [.. own, .. elsewhere], cancel), asked: null);
     }
 
-    /// <summary>A scenario's runs in the base case and in some variants, wherever their records are.</summary>
-    /// <param name="scenario">The scenario.</param>
+    /// <summary>Loads a scenario's runs in the base case and the given variants.</summary>
     /// <param name="others">Its variants.</param>
     /// <param name="plan">All runs of its file.</param>
-    /// <param name="find">Gives a run's record, or null.</param>
-    /// <param name="finished">The runs that this call asked for.</param>
-    /// <param name="asked">Their keys; null for all.</param>
+    /// <param name="find">Returns a run's record, or null.</param>
+    /// <param name="finished">The runs that this command finished.</param>
+    /// <param name="asked">The keys of the requested runs; null for all.</param>
     internal static OnRecord Of(Scenario scenario, IEnumerable<Scenario> others, IReadOnlyList<PlannedRun> plan,
         Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished, IReadOnlySet<RunKey>? asked)
     {
@@ -72,7 +68,7 @@ public sealed record OnRecord(
                 runs.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact()));
         }
 
-        // The course of some views would be taken for that of all.
+        // Packed records lack per-view data. Drop it everywhere, or a subset would pass for all runs.
         if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
         if (RuleEvaluation.Compares(scenario))
             runs = [.. runs.Select(run => (run.Item1, RuleEvaluation.WithMessages(run.Item2)))];
@@ -93,7 +89,7 @@ public sealed record OnRecord(
         };
     }
 
-    /// <summary>The same with each run's expected downtime over the conditions that have a chance.</summary>
+    /// <summary>Adds each run's expected downtime, weighted by the probabilities of the conditions.</summary>
     /// <param name="variants">The runs of all variants of its scenario.</param>
     private OnRecord Weighted(OnRecord[] variants)
     {
@@ -117,14 +113,15 @@ public sealed record OnRecord(
         };
     }
 
-    /// <summary>A study has them, and so has any other scenario that names one.</summary>
+    /// <summary>Whether to compute divergence-window metrics: for studies, and for scenarios that name such a metric.
+    /// </summary>
     private static bool HasWindowMetrics(Scenario scenario) =>
         scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow);
 
-    /// <summary>Whether a scenario's reports need the course of views.</summary>
+    /// <summary>Whether a scenario's reports need per-view data.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
 
-    /// <summary>The runs of a study under some seeds, with their own divergence result.</summary>
+    /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>
     internal OnRecord OfSeeds(Func<ulong, bool> isWanted)
     {
         (PlannedRun Run, RunRecord Record)[] runs = [.. Runs.Where(run => isWanted(run.Run.Spec.Seed))];
@@ -138,7 +135,6 @@ public sealed record OnRecord(
     }
 
     /// <summary>The runs and failures of some sets, as if no other were cached.</summary>
-    /// <param name="sets">The sets.</param>
     /// <param name="plan">All runs of its file.</param>
     internal OnRecord OfSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
     {
@@ -159,7 +155,7 @@ public sealed record OnRecord(
     /// seeds are screened for a rare cause.</summary>
     public DivergenceResult? Divergence { get; private init; }
 
-    /// <summary>The same with the runs under its conditions and challenges in its divergence result.</summary>
+    /// <summary>Extends the divergence result with the runs under the scenario's conditions and challenges.</summary>
     /// <param name="plan">All runs of its file.</param>
     private OnRecord WithVariants(IReadOnlyList<PlannedRun> plan)
     {
@@ -172,57 +168,58 @@ public sealed record OnRecord(
         };
     }
 
-    /// <summary>Whether it is an <c>upgrade-study</c>, whose reports leave out the tables of process starts.</summary>
+    /// <summary>Whether the scenario is an <c>upgrade-study</c>, whose reports omit the tables of process starts.
+    /// </summary>
     internal bool IsStudy => Scenario.StudyAssumptions.Count > 0;
 
-    /// <summary>The same scenario in other worlds.</summary>
+    /// <summary>The scenario's runs in its model variants.</summary>
     public IReadOnlyList<OnRecord> Others { get; init; } = [];
 
-    /// <summary>Its runs of this call that have no result.</summary>
+    /// <summary>The runs that failed during this command.</summary>
     internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];
 
     /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
     internal IReadOnlyList<string> Violated => [.. Failures.Where(done => done.Failure!.IsResult)
         .Select(done => done.Run.Set.Name).Distinct(StringComparer.Ordinal)];
 
-    /// <summary>The runs that this call asks for; null for all.</summary>
+    /// <summary>The runs that this command requested; null for all.</summary>
     public IReadOnlySet<RunKey>? Asked { get; init; }
 
-    /// <summary>Only what this call asks for. Its exit code depends on nothing else that happens to be on record.
-    /// </summary>
+    /// <summary>Only the requested runs, so that other cached runs cannot affect the exit code.</summary>
     public OnRecord OfAsked => Asked is null ? this
         : this with { Runs = [.. Runs.Where(run => Asked.Contains(run.Run.Key))] };
 
-    /// <summary>The metrics that its scenario expects something of.</summary>
+    /// <summary>The metrics named in the scenario's expectations.</summary>
     public IReadOnlySet<string> ExpectedMetrics => Scenario.Expectations.Select(expectation => expectation.Metric)
         .ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>Whether the course of views is known. A study that was made in parts lacks it.</summary>
+    /// <summary>Whether per-view data is available. Sharded studies lack it.</summary>
     public bool HasViews => Runs.Any(run => run.Record.Measurement.Views.Rows.Count > 0);
 
-    /// <summary>What the runs came to.</summary>
     public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
 
-    /// <summary>The runs under its conditions that have a chance.</summary>
+    /// <summary>The runs under conditions that have a probability.</summary>
     internal IEnumerable<Measurement> RunsWithChance =>
         In([.. Scenario.Chances.WorldsUnder(Scenario.World)]).SelectMany(there => there.Measured);
 
-    /// <summary>The same with the runs of its variants, by set.</summary>
+    /// <summary>The measurements of the base case and all variants, by set.</summary>
     internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((there, i) => ScopedRuns.Of(
         there.Measured, i == 0 ? null : there.Scenario.World));
 
-    /// <summary>The same for comparisons. A run that ended before a fault has no figures there if another set met that
-    /// fault under the same seed: the two lived in different worlds.</summary>
+    /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
+    /// another set reached with the same seed, because the pair is not comparable.</summary>
     public Measurement[] Comparable => [.. Runs.Select(run => CutShort.Missed(run.Run, run.Record).Any(fault =>
         Runs.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)))
             ? run.Record.Measurement with { Values = [] }
             : run.Record.Measurement)];
 
-    /// <summary>The same beside the base case. A downtime that has a chance counts there, and not again here.</summary>
+    /// <summary>The measurements of this condition, without downtime if the base case's expected downtime already
+    /// includes it.</summary>
     private Measurement[] AsCondition =>
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
 
-    /// <summary>The verdicts on its sets, and whether they stand in the worlds that challenge them.</summary>
+    /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
+    /// </summary>
     public JudgedStudy Judged => JudgedStudy.Of(Comparable, Scenario.Criteria) with
     {
         Condition = Condition,
@@ -241,11 +238,11 @@ public sealed record OnRecord(
         Shortlist = Shortlist,
     };
 
-    /// <summary>What its conditions cost, by each metric that decides; none without conditions and limits.</summary>
+    /// <summary>The impact of the conditions on each primary metric; empty without conditions and limits.</summary>
     public IReadOnlyList<CostStudy> Costs => UnderConditions.Count == 0 && Limits.Count == 0 ? []
         : CostsOf([.. Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)]);
 
-    /// <summary>What its conditions cost by some metrics.</summary>
+    /// <summary>The impact of the conditions on the given metrics.</summary>
     public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
     [
         // A weighted downtime has no value by condition, and the median of its terms would hide their halts.
@@ -253,19 +250,19 @@ public sealed record OnRecord(
             .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
     ];
 
-    /// <summary>Its sets in this world and in all others that were run.</summary>
+    /// <summary>The comparison of sets in the base case and every simulated variant.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         MetricCatalogue.Named(Scenario.Criteria.Deciding.Decides[0]),
         [.. Others.Prepend(this).Where(there => there.Runs.Count > 0 && there.OwnCriteria.Decides.Count > 0)
             .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
 
-    /// <summary>What decides in this variant by itself.</summary>
+    /// <summary>The primary metrics for judging this variant alone.</summary>
     private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {
         Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name], StringComparer.Ordinal)],
     };
 
-    /// <summary>Its sets in this world alone.</summary>
+    /// <summary>The comparison of sets in this variant alone.</summary>
     private JudgedThere Sets
     {
         get
@@ -280,7 +277,7 @@ public sealed record OnRecord(
         }
     }
 
-    /// <summary>The sets that keep to its limits; null if it has none.</summary>
+    /// <summary>The sets that satisfy the scenario's limits; null without limits.</summary>
     private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(
         Limits, [new RunsThere(Condition, Comparable), .. UnderConditions], Scenario.Criteria.Deciding);
 
@@ -288,7 +285,7 @@ public sealed record OnRecord(
 
     private string[] WorldParts => Scenario.World?.Split(',') ?? [];
 
-    /// <summary>The limits that hold here, or under a condition that was run.</summary>
+    /// <summary>The limits that apply to this variant or to a simulated condition.</summary>
     private IReadOnlyList<SetLimit> Limits =>
     [
         .. Scenario.Limits.Select(limit => limit.AsSetLimit)
@@ -300,7 +297,7 @@ public sealed record OnRecord(
     private IReadOnlyList<RunsThere> UnderConditions =>
         [.. In(Scenario.Conditions).Select(other => new RunsThere(other.Scenario.World!, other.Comparable))];
 
-    /// <summary>A table that also says of how long runs its extremes are.</summary>
+    /// <summary>Adds a note with the run length if the table has maxima, which grow with it.</summary>
     public SummaryTable WithLength(SummaryTable table)
     {
         string[] extremes = [.. MetricCatalogue.All.Where(metric => metric.IsExtreme).Select(metric => metric.Name)

@@ -10,10 +10,10 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The page of a scenario file: the scenarios of this call, and the others as the page has them already.
+/// <summary>Builds a scenario file's HTML report from this command's scenarios and those in the existing report.
 /// </summary>
 /// <param name="plan">All runs of the file.</param>
-/// <param name="repeat">What commands that repeat a run have in common.</param>
+/// <param name="repeat">The common arguments of the commands that repeat a run.</param>
 public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repeat) : IExporter
 {
     private readonly Dictionary<string, PageBlock> made = new(StringComparer.Ordinal);
@@ -22,39 +22,34 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
 
     private readonly HashSet<string> searches = new(StringComparer.Ordinal);
 
-    /// <summary>What this call judged, with the runs.</summary>
+    /// <summary>The comparisons made by this command, with their runs.</summary>
     public IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Judged => judged;
 
-    /// <summary>The results of this call.</summary>
     internal List<ScenarioResult> Results { get; } = [];
 
-    /// <summary>What a check says of the file; null if this is none.</summary>
+    /// <summary>The regression findings of <c>check</c>; null for other commands.</summary>
     public PageNews? News { get; set; }
 
     /// <inheritdoc cref="PageScenario.Subject"/>
     internal string? Subject { get; init; }
 
-    /// <summary>All runs of the user's file, if this call's are those of a search's proposals; otherwise null.
-    /// </summary>
+    /// <summary>All runs of the user's file, if this report covers a search's proposals; otherwise null.</summary>
     internal IReadOnlyList<PlannedRun>? FilePlan { get; init; }
 
-    /// <summary>The keys of the file's finished searches, which stay unless this call replaces them.</summary>
+    /// <summary>The keys of finished searches, whose sections stay unless this command replaces them.</summary>
     internal IReadOnlyList<string> SavedKeys { get; init; } = [];
 
-    /// <summary>What earlier batches of the same command judged.</summary>
+    /// <summary>The comparisons made by earlier batches of this command.</summary>
     internal IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Earlier { get; init; } = [];
 
-    /// <summary>Their results.</summary>
     internal IReadOnlyList<ScenarioResult> EarlierResults { get; init; } = [];
 
-    /// <summary>Whether this call has nothing to show.</summary>
     public bool IsEmpty => made.Count == 0;
 
     void IExporter.Export(ScenarioOutcome outcome) => Add(outcome);
 
     /// <summary>Adds a scenario.</summary>
-    /// <param name="outcome">Its outcome.</param>
-    /// <param name="search">An earlier search, whose part of the page stays if it is still there; null for none.
+    /// <param name="search">An earlier search whose section of the report is kept if it still exists; null for none.
     /// </param>
     internal void Add(ScenarioOutcome outcome, SavedSearch? search = null)
     {
@@ -64,8 +59,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         Add(outcome.On!, PageOf(outcome).With(outcome.Result, outcome.Judged));
     }
 
-    /// <summary>All scenarios of the file that have something to show.</summary>
-    /// <param name="before">What the page has. A scenario that was changed since then is left out.</param>
+    /// <summary>Merges the new report sections with the existing ones.</summary>
+    /// <param name="before">The existing sections. Those of scenarios that have since changed are dropped.</param>
     public IEnumerable<PageBlock> Beside(IEnumerable<PageBlock> before)
     {
         ILookup<string, PageBlock> old = before.ToLookup(block => block.Scenario, StringComparer.Ordinal);
@@ -83,7 +78,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     private PageScenario PageOf(ScenarioOutcome outcome)
     {
         (OnRecord on, IReadOnlyList<Measurement> runs) = (outcome.On!, outcome.Runs);
-        // The overview of an upgrade study has its verdicts.
+        // An upgrade study shows its verdicts in the overview instead.
         JudgedStudy? study = outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
         Panel?[] pictures = outcome switch
         {
@@ -123,7 +118,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
 
     private string KeyOf(Scenario scenario) => KeyOf(scenario, plan.Where(run => run.Scenario == scenario));
 
-    /// <summary>The hash of what a scenario asks and of all that decides its runs.</summary>
+    /// <summary>Hashes a scenario's question, evaluation settings and run ids, to detect stale reports.</summary>
     internal static string KeyOf(Scenario scenario, IEnumerable<PlannedRun> runs)
     {
         string[] lines =

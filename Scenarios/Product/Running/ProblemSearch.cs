@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Running;
 /// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code.</remarks>
 internal static class ProblemSearch
 {
-    /// <summary>The problems in the base case and in all variants, the gravest kind first.</summary>
+    /// <summary>The problems in the base case and all variants, most severe kind first.</summary>
     public static IReadOnlyList<ResultProblem> Of(OnRecord records) =>
     [
         .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
@@ -24,9 +24,8 @@ internal static class ProblemSearch
     ];
 
     /// <summary>Violations, forks and halts by set; for a map, over all cells.</summary>
-    /// <param name="scenario">The scenario.</param>
     /// <param name="runs">Its runs that have a result.</param>
-    /// <param name="broken">Runs that ended because an invariant broke, with what broke.</param>
+    /// <param name="broken">The set and message of each run that violated an invariant.</param>
     /// <param name="asked">The runs that affect the exit code.</param>
     public static IEnumerable<ResultProblem> OfChains(Scenario scenario, IReadOnlyList<Measurement> runs,
         IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> asked)
@@ -71,11 +70,11 @@ internal static class ProblemSearch
         orderby kind.Key
         select Timed(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
 
-    /// <summary>Runs that used up their epochs or ended before a fault.</summary>
+    /// <summary>Runs that exhausted their epochs or ended before a scheduled fault.</summary>
     public static IEnumerable<ResultProblem> OfEarlyEnds(OnRecord records)
     {
         IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
-        // The levels of a map write one fault for several cells, each with a share of its own.
+        // A map instantiates one fault for several cells with different shares, so deduplicate by source position.
         foreach (WrittenFault fault in records.Runs.SelectMany(run => CutShort.Missed(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
@@ -121,7 +120,8 @@ internal static class ProblemSearch
         ];
     }
 
-    /// <summary>They explain a result, and do not affect the exit code.</summary>
+    /// <summary>Oversized messages and split gossip meshes. These explain a result but do not affect the exit code.
+    /// </summary>
     private static IEnumerable<ResultProblem> OfGossip(OnRecord records)
     {
         Scenario scenario = records.Scenario;
@@ -147,7 +147,7 @@ internal static class ProblemSearch
             };
     }
 
-    /// <summary>Runs with an upgrade have divergence rates instead.</summary>
+    /// <summary>Diverged execution in runs without an upgrade; runs with one report divergence rates instead.</summary>
     private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
         from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(records.Scenario, run.Key.Set), StringComparer.Ordinal)
@@ -234,7 +234,7 @@ internal static class ProblemSearch
         LastSeconds = times.Max().TotalSeconds,
     };
 
-    /// <summary>The cells of a map or a grid are too many to name.</summary>
+    /// <summary>Groups problems by set, except in a map or grid, which has too many cells to list.</summary>
     private static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;

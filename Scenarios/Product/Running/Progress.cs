@@ -4,12 +4,11 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>Where progress is shown.</summary>
-/// <param name="Writer">Gets the lines.</param>
 /// <param name="IsTerminal">Whether a line can be rewritten.</param>
 public sealed record ProgressOutput(TextWriter Writer, bool IsTerminal);
 
-/// <summary>How far the runs are: one line that is rewritten on a terminal, or few lines in a pipe.</summary>
-/// <remarks>A failed run is not progress: it gets its line at once.</remarks>
+/// <summary>Shows progress: one line rewritten in place on a terminal, or occasional lines in a pipe.</summary>
+/// <remarks>In a pipe, failed runs are printed immediately, without throttling.</remarks>
 public sealed class Progress : IDisposable
 {
     private const string ClearLine = "\r\u001b[K";
@@ -31,21 +30,20 @@ public sealed class Progress : IDisposable
     private int current;
     private double share;
 
-    /// <summary>The lines that wait for the end of a pause; null if there is no pause.</summary>
+    /// <summary>Output buffered during a pause; null when not paused.</summary>
     private string? held;
 
-    /// <param name="total">Runs.</param>
-    /// <param name="output">Gets the lines.</param>
+    /// <param name="total">Number of runs.</param>
     /// <param name="isTerminal">Whether a line can be rewritten.</param>
-    /// <param name="workers">Runs at a time.</param>
-    /// <param name="told">Gets the line too; null for nobody.</param>
+    /// <param name="workers">Number of concurrent runs.</param>
+    /// <param name="told">Optional callback that also receives each line.</param>
     public Progress(int total, TextWriter output, bool isTerminal, int workers, Action<string>? told)
         : this(total, output, isTerminal, workers, told, TimeProvider.System)
     {
     }
 
-    /// <summary>The same with another clock, and with the runs if each scenario's are counted by themselves. The time
-    /// left is then that until the next answer: runs of different scenarios say little of each other.</summary>
+    /// <summary>With <paramref name="byScenario"/>, progress and remaining time refer to the current scenario only,
+    /// because run times differ too much between scenarios to extrapolate.</summary>
     internal Progress(int total, TextWriter output, bool isTerminal, int workers, Action<string>? told,
         TimeProvider clock, IReadOnlyList<PlannedRun>? byScenario = null)
     {
@@ -79,19 +77,21 @@ public sealed class Progress : IDisposable
         }
     }
 
-    /// <summary>Hears how much of one of the present runs is simulated.</summary>
+    /// <summary>Updates the completed fraction of one run in progress.</summary>
     public void Within(double part)
     {
         lock (gate)
         {
-            // Once a later scenario has simulated runs, this process is no longer at the present one.
+            // Once a later scenario has simulated runs, the reported fraction no longer belongs to the current
+            // scenario.
             share = stages.Skip(current + 1).Any(stage => stage.Simulated > 0) ? 0 : part;
             if (clock.GetElapsedTime(last) >= Often) Rewrite();
             if (!isTerminal) WriteIfDue();
         }
     }
 
-    /// <summary>An interim result: a line of its own on a terminal, part of the next progress line in a pipe.</summary>
+    /// <summary>Shows an interim result: on its own line on a terminal, appended to the next progress line in a pipe.
+    /// </summary>
     internal void Note(string text)
     {
         lock (gate)
@@ -101,8 +101,8 @@ public sealed class Progress : IDisposable
         }
     }
 
-    /// <summary>Shows no progress while something else is printed. Runs are counted meanwhile, and do not wait.
-    /// </summary>
+    /// <summary>Suspends progress output while <paramref name="print"/> runs. Workers are not blocked, and their runs
+    /// are still counted.</summary>
     internal void PauseFor(Action print)
     {
         lock (gate)
@@ -160,8 +160,8 @@ public sealed class Progress : IDisposable
     private string Line(FinishedRun run) => FormattableString.Invariant(
         $"{done}/{total} {run.Run.Scenario.Name} {run.Run.Set.Name} seed {run.Run.Spec.Seed}: FAILED\n");
 
-    /// <summary>Time left at the pace so far; runs cached cost nothing. Other runs of the moment are taken
-    /// to be as far as the one that is known.</summary>
+    /// <summary>Estimates the remaining time from the rate so far. Cached runs count as free, and all concurrent runs
+    /// are assumed as advanced as the observed one.</summary>
     private string Remaining()
     {
         (int left, int simulated) = (stages[current].Runs - stages[current].Done, stages[current].Simulated);
@@ -171,12 +171,12 @@ public sealed class Progress : IDisposable
         return FormattableString.Invariant($", about {Math.Ceiling(pace * (left - begunToo))} s left");
     }
 
-    /// <summary>The runs of one scenario, or all runs if it has no name.</summary>
+    /// <summary>The runs of one scenario, or all runs if <c>Scenario</c> is null.</summary>
     private sealed record Stage(string? Scenario, int Runs)
     {
         public int Done { get; set; }
 
-        /// <summary>Runs that were simulated since it became the present stage.</summary>
+        /// <summary>Runs simulated since this stage became current.</summary>
         public int Simulated { get; set; }
     }
 }

@@ -19,6 +19,6 @@ public sealed class ProgressThrottle(TimeProvider clock)
         return true;
     }
 
-    /// <summary>Begins the present interval again, as other output has shown progress.</summary>
+    /// <summary>Restarts the current interval after other output was printed.</summary>
     internal void Restart() => last = clock.GetTimestamp();
 }

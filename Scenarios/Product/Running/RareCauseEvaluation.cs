@@ -6,10 +6,10 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From screened runs to risks and problems. Strata are evaluated apart and never pooled.</summary>
+/// <summary>Computes risks and problems from screened runs. Strata are evaluated separately, never pooled.</summary>
 internal static class RareCauseEvaluation
 {
-    /// <summary>The result with the risks and problems by stratum; the same result without a rare cause.</summary>
+    /// <summary>Adds risks and problems by stratum; returns the result unchanged without a rare cause.</summary>
     public static ScenarioResult Over(OnRecord on, ScenarioResult frame)
     {
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
@@ -41,15 +41,15 @@ internal static class RareCauseEvaluation
         };
     }
 
-    /// <summary>Whether the event is dangerous outside the period too. It is so from the first change of an image
-    /// until activation, and a restore until no backup predates activation.</summary>
+    /// <summary>Whether the event's risk period extends beyond the divergence window. That period lasts from the first
+    /// image change until activation; for a restore, until no backup predates activation.</summary>
     private static bool ExceedsWindow(WrittenRareCause cause, PlannedRun run)
     {
         DivergenceWindow window = run.Scenario.DivergenceWindow!;
         SimDuration tail = cause.Event != CaseKind.Restart && run.Spec.Upgrade!.Operators.Restores is { } restores
             ? restores.OldestBackup
             : SimDuration.Zero;
-        // The activation is rounded up to a view, and a study's own window is not.
+        // Allow one view of slack: the activation is rounded up to a view, but a study's window is not.
         SimDuration view = PlannedLength.TimeOf(1, run.Set) - SimTime.Zero;
         return PlannedWindow.ImageChanges([run])?.From < window.From
             || PlannedWindow.ActivationOf(run) + tail > window.LastEntry + view;

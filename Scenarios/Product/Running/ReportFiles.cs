@@ -14,7 +14,7 @@ internal static class ReportFiles
     /// </summary>
     private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
 
-    /// <summary>Reports of plain seeds, which must not stay beside those of screened seeds.</summary>
+    /// <summary>Reports of unscreened seeds, which are deleted when results of screened seeds are written.</summary>
     private static readonly string[] Unweighted =
     [
         .. OfStarts, "scoreboard.csv", "divergence-rates.csv", "divergence.png", "divergence.svg",
@@ -30,7 +30,7 @@ internal static class ReportFiles
     {
         ComparedInputs.DeleteStale(outcome, reports);
         string head = outcome.Tables is null ? HeadOf(outcome.Result) + ComparedInputs.Mark(outcome) : "";
-        // Without runs the statement alone replaces the report of earlier ones.
+        // Without runs, overwrite any earlier report with just the summary statement.
         if (outcome.Runs.Count == 0 && outcome.Tables is null)
         {
             reports.Text(outcome.ReportFile, text => text.Write(head));
@@ -67,7 +67,7 @@ internal static class ReportFiles
         if (outcome.Robustness is { } tested)
             reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, tested));
         if (runs.Count == 0 || outcome.IsOfVariants) return;
-        // The expected downtime can be recomputed from this file and the chances.
+        // Include the weighted conditions, so that readers can recompute the expected downtime.
         if (outcome.HasRunsFile)
             reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
         if (outcome.Result.RareCause is { } risks)
@@ -81,7 +81,7 @@ internal static class ReportFiles
 
         reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : OfStarts]);
         if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", text => files.Views(text, runs));
-        // Runs of another build have no 'compare' command of their own.
+        // Runs of another build cannot be passed to 'compare', so they get this file here.
         if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
             and { Judged: { } judged })
             reports.Text("compare.csv", text => files.Compare(text, judged, runs));

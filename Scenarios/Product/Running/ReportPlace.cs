@@ -8,27 +8,27 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Where the reports of a scenario file go: <c>results/nightly</c> for any file called <c>nightly.yaml</c>, so
-/// that a program finds the newest there.</summary>
-/// <remarks>A second file of that name has a numbered place of its own beside, <c>nightly-2</c>. The first one's
-/// reports are in <c>nightly-1</c> while another file has the newest. Nothing is deleted.</remarks>
-/// <param name="Newest">What was made last of any file of this name.</param>
-/// <param name="Own">What was made of this file; the same folder while no other file has its name.</param>
+/// <summary>The report folder of a scenario file. <c>results/nightly</c> holds the newest reports of any file called
+/// <c>nightly.yaml</c>, so scripts have a fixed path.</summary>
+/// <remarks>A second file of that name gets its own folder, <c>nightly-2</c>. The first file's reports move to
+/// <c>nightly-1</c> while another file has the newest. Nothing is deleted.</remarks>
+/// <param name="Newest">The folder with the newest reports of any file of this name.</param>
+/// <param name="Own">This file's own folder; equals <paramref name="Newest"/> while its name is unique.</param>
 public sealed record ReportPlace(string Newest, string Own)
 {
     /// <summary>The copy of the scenario file that a passing check keeps in its folder.</summary>
     internal const string Accepted = "accepted.yaml";
 
-    /// <summary>Says of which scenario file a folder is.</summary>
+    /// <summary>The marker file that names the scenario file owning a folder.</summary>
     private const string Made = "made.txt";
 
-    /// <summary>Endings of what lies beside a folder and belongs to it.</summary>
+    /// <summary>Extensions of the sibling files that belong to a folder.</summary>
     private static readonly string[] Beside = [".html", ".csv"];
 
-    /// <summary>The place of a file, which it has from now on.</summary>
+    /// <summary>Finds or claims the folder of a scenario file.</summary>
     /// <param name="root">The results folder.</param>
-    /// <param name="scenarioFile">The file as its user wrote it.</param>
-    /// <param name="tell">Told where the reports of another file are now.</param>
+    /// <param name="scenarioFile">The path as the user gave it.</param>
+    /// <param name="tell">Receives a note when another file's reports move.</param>
     public static ReportPlace Of(string root, string scenarioFile, Action<string> tell)
     {
         string newest = Path.Combine(root, NameOf(scenarioFile));
@@ -56,7 +56,7 @@ public sealed record ReportPlace(string Newest, string Own)
         return new ReportPlace(newest, own);
     }
 
-    /// <summary>The place that a file has from earlier calls; null for none.</summary>
+    /// <summary>Finds an existing folder without claiming one; null for none.</summary>
     public static ReportPlace? Find(string root, string scenarioFile)
     {
         string newest = Path.Combine(root, NameOf(scenarioFile));
@@ -72,9 +72,8 @@ public sealed record ReportPlace(string Newest, string Own)
         where !Is(place.Owner, OwnerOf(root, scenarioFile))
         select (place.Folder, Path.GetFullPath(Path.Combine(root, place.Owner)));
 
-    /// <summary>Puts files of the file's own folder where the newest are.</summary>
-    /// <param name="part">A folder in it, <c>.</c> for the files that lie in it itself, or nothing for those beside it.
-    /// </param>
+    /// <summary>Copies reports from <see cref="Own"/> to <see cref="Newest"/>.</summary>
+    /// <param name="part">A subfolder, <c>.</c> for the folder's own files, or empty for its sibling files.</param>
     public void Publish(string part)
     {
         if (Is(Own, Newest)) return;
@@ -105,9 +104,10 @@ public sealed record ReportPlace(string Newest, string Own)
         return Is(name, RecordStore.Name) ? $"{name}-2" : name;
     }
 
-    /// <summary>The path by which the results folder knows a file: its own, or the one that it was moved from.
+    /// <summary>The path under which the results folder knows a file: its current path, or its path before a move.
     /// </summary>
-    /// <remarks>It was moved if a file of its name is gone that had the same bytes at its last passing check.</remarks>
+    /// <remarks>A file counts as moved if a file of the same name has disappeared and had identical content at its last
+    /// passing check.</remarks>
     private static string KnownAs(string root, string scenarioFile)
     {
         string owner = OwnerOf(root, scenarioFile);
@@ -118,7 +118,7 @@ public sealed record ReportPlace(string Newest, string Own)
             && File.ReadAllBytes(copy).AsSpan().SequenceEqual(File.ReadAllBytes(scenarioFile))).Owner ?? owner;
     }
 
-    /// <summary>The folders of all files with a name, and their owners.</summary>
+    /// <summary>The folders of all scenario files with this name, and their owners.</summary>
     private static IEnumerable<(string Folder, string Owner)> Places(string root, string scenarioFile)
     {
         string newest = Path.Combine(root, NameOf(scenarioFile));
@@ -136,7 +136,7 @@ public sealed record ReportPlace(string Newest, string Own)
     private static IEnumerable<string> Taken(string newest) =>
         Numbers(newest).TakeWhile((folder, i) => i == 0 || File.Exists(Path.Combine(folder, Made)));
 
-    /// <summary>Takes the next number for a file.</summary>
+    /// <summary>Claims the next free numbered folder.</summary>
     private static string Claim(string newest, string owner) => Numbers(newest).First(folder =>
     {
         Directory.CreateDirectory(folder);
@@ -163,12 +163,12 @@ public sealed record ReportPlace(string Newest, string Own)
         NewFile.Replace(Path.Combine(folder, Made), stream => stream.Write(TextOf(owner)));
     }
 
-    /// <remarks>With the date: no other file differs from call to call.</remarks>
+    /// <remarks>Includes a timestamp, which makes this the only file that differs between identical commands.</remarks>
     private static byte[] TextOf(string owner) => Encoding.UTF8.GetBytes(FormattableString.Invariant(
         $"{owner}\n{DateTime.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, {Build.Name}\n"));
 
-    /// <summary>Moves all that a folder has, and what lies beside it, into another of the same owner. What is there
-    /// already is the same, or older.</summary>
+    /// <summary>Moves a folder's contents and sibling files to another folder of the same owner. Overwritten files are
+    /// identical or older.</summary>
     private static void MoveInto(string folder, string from)
     {
         foreach (string file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories).ToArray())
@@ -187,19 +187,15 @@ public sealed record ReportPlace(string Newest, string Own)
 }
 
 /// <summary>The folder of one scenario's reports.</summary>
-/// <remarks>
-/// Files are replaced whole: written beside their place and renamed. The answer is on the screen and the runs are on
-/// record by then, so a file that cannot be written costs a line and the exit code.
-/// </remarks>
-/// <param name="path">The folder.</param>
+/// <remarks>Files are replaced atomically by renaming a temporary file. The result is already printed and the runs are
+/// cached, so a failed write only causes a warning and a failing exit code.</remarks>
 /// <param name="file">The name of the scenario file.</param>
-/// <param name="scenario">The scenario.</param>
-/// <param name="hasFigures">Whether it gets figures.</param>
+/// <param name="hasFigures">Whether plots are written.</param>
 public sealed class ReportFolder(string path, string file, string scenario, bool hasFigures)
 {
     private readonly SortedDictionary<string, List<string>> failed = new(StringComparer.Ordinal);
 
-    /// <summary>Who simulated what the reports say.</summary>
+    /// <summary>The build that simulated the runs.</summary>
     public string Program { get; init; } = Build.Name;
 
     /// <summary>The time compression of the scenario; null for none.</summary>
@@ -208,13 +204,12 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>The results whose estimates its tables qualify.</summary>
     internal IReadOnlyList<ScenarioResult> Results { get; set; } = [];
 
-    /// <summary>What another build did not store of the runs. Each file says what concerns it.</summary>
+    /// <summary>Data that another build did not store. Each report notes the gaps that affect it.</summary>
     internal IReadOnlyList<NotStored> NotStored { get; init; } = [];
 
-    /// <summary>The CSV files that the scenario's format promises.</summary>
+    /// <summary>The CSV layouts that the scenario's format version guarantees.</summary>
     internal CsvFiles Csv { get; init; } = CsvFiles.Today;
 
-    /// <summary>The name of the scenario file.</summary>
     internal string Source => file;
 
     /// <summary>A line for each reason why files could not be written.</summary>
@@ -224,16 +219,15 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Whether a file could not be written.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Where a file is or will be.</summary>
     public string PathOf(string name) => Path.Combine(path, name);
 
-    /// <summary>Writes a page of tables.</summary>
+    /// <summary>Writes a Markdown file of tables.</summary>
     public void Page(string name, params IReadOnlyList<SummaryTable> tables) => Page(name, "", tables);
 
     /// <summary>Writes Markdown paragraphs, and then tables.</summary>
     internal void Page(string name, string head, IReadOnlyList<SummaryTable> tables) => Text(name, text =>
     {
-        // A head is a statement, which has these lines.
+        // A non-empty head already includes the notes on missing data.
         foreach (string gap in NotStoredText.Lines(head.Length == 0 ? text.NotStored : [])) text.Write($"{gap}\n\n");
         text.Write(tables.Count == 0 && head.Length > 0 ? head.TrimEnd() + "\n" : head);
         foreach (SummaryTable table in tables)
@@ -245,7 +239,6 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         text.Sign(scenario);
     });
 
-    /// <summary>Writes a text.</summary>
     public void Text(string name, Action<ReportText> write) => Attempt(name, stream =>
     {
         using ReportText text = new(stream, file, Program)
@@ -266,8 +259,8 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Writes a file as it is given.</summary>
     internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));
 
-    /// <summary>Draws a figure, if figures are asked for, or if it is there already: one of other runs does not stay
-    /// beside the tables.</summary>
+    /// <summary>Draws a plot if plots were requested or the file already exists, so that no stale plot remains.
+    /// </summary>
     public void Figure(string name, Func<Picture> figure)
     {
         if (!hasFigures && !new[] { ".png", ".svg" }.Any(kind => File.Exists(Path.Combine(path, name + kind)))) return;
@@ -276,7 +269,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         Attempt(name + ".svg", drawn.WriteSvg);
     }
 
-    /// <remarks>A system may lack what the drawing library needs.</remarks>
+    /// <remarks>Also catches load errors, since the drawing library's native dependencies may be missing.</remarks>
     private void Attempt(string name, Action<Stream> write)
     {
         string target = Path.Combine(path, name);

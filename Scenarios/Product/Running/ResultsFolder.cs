@@ -8,10 +8,10 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>A folder of results: records, and per scenario what derives from them.</summary>
+/// <summary>A results folder: the run cache and each scenario's reports.</summary>
 public sealed partial class ResultsFolder
 {
-    /// <summary>The folder that is meant if none is named.</summary>
+    /// <summary>The default for <c>--out</c>.</summary>
     public const string Usual = "results";
 
     private readonly string root;
@@ -19,11 +19,11 @@ public sealed partial class ResultsFolder
     private readonly bool hasFigures;
     private readonly RunNames names;
 
-    /// <param name="root">The folder as its user wrote it.</param>
-    /// <param name="tell">Told of every damaged record, and of reports that cannot be written.</param>
-    /// <param name="hasFigures">Whether it gets figures.</param>
-    /// <param name="shard">The part of a study that this process makes; null for none.</param>
-    /// <exception cref="ScenarioException">The folder cannot be written to; nothing was.</exception>
+    /// <param name="root">The path as the user gave it.</param>
+    /// <param name="tell">Receives warnings about damaged records and failed writes.</param>
+    /// <param name="hasFigures">Whether plots are written.</param>
+    /// <param name="shard">The shard that this process simulates; null for none.</param>
+    /// <exception cref="ScenarioException">The folder is not writable; nothing was written.</exception>
     public ResultsFolder(string root, Action<string> tell, bool hasFigures, Shard? shard = null)
     {
         this.root = root;
@@ -38,13 +38,13 @@ public sealed partial class ResultsFolder
 
     public RecordStore Records { get; }
 
-    /// <summary>The CSV files that a scenario was promised.</summary>
+    /// <summary>The CSV layouts that a scenario's format version guarantees, by scenario name.</summary>
     public Func<string, CsvFiles> FilesOf { get; init; } = _ => CsvFiles.Today;
 
     /// <summary>Whether a report could not be written.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Has some exporters write an outcome.</summary>
+    /// <summary>Writes an outcome with the given exporters.</summary>
     /// <returns>The scenario's folder.</returns>
     internal string Write(string scenarioFile, ScenarioOutcome outcome,
         params IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> exporters) =>
@@ -59,9 +59,9 @@ public sealed partial class ResultsFolder
     public string Write(string scenarioFile, string scenario, SummaryTable audit) =>
         Write(scenarioFile, scenario, reports => reports.Page("audit.md", audit));
 
-    /// <summary>Writes the page of a scenario file beside the folder of its reports, and all figures as a table.
+    /// <summary>Writes the HTML report and a CSV file of all values next to the scenario file's report folder.
     /// </summary>
-    /// <returns>The page.</returns>
+    /// <returns>The path of the HTML report.</returns>
     public string Write(string scenarioFile, PageReport report)
     {
         string name = Path.GetFileName(scenarioFile);
@@ -86,11 +86,9 @@ public sealed partial class ResultsFolder
         return $"{place.Newest}.html";
     }
 
-    /// <summary>Writes a sheet of a scenario file beside its reports, as a page and as Markdown.</summary>
-    /// <param name="scenarioFile">The scenario file.</param>
-    /// <param name="sheet">The sheet.</param>
-    /// <param name="name">What its files are called.</param>
-    /// <returns>The page.</returns>
+    /// <summary>Writes a sheet as HTML and Markdown into the scenario file's report folder.</summary>
+    /// <param name="name">The file name without extension.</param>
+    /// <returns>The path of the HTML file.</returns>
     public string Write(string scenarioFile, Sheet sheet, string name)
     {
         ReportPlace place = PlaceOf(scenarioFile);
@@ -113,7 +111,7 @@ public sealed partial class ResultsFolder
         place.Publish(".");
     }
 
-    /// <summary>The folder that a scenario file has for itself.</summary>
+    /// <summary>The report folder owned by a scenario file.</summary>
     public string FolderOf(string scenarioFile) => PlaceOf(scenarioFile).Own;
 
     private ReportPlace PlaceOf(string scenarioFile) => ReportPlace.Of(root, scenarioFile, tell);
@@ -164,7 +162,7 @@ public sealed partial class ResultsFolder
         tell(what);
     }
 
-    /// <summary>The folder that a scenario file has from earlier calls; null for none.</summary>
+    /// <summary>The existing report folder of a scenario file; null for none.</summary>
     public static string? Find(string root, string scenarioFile) => ReportPlace.Find(root, scenarioFile)?.Own;
 
     private void EnsureWritable()

@@ -9,15 +9,15 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>What the runs of a scenario say about consensus rules that flow-go does not have.</summary>
+/// <summary>Evaluates experimental consensus rules, which flow-go does not implement.</summary>
 internal static class RuleEvaluation
 {
-    /// <summary>Whether any set of a scenario has such rules.</summary>
+    /// <summary>Whether any set of the scenario has experimental consensus rules.</summary>
     public static bool Compares(Scenario scenario) => scenario.Sets.Any(set => set.Parameters.Rules is not null);
 
     /// <summary>The metrics that a comparison of rules always shows.</summary>
-    /// <remarks>Finality latency ends when the first node finalizes. That flatters <c>finalize-on-qc</c> if only the
-    /// next leader has the QC, so the time over all nodes stands beside it.</remarks>
+    /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
+    /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
     public static string[] Price(OnRecord records) => !Compares(records.Scenario) || records.IsStudy ? [] :
     [
         PipelineMetrics.MessagesPerBlock.Name,
@@ -26,7 +26,7 @@ internal static class RuleEvaluation
             : [],
     ];
 
-    /// <summary>A record with <c>messages-per-block</c>, also if its run has no pipeline.</summary>
+    /// <summary>Adds <c>messages-per-block</c> to a record, even if its run has no pipeline.</summary>
     /// <remarks>Only for scenarios with rules: one more metric changes the adjusted p-values of all others.</remarks>
     public static RunRecord WithMessages(RunRecord record)
     {
@@ -35,16 +35,16 @@ internal static class RuleEvaluation
         return record with { Measurement = run with { Values = [.. run.Values, messages] } };
     }
 
-    /// <summary>The sets that have any.</summary>
+    /// <summary>The sets whose consensus rules differ from flow-go's.</summary>
     public static string[] Sets(OnRecord records) =>
     [
         .. records.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name, StringComparer.Ordinal)
             .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)).Select(run => run.Set.Name),
     ];
 
-    /// <summary>The sets whose images differ in them; null for none.</summary>
-    /// <remarks>Seeds that were screened for a rare cause are no sample, so their runs are not counted. A spork
-    /// changes all nodes at once, so it is no rollout.</remarks>
+    /// <summary>The sets whose software images differ in their consensus rules; null for none.</summary>
+    /// <remarks>Seeds screened for a rare cause are not a random sample, so their runs are excluded. A spork changes
+    /// all nodes at once, so it is not a rollout.</remarks>
     public static RuleRollout[]? Rollouts(OnRecord records)
     {
         RuleRollout[] all =

@@ -6,22 +6,19 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The verb <c>run</c>: makes runs, derives results from records, holds them against expectations.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>run</c> command: simulates runs, reports results and checks expectations.</summary>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>More scenarios than these get short answers, unless details are asked for.</summary>
+    /// <summary>Files with more scenarios get short answers unless details are requested.</summary>
     private const int MostInFull = 3;
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Told how far the runs are; null for nobody.</summary>
+    /// <summary>Optional callback that receives each progress line.</summary>
     public Action<string>? Progressed { get; init; }
 
-    /// <summary>Makes the search of a scenario that has one; null to make the runs of its sets instead.</summary>
+    /// <summary>Performs a scenario's <c>tune</c> search; null to simulate only its listed sets.</summary>
     public Func<ScenarioFile, Scenario, CancellationToken, int>? Search { get; init; }
 
     /// <summary>Throws a <see cref="ScenarioException"/> for a search that cannot start, before anything is simulated.
@@ -31,17 +28,16 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     /// <summary>Whether every scenario is printed in full, however many there are.</summary>
     public bool HasDetails { get; init; }
 
-    /// <summary>The page that was written; null for none.</summary>
+    /// <summary>The path of the HTML report; null if none was written.</summary>
     public string? PageFile { get; private set; }
 
-    /// <summary>Runs to the end, or until the token is cancelled.</summary>
-    /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <returns>An <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel)
     {
         var file = ScenarioFile.Load(options.File, options.Selection);
         if (options.Shard is { } shard) return RunShard(file, shard, cancel);
-        // The caller gets the results on its own thread, and none of an interrupted batch.
+        // Buffer the results, so that the caller receives them on its own thread, and none after an interruption.
         List<ScenarioResult> results = [];
         Batch batch = new(file, options with { OnResult = results.Add }, output, error, columns)
         {
@@ -98,28 +94,28 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     }
 }
 
-/// <summary>What the user asked of a command that makes runs.</summary>
-/// <param name="File">The scenario file as written.</param>
-/// <param name="Selection">Which of its runs.</param>
+/// <summary>Options shared by all commands that simulate.</summary>
+/// <param name="File">The scenario file's path as given.</param>
+/// <param name="Selection">The scenario, set and seed filters.</param>
 /// <param name="Out">The results folder.</param>
-/// <param name="Workers">Runs at a time.</param>
-/// <param name="IsFresh">Simulate even what is on record, and compare.</param>
-/// <param name="IsWatched">Whether the oracles watch.</param>
-/// <param name="Engine">Repeats each run, unless it is the wheel, which makes the runs.</param>
-/// <param name="HasFigures">Whether figures are drawn as files of their own, which takes longer than a short run.
-/// </param>
-/// <param name="Shard">The part of the runs to make, without a report; null for all.</param>
+/// <param name="Workers">Number of concurrent runs.</param>
+/// <param name="IsFresh">Whether to simulate cached runs again and compare the results.</param>
+/// <param name="IsWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="Engine">The event queue on which each run is repeated as a cross-check; the default, the timing wheel,
+/// means no repetition.</param>
+/// <param name="HasFigures">Whether to write plot files, which takes longer than a short run.</param>
+/// <param name="Shard">The shard to simulate, without a report; null for all runs.</param>
 public sealed record RunOptions(
     string File, Selection Selection, string Out, int Workers, bool IsFresh, bool IsWatched,
     QueueKind Engine = QueueKind.Wheel, bool HasFigures = false, Shard? Shard = null)
 {
-    /// <summary>Gets the result of each scenario once all runs have ended; null for nobody.</summary>
+    /// <summary>Optionally receives each scenario's result after all runs have ended.</summary>
     public Action<ScenarioResult>? OnResult { get; init; }
 
     /// <summary>Where progress is shown; null for the command's output.</summary>
     public ProgressOutput? ProgressOutput { get; init; }
 
-    /// <summary>The reports of this command so far. Its searches follow its other scenarios, and add to their CSV file.
+    /// <summary>This command's reports so far. Searches run after the other scenarios and extend the same CSV file.
     /// </summary>
     internal List<PageReport> Reports { get; } = [];
 
@@ -127,7 +123,7 @@ public sealed record RunOptions(
     internal bool TellsCost { get; init; } = true;
 }
 
-/// <summary>Ctrl-C or a polite kill: the first asks the runs to stop, the second ends the process as usual.</summary>
+/// <summary>Handles SIGINT and SIGTERM: the first signal cancels the runs, the second terminates the process.</summary>
 public sealed class Interruption : IDisposable
 {
     private readonly CancellationTokenSource source = new();
@@ -142,7 +138,7 @@ public sealed class Interruption : IDisposable
     /// <summary>Cancelled by the first signal.</summary>
     public CancellationToken Token => source.Token;
 
-    /// <summary>Does what may be interrupted, and says so if it was.</summary>
+    /// <summary>Runs cancellable work and reports an interruption.</summary>
     /// <returns>What the work returns, or <see cref="ExitCode.Interrupted"/>.</returns>
     public static int Guard(TextWriter error, Func<CancellationToken, int> work)
     {
@@ -173,19 +169,17 @@ public sealed class Interruption : IDisposable
         }
         catch (ObjectDisposedException)
         {
-            // The signal came as the last run was reported; it takes its usual course.
+            // The signal arrived during disposal; its default handling applies.
         }
     }
 }
 
-/// <summary>What runs cost, in one line.</summary>
+/// <summary>Formats the line with run counts and CPU time.</summary>
 internal static class Cost
 {
-    /// <summary>How many runs there were, and what they took.</summary>
-    /// <param name="finished">The runs.</param>
     /// <param name="here">CPU time of this process.</param>
-    /// <param name="beside">CPU time of its workers.</param>
-    /// <param name="elapsed">How long it took.</param>
+    /// <param name="beside">CPU time of the worker processes.</param>
+    /// <param name="elapsed">Wall-clock time.</param>
     public static string Line(List<FinishedRun> finished, TimeSpan here, TimeSpan beside, TimeSpan elapsed)
     {
         double cpu = (here + beside).TotalSeconds;

@@ -10,8 +10,8 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Supplies the runs of a scenario file.</summary>
 internal interface IRunSource
 {
-    /// <summary>Simulates the runs that it lacks, and tells of every run as it finishes.</summary>
-    /// <exception cref="OperationCanceledException">It was cancelled; finished runs stay.</exception>
+    /// <summary>Simulates the missing runs and reports every run as it finishes.</summary>
+    /// <exception cref="OperationCanceledException">Cancelled; finished runs are kept.</exception>
     void Simulate(
         ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel);
 
@@ -55,11 +55,11 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
 }
 
 /// <summary>Simulates on threads of this process, and keeps the runs in memory.</summary>
-/// <param name="threads">Runs at a time; the first thread is the caller's.</param>
+/// <param name="threads">Number of concurrent runs; the first thread is the caller's.</param>
 /// <param name="store">Cached runs that need no simulation; null for none.</param>
 internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : IRunSource
 {
-    /// <summary>Beyond this, each request first drops the least recently used runs.</summary>
+    /// <summary>Memory limit, above which each request first evicts the least recently used runs.</summary>
     private const long MostBytes = 256 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<string, Kept> kept = new(StringComparer.Ordinal);
@@ -68,7 +68,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
 
     public RecordStore? Store => store;
 
-    /// <summary>The runs that it has simulated.</summary>
+    /// <summary>The number of runs simulated so far.</summary>
     public int Simulated => simulated;
 
     public RunRecord? Find(PlannedRun run) => !kept.TryGetValue(run.Id, out Kept? known) ? store?.Find(run)
@@ -77,7 +77,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     /// <summary>Why a finished run has no record; null if it has one, or has not finished.</summary>
     public Failure? FailureOf(PlannedRun run) => kept.GetValueOrDefault(run.Id)?.Failure;
 
-    /// <summary>Keeps a failure of another source, so that the run is not repeated.</summary>
+    /// <summary>Stores a failure from another run source, so that the run is not repeated.</summary>
     public void Keep(PlannedRun run, Failure failure) => kept.TryAdd(run.Id, Use(new Kept([], failure)));
 
     /// <summary>Copies a run's record to the store.</summary>
@@ -112,7 +112,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         var reply = Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), cancel);
         reply.Failure?.ThrowIfOfRule(run.Name);
         Interlocked.Increment(ref simulated);
-        // A lost run may succeed when it is repeated.
+        // Do not cache a lost run, since a retry may succeed.
         if (reply.Failure is not { IsLost: true })
             kept[run.Id] = Use(new Kept(Encoding.ASCII.GetBytes(reply.Result + "\n"), reply.Failure));
         return reply.Failure;

@@ -10,31 +10,29 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>What a finished <c>tune</c> search leaves for the commands that do not search.</summary>
-/// <remarks>The file <c>SCENARIO-search.txt</c> lies beside the proposals. Its lines are the format with a hash of the
-/// search's inputs, the key of its part of the HTML report, and the id of each run that it used.</remarks>
+/// <summary>The saved result of a <c>tune</c> search, for commands that do not search.</summary>
+/// <remarks>Stored as <c>SCENARIO-search.txt</c> next to the proposals. Line 1 has the format version and a hash of the
+/// search's inputs, line 2 its HTML report key; each further line is a run id.</remarks>
 /// <param name="Name">The scenario.</param>
-/// <param name="Path">The file.</param>
-/// <param name="PageKey">Identifies its part of the HTML report.</param>
+/// <param name="Path">The path of the saved file.</param>
+/// <param name="PageKey">Identifies the search's section of the HTML report.</param>
 /// <param name="RunIds">The runs that the search used.</param>
-/// <param name="Proposals">The scenario with the sets that it found.</param>
+/// <param name="Proposals">The scenario file with the sets that the search proposed.</param>
 internal sealed record SavedSearch(
     string Name, string Path, string PageKey, IReadOnlyList<string> RunIds, ScenarioFile Proposals)
 {
     private const string Format = "flowsim-search/1";
 
-    /// <summary>The runs of the search in progress. Every stage of it goes through <see cref="Execution"/>, so that
-    /// none can be left out.</summary>
+    /// <summary>The run ids of the search in progress. Every stage goes through <see cref="Execution"/>, so the set is
+    /// complete.</summary>
     private static readonly AsyncLocal<HashSet<string>?> Used = new();
 
-    /// <summary>The runs of the proposed sets and of the scenario's own.</summary>
+    /// <summary>The runs of the proposed sets and the scenario's original sets.</summary>
     public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
 
     /// <summary>Performs a search and, if it finishes, saves which runs it used.</summary>
-    /// <param name="options">What was asked.</param>
     /// <param name="file">The user's file.</param>
-    /// <param name="scenario">Its scenario.</param>
-    /// <param name="error">Told if the file cannot be written.</param>
+    /// <param name="error">Receives write errors.</param>
     /// <param name="search">Searches, writes the proposals and the report, and returns the exit code.</param>
     public static int Record(
         RunOptions options, ScenarioFile file, Scenario scenario, TextWriter error, Func<int> search)
@@ -68,7 +66,7 @@ internal sealed record SavedSearch(
     public static IEnumerable<Scenario> Scenarios(ScenarioFile file) =>
         file.Scenarios.Where(scenario => scenario is { Tune: not null, World: null });
 
-    /// <summary>The search of a scenario as it is now, by this build; null if there is none.</summary>
+    /// <summary>The saved search for the current scenario text and build; null if there is none.</summary>
     public static SavedSearch? Find(string results, ScenarioFile file, Scenario scenario)
     {
         if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
@@ -98,7 +96,7 @@ internal sealed record SavedSearch(
     public OnRecord In(RecordStore store) =>
         OnRecord.Of(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find, [], null);
 
-    /// <remarks>Comments and other scenarios of the file do not count.</remarks>
+    /// <remarks>The hash ignores comments and the file's other scenarios.</remarks>
     private static string Head(ScenarioFile file, Scenario scenario)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

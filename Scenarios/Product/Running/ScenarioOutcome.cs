@@ -5,14 +5,14 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The main Markdown report of an outcome, whose file has this name in lower case. The arms of
-/// an upgrade study count as a grid, and a study with a rare cause has divergence.md alone.</summary>
+/// <summary>The kind of an outcome's main Markdown report; its lower-case name is the file name. An upgrade study
+/// counts as a grid, and a study with a rare cause has only divergence.md.</summary>
 internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness, Limitations }
 
 /// <summary>All that the evaluation of one scenario found. Exporters only format it.</summary>
 /// <param name="Result">The typed result.</param>
-/// <param name="Report">Which files it gets.</param>
-/// <param name="Runs">The runs behind it, the baseline's first.</param>
+/// <param name="Report">Determines which files are written.</param>
+/// <param name="Runs">The underlying runs, baseline first.</param>
 internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The same runs with their plan; null for runs of another build.</summary>
@@ -40,7 +40,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>Tables that replace the statement and the tables of the main report; null for none.</summary>
     public IReadOnlyList<SummaryTable>? Tables { get; init; }
 
-    /// <summary>A line that the terminal gets after the answer; empty for none.</summary>
+    /// <summary>A line printed after the answer; empty for none.</summary>
     public string Remark { get; init; } = "";
 
     /// <summary>Lines for standard error: missed expectations and reversed verdicts. Any fails the command.</summary>
@@ -49,7 +49,8 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>The run that is most worth replaying; null for none.</summary>
     public RunKey? Example { get; init; }
 
-    /// <summary>The runs for the controller chart; null without views. A call for one seed chooses that one.</summary>
+    /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed is
+    /// shown.</summary>
     public ControllerRuns? Controller
     {
         get

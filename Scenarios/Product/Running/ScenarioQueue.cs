@@ -5,9 +5,8 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>The scenarios of a batch that await their evaluation, in the order of the file. Thread-safe.</summary>
-/// <remarks>A scenario is evaluated with every cached run of its plan. So it also waits for runs that only another
-/// scenario asked for, or its result would depend on the workers' speed.</remarks>
-/// <param name="scenarios">The scenarios.</param>
+/// <remarks>Evaluation uses every cached run in a scenario's plan. A scenario therefore also waits for shared runs that
+/// only another scenario requested; otherwise its result would depend on worker timing.</remarks>
 /// <param name="plan">All runs of the file.</param>
 /// <param name="due">The runs that will finish.</param>
 internal sealed class ScenarioQueue(
@@ -19,7 +18,7 @@ internal sealed class ScenarioQueue(
     private readonly ILookup<string, string> ids =
         plan.ToLookup(run => run.Scenario.NameInFile, run => run.Id, StringComparer.Ordinal);
 
-    /// <summary>For each id, how many runs that have it are unfinished.</summary>
+    /// <summary>The number of unfinished runs per run id.</summary>
     private readonly Dictionary<string, int> unfinished =
         new(due.CountBy(run => run.Id, StringComparer.Ordinal), StringComparer.Ordinal);
 
@@ -35,14 +34,14 @@ internal sealed class ScenarioQueue(
         }
     }
 
-    /// <summary>Hands over the scenarios that are complete while other runs are not. Returns at once if another thread
-    /// is doing so; that one then also takes what becomes complete meanwhile.</summary>
+    /// <summary>Evaluates completed scenarios while other runs are in progress. Returns immediately if another thread
+    /// is already serving; that thread also takes scenarios completed meanwhile.</summary>
     public void Serve(Action<Scenario> evaluate)
     {
         for (Scenario? next = Take(isServer: false); next is not null; next = Take(isServer: true)) evaluate(next);
     }
 
-    /// <summary>The scenarios that were not handed over, once the workers have ended.</summary>
+    /// <summary>The scenarios not yet evaluated. Read only after the workers have ended.</summary>
     public IEnumerable<Scenario> Rest => waiting;
 
     private Scenario? Take(bool isServer)

@@ -10,24 +10,21 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The verb <c>sensitivity</c>: which assumption about a world moves a scenario's answer most.</summary>
-/// <remarks>Assumptions are set otherwise one at a time. Then all that lower the answer are at once, and all that raise
-/// it.</remarks>
-/// <param name="options">What to run, and where it is kept.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>sensitivity</c> command: ranks model assumptions by their effect on a scenario's result.</summary>
+/// <remarks>Varies one assumption at a time, then combines all changes that lower the result, and all that raise it.
+/// </remarks>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class SensitivityCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Whether to end after the estimates from the schedule, without simulating.</summary>
+    /// <summary>Whether to stop after the schedule-based estimates, without simulating.</summary>
     public bool OnlyEstimates { get; init; }
 
-    /// <summary>Makes the runs that are missing, and varies the world scenario by scenario.</summary>
-    /// <returns>One of <see cref="ExitCode"/>: an assumption that turns an answer, or may, is a missed expectation.
-    /// </returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <summary>Simulates the missing runs and analyses each scenario.</summary>
+    /// <returns>An <see cref="ExitCode"/>; an assumption that reverses or may reverse a verdict counts as a missed
+    /// expectation.</returns>
+    /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel) =>
         VariedWorlds.ForEach(options, RefuseFixed, (file, scenario) => Vary(file, scenario, cancel));
 
@@ -85,18 +82,15 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     }
 }
 
-/// <summary>The verb <c>robustness</c>: every set under every condition with every assumption otherwise.</summary>
-/// <param name="options">What to run, and where it is kept.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>robustness</c> command: simulates every set under every combination of condition and varied
+/// assumption.</summary>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class RobustnessCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Makes the runs that are missing, scenario by scenario.</summary>
-    /// <returns>One of <see cref="ExitCode"/>: a world that turns an answer is a missed expectation.</returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <returns>An <see cref="ExitCode"/>; a variant that reverses a verdict counts as a missed expectation.</returns>
+    /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel) =>
         VariedWorlds.ForEach(options, Refuse, (file, scenario) => Try(file, scenario, cancel));
 
@@ -135,13 +129,13 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
     }
 }
 
-/// <summary>The worlds in which assumptions of a scenario are otherwise.</summary>
+/// <summary>The model variants obtained by varying a scenario's assumptions.</summary>
 internal sealed class VariedWorlds
 {
     private readonly List<(string Name, string Assumption, string Instead)> worlds = [];
     private readonly List<CombinedVariant> combined = [];
 
-    /// <summary>Sets one assumption otherwise at a time.</summary>
+    /// <summary>Varies one assumption at a time, dropping variants whose runs equal the base case's.</summary>
     public VariedWorlds(
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
@@ -171,7 +165,7 @@ internal sealed class VariedWorlds
         }
         catch (ScenarioException wrong) when (inputs.Simulated.Count > 0)
         {
-            // The inputs can take a file beyond the limit on runs.
+            // Varying the inputs can exceed the file's run limit; report them as skipped.
             return new VariedWorlds(file, scenario)
             {
                 Inputs = inputs.Result with
@@ -190,8 +184,7 @@ internal sealed class VariedWorlds
         from other in one.Instead
         select (OtherWorlds.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
 
-    /// <summary>Says how many runs of a scenario and of a batch's variants are not cached, and their likely time.
-    /// </summary>
+    /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
     public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
     {
         RecordStore known = RecordStore.In(options.Out, _ => { });
@@ -202,8 +195,8 @@ internal sealed class VariedWorlds
             + $"{LikelyTime.Text(missing, options.Workers)}\n");
     }
 
-    /// <summary>Checks all selected scenarios, and then varies one after the other.</summary>
-    /// <returns>The gravest exit code.</returns>
+    /// <summary>Validates all selected scenarios, then varies each in turn.</summary>
+    /// <returns>The most severe exit code.</returns>
     public static int ForEach(RunOptions options, Action<Scenario> check, Func<ScenarioFile, Scenario, int> vary)
     {
         var file = ScenarioFile.Load(options.File);
@@ -217,7 +210,6 @@ internal sealed class VariedWorlds
             code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));
     }
 
-    /// <summary>What the worlds are called.</summary>
     public IEnumerable<string> Names => worlds.Select(world => world.Name);
 
     /// <summary>Assumptions whose values the scenario sets itself.</summary>
@@ -226,11 +218,12 @@ internal sealed class VariedWorlds
     /// <summary>How a study's own inputs are varied; null if they are not.</summary>
     public VariedInputs? Inputs { get; private set; }
 
-    /// <summary>Whether a variant, under any condition, is of an input that <c>assumed</c> does not list.</summary>
+    /// <summary>Whether a variant, under any condition, varies a study input that <c>assumed</c> does not list.
+    /// </summary>
     public bool IsOfInput(string? world) =>
         world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
 
-    /// <summary>The answers without those variants, as they decide the exit code.</summary>
+    /// <summary>Removes the variants of unlisted study inputs, which must not affect the exit code.</summary>
     public SensitivityStudy Listed(SensitivityStudy study) => study with
     {
         Answers = [.. study.Answers.Select(answer =>
@@ -240,7 +233,7 @@ internal sealed class VariedWorlds
     /// <summary>The variants that change several assumptions at once.</summary>
     public IReadOnlyList<CombinedVariant> Combined => combined;
 
-    /// <summary>Adds the worlds in which all assumptions lower an answer, or raise it.</summary>
+    /// <summary>Adds variants that combine all changes that lower a result, and all that raise it.</summary>
     public void AddExtremes(SensitivityStudy study)
     {
         foreach (VariedAnswer answer in study.Answers)
@@ -256,7 +249,7 @@ internal sealed class VariedWorlds
         }
     }
 
-    /// <summary>What the runs in all worlds say.</summary>
+    /// <summary>Builds the sensitivity study from the runs of all variants.</summary>
     public SensitivityStudy StudyOf(OnRecord made) => SensitivityStudy.Of(made.Comparable,
     [
         .. from world in worlds

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Running;
 
 /// <summary>Prints the answers of a command.</summary>
 /// <param name="output">Standard output.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 internal sealed class TerminalExporter(TextWriter output, int? columns) : IExporter
 {
     private readonly List<ScenarioResult> results = [];
@@ -35,7 +35,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         output.Write(outcome.Remark);
     }
 
-    /// <summary>Prints the question and the problems, for a command that words its own answer.</summary>
+    /// <summary>Prints the question and the problems, for a command that formats its own answer.</summary>
     public Statement Head(ScenarioResult frame)
     {
         frame = frame with { Problems = [.. frame.Problems.Where(one => one.Kind != ProblemKind.ExpectationMissed)] };
@@ -44,19 +44,17 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         return statement;
     }
 
-    /// <summary>Shows a table as the width allows.</summary>
-    /// <param name="table">The table.</param>
-    /// <param name="list">What a terminal that is too narrow for it gets as a list; null for the same.</param>
+    /// <summary>Prints a table, or a list if the terminal is too narrow.</summary>
+    /// <param name="list">The table to print in list form; null for <paramref name="table"/>.</param>
     public void Show(SummaryTable table, SummaryTable? list = null)
     {
         if (table.Width > columns) (list ?? table).WriteList(output);
         else table.WriteText(output);
     }
 
-    /// <summary>Ends <c>run</c>: after several full answers a line for each, the gravest first; then the report's path
-    /// and one next command, for the scenario whose report a user should read first.</summary>
+    /// <summary>Prints the closing lines of <c>run</c>: after several full answers, one line per scenario, most severe
+    /// first; then the report's path and a suggested command for the most severe scenario.</summary>
     /// <param name="report">The line that names the report; empty for none.</param>
-    /// <param name="options">What was asked.</param>
     public void Summarize(string report, RunOptions options)
     {
         if (results.Count > 1 && !IsShort)

@@ -5,8 +5,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From the runs under model variants to the results of <c>sensitivity</c> and <c>robustness</c>. Pure.
-/// </summary>
+/// <summary>Computes the results of <c>sensitivity</c> and <c>robustness</c> from the runs of model variants, without
+/// I/O.</summary>
 internal static class VariantEvaluation
 {
     public static ScenarioOutcome Sensitivity(OnRecord on, VariedWorlds varied)
@@ -56,7 +56,7 @@ internal static class VariantEvaluation
             // A single set has no verdict to reverse.
             .. from set in robustness.Tested
                where robustness.Robust.Count == 0 && result.Decision is not null
-               // Nor does a halt of all sets reverse one; whether it fails the run is up to the scenario.
+               // A halt of all sets is not a reversal; the scenario decides whether it fails the command.
                where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
                    lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
                select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
