@@ -4,7 +4,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>A <see cref="DivergenceLog"/> as a member of a run record. Records of earlier releases lack it.</summary>
+/// <summary>JSON form of a <see cref="DivergenceLog"/> in a run record. Records of earlier releases lack it.</summary>
 internal static class DivergenceJson
 {
     private const string Cases = "cases";
@@ -17,10 +17,10 @@ internal static class DivergenceJson
     private const string Waves = "waves";
     private const string Heights = "heights";
 
-    /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
+    /// <summary>Row length for a case that was neither exposed nor diverged.</summary>
     private const int Plain = 8;
 
-    /// <summary>Cells of the state of a case in which the node was never idle.</summary>
+    /// <summary>State row length for a case whose node was never idle.</summary>
     private const int NeverIdle = 3;
 
     public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject

@@ -3,13 +3,13 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>The failures of gossip in a run's record, in rows without names.</summary>
+/// <summary>JSON form of a run's gossip failures, as positional arrays.</summary>
 internal static class GossipJson
 {
     private const string Split = "split";
     private const string Oversized = "oversized";
 
-    /// <summary>Null for a run without any.</summary>
+    /// <summary>Returns null if the run had no gossip failure.</summary>
     public static JsonObject? Of(Measurement run)
     {
         JsonObject failures = [];

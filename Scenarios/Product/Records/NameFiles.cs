@@ -7,8 +7,8 @@ namespace FlowSim.Scenarios.Records;
 
 /// <summary>The scenario, set and seed of cached runs, in one file per build and scenario under <c>.names</c>.
 /// </summary>
-/// <remarks>A record has no names, and a later build may plan the same scenario file differently. The files are written
-/// before the runs are simulated, so they also cover runs that no report lists.</remarks>
+/// <remarks>Records do not contain these names, and a later build may plan the same scenario file differently. The
+/// files are written before the runs are simulated, so they also cover runs that no report lists.</remarks>
 /// <param name="results">The results folder.</param>
 internal sealed class NameFiles(string results)
 {
@@ -17,8 +17,10 @@ internal sealed class NameFiles(string results)
 
     private readonly string folder = Path.Combine(results, Ending);
 
-    /// <summary>Stores the names of a scenario's runs. Those of other seeds and sets stay, unless the scenario was
-    /// edited: runs of two versions must not end up in one comparison.</summary>
+    /// <summary>
+    /// Stores the names of a scenario's runs. Names of other seeds and sets are kept unless the scenario was edited:
+    /// runs of two versions must not be compared.
+    /// </summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public void Write(string scenario, IEnumerable<PlannedRun> runs)
     {

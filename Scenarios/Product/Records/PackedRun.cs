@@ -5,11 +5,13 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>A run's record in less than a kilobyte: all that tables and verdicts need. It lacks the course of views and
-/// the histogram of finality, which are nearly all of a record; <c>replay</c> shows them again.</summary>
-/// <remarks>Figures stand by their place in a list of metrics, which their reader has to have.</remarks>
-/// <param name="build">The program that makes or made the runs.</param>
-/// <param name="metrics">The names of the metrics.</param>
+/// <summary>
+/// Compact encoding of a run record (under 1 kB) with everything that tables and verdicts need. It omits the per-view
+/// series and the finality histogram, which dominate a record's size; <c>replay</c> recomputes them.
+/// </summary>
+/// <remarks>Metric values are stored by position, so the reader needs the same metric list.</remarks>
+/// <param name="build">The hash of the build that simulates the runs.</param>
+/// <param name="metrics">The metric names, in storage order.</param>
 public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
 {
     private const string Digest = "digest";
@@ -25,7 +27,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Blocks = "blocks";
     private const string Names = "names";
 
-    /// <summary>The bytes of a run.</summary>
+    /// <summary>Encodes a record as Brotli-compressed JSON.</summary>
     public byte[] Write(RunRecord record)
     {
         using MemoryStream packed = new();
@@ -33,7 +35,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         return packed.ToArray();
     }
 
-    /// <summary>Whether some bytes hold just this run, under whatever names.</summary>
+    /// <summary>Whether the bytes encode exactly this record, ignoring its names.</summary>
     public bool Holds(byte[] packed, RunRecord record)
     {
         byte[] text = Unpacked(packed);
@@ -41,10 +43,9 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         return text.AsSpan().SequenceEqual(TextOf(record with { Names = NamesIn(document.RootElement) }));
     }
 
-    /// <summary>The run that some bytes hold.</summary>
-    /// <param name="id">Its name on record.</param>
-    /// <param name="packed">The bytes.</param>
-    /// <param name="key">What the reader calls it.</param>
+    /// <summary>Decodes a record.</summary>
+    /// <param name="id">The run id.</param>
+    /// <param name="key">The caller's scenario, set and seed for the run.</param>
     public RunRecord Read(string id, byte[] packed, RunKey key)
     {
         using JsonDocument document = JsonDocument.Parse(Unpacked(packed));
@@ -125,8 +126,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         return whole.ToArray();
     }
 
-    /// <remarks>A figure is a number, one that could not be measured false, and a bound an array that says which.
-    /// </remarks>
+    /// <remarks>Encoding: a number for a value, false if unmeasured, [value, bound kind] if censored.</remarks>
     private JsonArray FiguresOf(IReadOnlyList<MetricValue> values)
     {
         int next = 0;

@@ -5,17 +5,16 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>The records of a results folder, each under the hash of what decides its run.</summary>
-/// <remarks>
-/// A record appears whole or not at all: it is written beside its place, flushed to the disk and linked to its name,
-/// which fails if the name is taken. So any number of processes may publish the same run; equal bytes are no conflict.
-/// </remarks>
-/// <param name="folder">Where the records are.</param>
-/// <param name="damaged">Told in one line of every damaged record that was set aside.</param>
-/// <param name="shard">The part of a study that this process makes; null if its runs have a file each.</param>
+/// <summary>The run cache of a results folder: one record per run, keyed by the hash of its inputs.</summary>
+/// <remarks>Publishing is atomic: a record is written to a temporary file, flushed and linked to its final name, which
+/// fails if that name exists. Any number of processes may publish the same run; identical bytes are no
+/// conflict.</remarks>
+/// <param name="folder">The cache directory.</param>
+/// <param name="damaged">Receives one line per quarantined record.</param>
+/// <param name="shard">The shard that this process simulates; null to write one file per run.</param>
 public sealed class RecordStore(string folder, Action<string> damaged, Shard? shard = null)
 {
-    /// <summary>The folder of the records in a results folder.</summary>
+    /// <summary>The cache directory's name within a results folder.</summary>
     public const string Name = "records";
 
     private const string ViolationEnding = "violation.json";
@@ -23,28 +22,25 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     private readonly ShardFiles packed = new(folder, damaged);
     private ILookup<string, RunKey>? names;
 
-    /// <summary>Where the records are.</summary>
     public string Folder => folder;
 
-    /// <summary>Where a run's record is or will be.</summary>
+    /// <summary>The path of a run's record, which may not exist yet.</summary>
     public string PathOf(string id) => Path.Combine(folder, id[..2], $"{id}.json");
 
-    /// <summary>The records of a results folder.</summary>
-    /// <param name="results">The results folder.</param>
-    /// <param name="damaged">Told in one line of every damaged record that was set aside.</param>
-    /// <param name="shard">The part of a study that this process makes; null for none.</param>
+    /// <summary>Opens the cache of a results folder.</summary>
+    /// <param name="damaged">Receives one line per quarantined record.</param>
+    /// <param name="shard">The shard that this process simulates, if any.</param>
     public static RecordStore In(string results, Action<string> damaged, Shard? shard = null) =>
         new(Path.Combine(results, Name), damaged, shard);
 
-    /// <summary>Everything that lies here, of whatever program; what is not a store's is left out.</summary>
+    /// <summary>All cache files, of any build. Unrelated files are skipped.</summary>
     public IEnumerable<StoredFile> Files() => !Directory.Exists(folder) ? []
         : Directory.EnumerateDirectories(folder, "??").SelectMany(Directory.EnumerateFiles).Select(StoredFile.Of)
             .OfType<StoredFile>().Concat(ShardFile.In(folder).Select(StoredFile.Of));
 
-    /// <summary>Says that other programs have left runs in a results folder, if this one has to simulate.</summary>
-    /// <param name="results">The results folder as its user wrote it.</param>
-    /// <param name="wanted">The runs that are wanted.</param>
-    /// <param name="output">Gets the line.</param>
+    /// <summary>If any wanted run is missing, reports that cached runs of other builds are not reused.</summary>
+    /// <param name="results">The results folder as the user typed it.</param>
+    /// <param name="wanted">Run ids.</param>
     public static void TellOthers(string results, IEnumerable<string> wanted, TextWriter output)
     {
         RecordStore store = In(results, _ => { });
@@ -61,17 +57,19 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
             + (programs.Length == 1 ? $" --program {programs[0]}\n" : "\n"));
     }
 
-    /// <summary>Whether something lies in the place of a run's record, or a part of a study has it.</summary>
+    /// <summary>Whether the run's record path exists or a shard file contains the run.</summary>
     public bool Has(string id) => Path.Exists(PathOf(id)) || packed.Has(id);
 
-    /// <summary>Whether only a part of a study has a run.</summary>
+    /// <summary>Whether the run is cached only in a shard file.</summary>
     public bool IsPacked(string id) => !Path.Exists(PathOf(id)) && packed.Has(id);
 
-    /// <summary>Whether a run broke an invariant when it was made.</summary>
+    /// <summary>Whether an invariant violation is recorded for the run.</summary>
     public bool HasViolation(string id) => File.Exists(ViolationPathOf(id));
 
-    /// <summary>A run on record, under the names that the asker has for it; a damaged file is set aside, so that the
-    /// run is made again.</summary>
+    /// <summary>
+    /// The cached run, labelled with the caller's key; null if missing. A damaged file is quarantined, so that the run
+    /// is simulated again.
+    /// </summary>
     public RunRecord? Find(PlannedRun run) => Find(run.Id, run.Key);
 
     /// <inheritdoc cref="Find(PlannedRun)"/>
@@ -101,8 +99,8 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     /// <inheritdoc cref="Publish(string, byte[])"/>
     public void Publish(RunRecord record) => Publish(record.Id, RecordText.Write(record));
 
-    /// <summary>Puts a run on record; a damaged record of it is set aside.</summary>
-    /// <exception cref="InvariantViolation">Another result is on record under the same id.</exception>
+    /// <summary>Caches a run, quarantining a damaged record of it.</summary>
+    /// <exception cref="InvariantViolation">A different result is cached under the same id.</exception>
     /// <exception cref="IOException">The disk failed or is full; nothing is left behind.</exception>
     public void Publish(string id, byte[] bytes)
     {
@@ -128,10 +126,10 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         }
     }
 
-    /// <summary>Where the record of a run's violation is or will be.</summary>
+    /// <summary>The path of a run's violation file, which may not exist yet.</summary>
     public string ViolationPathOf(string id) => Path.ChangeExtension(PathOf(id), ViolationEnding);
 
-    /// <summary>Puts a violation on record; of one run the first that was found stays.</summary>
+    /// <summary>Stores a violation; only the first one per run is kept.</summary>
     /// <exception cref="IOException">The disk failed or is full; nothing is left behind.</exception>
     public void Publish(Violation violation)
     {
@@ -140,8 +138,8 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         NewFile.TryCreate(path, violation.Text());
     }
 
-    /// <summary>What a record's file has; nothing if it is no file or leads nowhere.</summary>
-    /// <remarks>A pipe has no length, and to read it would be to wait for its writer.</remarks>
+    /// <summary>The file's contents; empty if it is missing, a dangling link or not a regular file.</summary>
+    /// <remarks>The length check skips pipes, where a read would block.</remarks>
     private static byte[] BytesOf(string path)
     {
         try
@@ -157,8 +155,8 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         }
     }
 
-    /// <summary>Gives a record the present time, so that nobody prunes it while it is needed.</summary>
-    /// <remarks>Before it is read: if it is gone by then, it is not read either.</remarks>
+    /// <summary>Updates a record's timestamp, so that it is not pruned while in use.</summary>
+    /// <remarks>Call before reading, so that a record pruned earlier is seen as missing.</remarks>
     internal static void MarkUsed(string path)
     {
         try
@@ -167,7 +165,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // Gone, or another user's: that user's programs mark it.
+            // Deleted, or owned by another user, whose processes update the timestamp.
         }
     }
 
@@ -185,7 +183,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
             }
             catch (FileNotFoundException)
             {
-                // Another process that reads the same records was faster.
+                // Another process quarantined the file first.
                 return;
             }
 
@@ -197,19 +195,19 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     }
 }
 
-/// <summary>What runs on record were called by those who asked for them. A record does not know; the tables of a
-/// results folder do, by the run's digest.</summary>
-/// <param name="results">The results folder.</param>
+/// <summary>
+/// Maps run digests to scenario, set and seed. Records do not store these names; the results folder's tables do.
+/// </summary>
 public sealed class RunNames(string results)
 {
-    /// <summary>Names that no table has any more.</summary>
+    /// <summary>The file that preserves names from overwritten tables.</summary>
     internal const string Kept = ".names.csv";
 
     private static readonly string[] Columns = ["digest", "scenario", "set", "seed"];
 
     private readonly string kept = Path.Combine(results, Kept);
 
-    /// <summary>All that is known: a run may have been asked for under several names.</summary>
+    /// <summary>All known names; a run may have several.</summary>
     public IEnumerable<(string Digest, RunKey Key)> All()
     {
         IEnumerable<string> tables = Directory.Exists(results)
@@ -218,7 +216,7 @@ public sealed class RunNames(string results)
         return tables.Prepend(kept).SelectMany(Read);
     }
 
-    /// <summary>Keeps the names in a table of another program that is about to be written anew.</summary>
+    /// <summary>Saves the names in another build's table before it is overwritten.</summary>
     public void Keep(string table)
     {
         if (!File.Exists(table) || File.ReadLines(table).Skip(1).All(line =>
@@ -231,13 +229,13 @@ public sealed class RunNames(string results)
         foreach (string line in Lines(more).Skip(isNew ? 0 : 1)) text.Write(line);
     }
 
-    /// <summary>Names as the lines of a table, the header first.</summary>
+    /// <summary>Formats names as CSV lines, header first.</summary>
     internal static IEnumerable<string> Lines(IEnumerable<(string Digest, RunKey Key)> names) => names
         .Select(one => (string[])[one.Digest, one.Key.Scenario, one.Key.Set,
             one.Key.Seed.ToString(CultureInfo.InvariantCulture)])
         .Prepend(Columns).Select(row => string.Join(',', row.Select(Quote.Csv)) + "\n");
 
-    /// <remarks>Somebody may have changed a table, or holds it open: names are no more than a help.</remarks>
+    /// <remarks>Best effort: the user may have edited or locked the table.</remarks>
     private static List<(string Digest, RunKey Key)> Read(string table)
     {
         List<(string, RunKey)> names = [];

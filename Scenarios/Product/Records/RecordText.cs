@@ -6,19 +6,18 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>A record as the bytes of its file and back: one JSON object, a <see cref="RunJson"/>.</summary>
-/// <remarks>The last member is a check value over all bytes before it, so that damage is seen.</remarks>
+/// <summary>Serializes a record as one JSON object, a <see cref="RunJson"/>.</summary>
+/// <remarks>The last member is a checksum of all preceding bytes.</remarks>
 public static class RecordText
 {
     private const string Family = "flowsim-run/";
     private const string Format = Family + "3";
 
-    /// <summary>What the first release wrote.</summary>
+    /// <summary>The first release's format.</summary>
     private const string FirstFormat = Family + "1";
 
     private static readonly byte[] CheckKey = Encoding.ASCII.GetBytes(",\"check\":\"");
 
-    /// <summary>The bytes of a record's file.</summary>
     public static byte[] Write(RunRecord record)
     {
         ReadOnlySpan<byte> open = JsonSerializer.SerializeToUtf8Bytes(
@@ -26,10 +25,9 @@ public static class RecordText
         return [.. open, .. EndOf(open)];
     }
 
-    /// <summary>Reads a record's file.</summary>
-    /// <param name="bytes">The bytes of the file.</param>
-    /// <param name="key">What the reader calls the run: a record does not know who asked for it, but for those of the
-    /// first release.</param>
+    /// <summary>Parses a record file.</summary>
+    /// <param name="key">The caller's scenario, set and seed. Only records of the first release store their
+    /// own.</param>
     /// <exception cref="InvalidDataException">The bytes are damaged or of another format.</exception>
     public static RunRecord Read(byte[] bytes, RunKey key)
     {
@@ -50,7 +48,7 @@ public static class RecordText
         }
     }
 
-    /// <summary>Whether this is a record of a format that a later version of FlowSim has.</summary>
+    /// <summary>Whether the bytes are a record in a later FlowSim version's format.</summary>
     public static bool IsOfAnotherVersion(byte[] bytes)
     {
         try
@@ -64,14 +62,14 @@ public static class RecordText
         }
     }
 
-    /// <summary>Whether a record has come through undamaged, without a look at what it says.</summary>
+    /// <summary>Verifies the checksum without parsing the record.</summary>
     public static bool IsWhole(byte[] bytes)
     {
         int end = bytes.AsSpan().LastIndexOf(CheckKey);
         return end >= 0 && bytes.AsSpan(end).SequenceEqual(EndOf(bytes.AsSpan(0, end)));
     }
 
-    /// <summary>Messages handed to a node in a whole record; what stands after them is not read.</summary>
+    /// <summary>Reads the delivery count of an intact record without parsing the rest.</summary>
     public static long DeliveriesIn(byte[] bytes)
     {
         var json = new Utf8JsonReader(bytes);
@@ -80,19 +78,21 @@ public static class RecordText
         return json.GetInt64();
     }
 
-    /// <summary>The first member of a file, if that is its format.</summary>
+    /// <summary>The <c>format</c> member, if it comes first; otherwise null.</summary>
     private static string? FormatOf(byte[] bytes)
     {
         var json = new Utf8JsonReader(bytes);
         return json.Read() && json.Read() && json.ValueTextEquals("format") && json.Read() ? json.GetString() : null;
     }
 
-    /// <summary>What closes an object: the check value over all before it, and the brace.</summary>
+    /// <summary>The record's trailer: checksum and closing brace.</summary>
     private static byte[] EndOf(ReadOnlySpan<byte> open) =>
         [.. CheckKey, .. Encoding.ASCII.GetBytes(Convert.ToHexStringLower(SHA256.HashData(open)) + "\"}\n")];
 }
 
-/// <summary>Records of the first release: names were codes, nodes and images numbers, and it knew who asked.</summary>
+/// <summary>
+/// Reads first-release records, which have coded metric names, numbered nodes and images, and their own run key.
+/// </summary>
 internal static class FirstRecord
 {
     public static RunRecord Read(JsonObject run)
@@ -106,7 +106,9 @@ internal static class FirstRecord
         return run.Deserialize(RecordJson.Default.RunJson)!.Record(key) with { IsNamed = true };
     }
 
-    /// <summary>A start as rows have it today; then there was one detection, and the node's own.</summary>
+    /// <summary>
+    /// Converts a process start to the current row layout. The old one had one detection plus the node's own.
+    /// </summary>
     private static JsonArray Start(JsonNode? start)
     {
         JsonNode?[] row = [.. start!.AsArray().Select(cell => cell?.DeepClone())];

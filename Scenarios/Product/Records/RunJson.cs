@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>A run as its file has it: these members, by these names and in this order.</summary>
+/// <summary>The JSON schema of a record file; member names and order are part of the format.</summary>
 internal sealed class RunJson
 {
     public required string Format { get; init; }
@@ -24,7 +24,7 @@ internal sealed class RunJson
     public required long Deliveries { get; init; }
     public required long Events { get; init; }
 
-    /// <summary>A figure is a number; a bound is an object that says which.</summary>
+    /// <summary>By metric name: a number, or an object with the bound kind if censored.</summary>
     public required JsonElement Metrics { get; init; }
 
     public required FinalityJson Finality { get; init; }
@@ -71,7 +71,7 @@ internal sealed class RunJson
         };
     }
 
-    /// <summary>The run, by the name that its reader has for it.</summary>
+    /// <summary>Converts to a record labelled with the caller's key.</summary>
     public RunRecord Record(RunKey key) => new(Id, Build, Digest,
         [.. Checkpoints.Select(mark => new Checkpoint(new View(mark.View), mark.Digest))],
         EndedAt_ns, HighestView, Deliveries, Events,
@@ -92,7 +92,7 @@ internal sealed class RunJson
             RuleAnswers = RuleAnswers,
         });
 
-    /// <remarks>JSON has no word for what is not a number; null stands for it.</remarks>
+    /// <remarks>JSON has no NaN or infinity, so they become null.</remarks>
     public static double? Real(double value) => double.IsFinite(value) ? value : null;
 
     public static double Real(JsonElement value) =>
@@ -106,7 +106,7 @@ internal sealed class RunJson
     public static EndedOutages? OutagesOf(long? finalization, long? sealing) =>
         finalization is { } known ? new EndedOutages(new SimDuration(known), new SimDuration(sealing ?? 0)) : null;
 
-    /// <remarks>Elements are much quicker to read than nodes, and nodes shorter to write.</remarks>
+    /// <remarks>JsonElement is much faster to read, but JsonNode takes less code to build.</remarks>
     private static JsonElement? Element(JsonNode? node) =>
         node is null ? null : JsonSerializer.SerializeToElement(node, RecordJson.Default.JsonNode);
 
@@ -115,7 +115,7 @@ internal sealed class RunJson
 
     private static MetricValue Figure(JsonProperty metric)
     {
-        // A hundred thousand runs may lie in memory; their names would be most of it.
+        // Interned: with 100,000 runs in memory, metric names would dominate the heap.
         string name = string.Intern(metric.Name);
         if (metric.Value.ValueKind != JsonValueKind.Object) return new MetricValue(name, Real(metric.Value));
         JsonProperty bound = metric.Value.EnumerateObject().Single();
@@ -200,7 +200,7 @@ internal sealed record ViewsJson(
     }
 }
 
-/// <summary>What only runs with an upgrade have, in rows without names.</summary>
+/// <summary>JSON form of process starts and upgrade timelines, as positional arrays.</summary>
 internal static class UpgradeJson
 {
     private const string Changes = "changes";
@@ -211,7 +211,7 @@ internal static class UpgradeJson
     public static IReadOnlyList<ProcessStart> Starts(JsonElement? rows) => rows is not { } known ? []
         : [.. known.EnumerateArray().Select(row => Start([.. row.EnumerateArray()]))];
 
-    /// <remarks>What came of it stands there only if anything did.</remarks>
+    /// <remarks>Exposure and divergence columns are omitted if there was neither.</remarks>
     private static JsonArray Row(ProcessStart start)
     {
         JsonNode?[] row =
@@ -264,7 +264,7 @@ internal static class UpgradeJson
             change.Image, change.Height, change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds,
             change.PassedAt?.Nanoseconds))]))));
 
-    /// <param name="course">Changes of rules, and times by layer.</param>
+    /// <param name="course">Rule changes, and stalls and outages per layer.</param>
     /// <param name="end">When the run ended.</param>
     public static UpgradeCourse? Course(JsonElement? course, SimTime end) => course is not { } known ? null : new(end,
         [.. known.GetProperty(Changes).EnumerateArray().Select(change => new RuleChange(change[0].GetString()!,
@@ -287,7 +287,7 @@ internal static class UpgradeJson
     private static SimTime? Time(JsonElement value) => RunJson.Time(Whole(value));
 }
 
-/// <summary>The serializer's code, generated: the program is compiled ahead of time.</summary>
+/// <summary>Source-generated serializer, needed for ahead-of-time compilation.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true, Converters = [typeof(RealJson)])]
@@ -295,7 +295,7 @@ internal static class UpgradeJson
 [JsonSerializable(typeof(JsonNode))]
 internal sealed partial class RecordJson : JsonSerializerContext;
 
-/// <summary>A number of a column, or null.</summary>
+/// <summary>Writes non-finite doubles as null, and reads null as NaN.</summary>
 internal sealed class RealJson : JsonConverter<double>
 {
     public override bool HandleNull => true;

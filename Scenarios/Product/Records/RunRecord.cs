@@ -4,40 +4,39 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>One finished run: which, by which program, and what came out. Immutable once on disk.</summary>
-/// <remarks>
-/// Nothing volatile: no date, host or duration. Nothing of who asked either: the same run gives the same bytes
-/// anywhere.
-/// </remarks>
-/// <param name="Id">The hash of all that decides the run.</param>
-/// <param name="Build">Fingerprint of the sources that made it.</param>
-/// <param name="Digest">Fingerprint of everything that happened in the run.</param>
-/// <param name="Checkpoints">The fingerprint at every thousandth view.</param>
+/// <summary>The result of one finished run. Immutable once on disk.</summary>
+/// <remarks>It contains no date, host, wall-clock duration or run name, so the same run yields identical bytes
+/// anywhere.</remarks>
+/// <param name="Id">The hash of the run's inputs.</param>
+/// <param name="Build">The hash of the simulator's sources.</param>
+/// <param name="Digest">The hash of the run's trace.</param>
+/// <param name="Checkpoints">The digest at every thousandth view.</param>
 /// <param name="EndedAtNanoseconds">Simulated time at the end.</param>
-/// <param name="HighestView">The newest view any node entered.</param>
-/// <param name="Deliveries">Messages handed to a node.</param>
+/// <param name="HighestView">The highest view that any node entered.</param>
+/// <param name="Deliveries">Messages delivered to nodes.</param>
 /// <param name="Events">Events taken from the queue.</param>
-/// <param name="Measurement">The figures, the finality histogram and the course of views.</param>
+/// <param name="Measurement">Metric values, finality histogram and per-view series.</param>
 public sealed record RunRecord(
     string Id, string Build, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
     long EndedAtNanoseconds, ulong HighestView, long Deliveries, long Events, Measurement Measurement)
 {
-    /// <summary>Whether it knows itself what its run was called, as records of the first release do.</summary>
+    /// <summary>Whether the record stores its own run key, as first-release records do.</summary>
     public bool IsNamed { get; init; }
 
-    /// <summary>Whether it comes from a part of a study, and has no course of views and no histogram.</summary>
+    /// <summary>Whether the record comes from a shard file, and so lacks the per-view series and histogram.</summary>
     public bool IsPacked { get; init; }
 
-    /// <summary>The names under which a shard simulated it; none for other records, and in shards of 0.2.0 or earlier.
-    /// </summary>
+    /// <summary>The run keys stored by a shard; empty for other records and for shards of 0.2.0 or earlier.</summary>
     internal IReadOnlyList<RunKey> Names { get; init; } = [];
 
-    /// <summary>Puts together what a run came to.</summary>
+    /// <summary>Builds the record of a finished run.</summary>
     public static RunRecord Of(PlannedRun run, RunResult result, RunObserver observer) =>
         RunRecorder.RecordOf(run.Id, result, observer);
 
-    /// <summary>Without the course of views and the histogram: thousands of runs of a map or a grid lie in memory at a
-    /// time, and their tables need neither.</summary>
+    /// <summary>
+    /// A copy without checkpoints, per-view series and histogram. Maps and grids keep thousands of runs in memory and
+    /// need none of these.
+    /// </summary>
     public RunRecord Compact() => this with
     {
         Checkpoints = [],
@@ -45,16 +44,16 @@ public sealed record RunRecord(
     };
 }
 
-/// <summary>A run that broke an invariant: what was asked, what broke, and how to see it again.</summary>
-/// <remarks>It lies beside the place of the record that the run does not have, and is never changed either.</remarks>
-/// <param name="Id">The run's name on record.</param>
+/// <summary>An invariant violation in a run, with the command to reproduce it.</summary>
+/// <remarks>Stored immutably next to the path that the run's record would have.</remarks>
+/// <param name="Id">The run id.</param>
 /// <param name="Key">Scenario, set and seed.</param>
-/// <param name="Line">What broke, in one line.</param>
-/// <param name="Digest">Fingerprint of everything that happened until then.</param>
-/// <param name="Replay">The command that makes the run again.</param>
+/// <param name="Line">A one-line description.</param>
+/// <param name="Digest">The hash of the trace up to the violation.</param>
+/// <param name="Replay">The command that reproduces the run.</param>
 public sealed record Violation(string Id, RunKey Key, string Line, string Digest, string Replay)
 {
-    /// <summary>The bytes of its file: one JSON object.</summary>
+    /// <summary>Serializes the violation as one JSON object.</summary>
     public byte[] Text()
     {
         using var stream = new MemoryStream();

@@ -6,30 +6,27 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Finished runs of a part of a study, in a file that only grows: a line for each run.</summary>
-/// <remarks>
-/// The first line names the format, the program and the metrics; each line ends with a check value. A process that is
-/// killed leaves at most a piece of a line, which nobody reads.
-/// </remarks>
-/// <param name="Path">Where it lies.</param>
-/// <param name="Count">How many parts the study has.</param>
-/// <param name="Build">The program that wrote it; empty if its first line is damaged, or of a later format.</param>
+/// <summary>An append-only file with a shard's finished runs, one per line.</summary>
+/// <remarks>The header line names the format, build and metrics. Every line ends with a checksum. A killed process
+/// leaves at most one partial line, which readers ignore.</remarks>
+/// <param name="Count">The study's number of shards.</param>
+/// <param name="Build">The writer's build hash; empty if the header is damaged or of a later format.</param>
 public sealed partial record ShardFile(string Path, int Count, string Build)
 {
     private const string Format = "flowsim-shard/1";
     private const string Ending = ".shard";
     private const int CheckLength = 16;
 
-    /// <summary>The part whose runs it has.</summary>
+    /// <summary>The shard, parsed from the file name.</summary>
     internal Shard Shard =>
         new(int.Parse(System.IO.Path.GetFileName(Path).Split('-')[0], CultureInfo.InvariantCulture), Count);
 
-    /// <summary>The files of a folder, in the order of their names. Those of later formats are left alone.</summary>
+    /// <summary>The shard files in a folder, ordered by name.</summary>
     public static IEnumerable<ShardFile> In(string folder) => Directory.Exists(folder)
         ? Directory.EnumerateFiles(folder, $"*{Ending}").Order(StringComparer.Ordinal).Select(At).OfType<ShardFile>()
         : [];
 
-    /// <summary>The files of this program that have any of some runs.</summary>
+    /// <summary>This build's shard files that contain any of the given runs.</summary>
     public static IReadOnlyList<ShardFile> With(string folder, IEnumerable<string> ids)
     {
         HashSet<string> wanted = new(ids, StringComparer.Ordinal);
@@ -37,21 +34,20 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
             && file.Entries(_ => { }).Any(entry => wanted.Contains(entry.Words[0])))];
     }
 
-    /// <summary>The name of a file.</summary>
-    /// <param name="shard">The part.</param>
-    /// <param name="attempt">Which of those who made it, from 1 on.</param>
+    /// <summary>The file name for an attempt at a shard.</summary>
+    /// <param name="attempt">Counts from 1; every process writes its own file.</param>
     public static string NameOf(Shard shard, int attempt) => FormattableString.Invariant(
         $"{shard.Number}-of-{shard.Count}{(attempt == 1 ? "" : $"-{attempt}")}{Ending}");
 
-    /// <summary>The first line.</summary>
+    /// <summary>The header line.</summary>
     public static byte[] Head(IReadOnlyList<string> metrics) =>
         Line($"{Format} {Scenarios.Build.Hash} {string.Join(' ', metrics)}");
 
-    /// <summary>The line of a run.</summary>
+    /// <summary>Encodes a run as one line.</summary>
     public static byte[] Line(string id, byte[] packed) => Line($"{id} {Convert.ToBase64String(packed)}");
 
-    /// <summary>The runs that are whole.</summary>
-    /// <param name="damaged">Told in one line if others are not.</param>
+    /// <summary>The intact runs.</summary>
+    /// <param name="damaged">Receives one message if any lines are damaged.</param>
     public IEnumerable<StoredRun> Runs(Action<string> damaged) =>
         Entries(damaged).Select(entry => RunOf(entry.Words, entry.Format));
 
@@ -68,7 +64,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
             else if (format is not null) yield return (words, offset, format);
         }
 
-        // The last line may be a piece of one: its process was killed, or is writing it now.
+        // The last line may be partial: its writer was killed or is still writing.
         if (broken > 0 && !EndsWithLine()) broken--;
         if (broken > 0)
             damaged(FormattableString.Invariant($"{Path}: {broken} damaged {(broken == 1 ? "line" : "lines")}; ")
@@ -89,13 +85,13 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
         }
     }
 
-    /// <summary>Why its runs cannot be read; null if they can.</summary>
+    /// <summary>Why the file's runs cannot be read; null if they can.</summary>
     internal string? Problem => Build.Length > 0 ? null
         : LinesOf(Path).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault() is null
             ? $"{Path}: the header line is damaged, so its runs count as missing; delete the file"
             : $"{Path}: written by a newer version of FlowSim, so its runs count as missing";
 
-    /// <summary>The file at a path; null if its name is none of a part's.</summary>
+    /// <summary>Reads a shard file's header; null if the name is not a shard file's.</summary>
     public static ShardFile? At(string path)
     {
         Match name = Name().Match(System.IO.Path.GetFileName(path));
@@ -133,7 +129,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     private static StoredRun RunOf(string[] words, PackedRun format) =>
         new(words[0], Convert.FromBase64String(words[1]), format);
 
-    /// <summary>The words of a line, if it is whole.</summary>
+    /// <summary>Splits a line into words; null if its checksum is wrong.</summary>
     private static string[]? WordsOf(string line)
     {
         int end = line.Length - CheckLength - 1;
@@ -159,15 +155,15 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     private static partial Regex Name();
 }
 
-/// <summary>A run as a line of a <see cref="ShardFile"/> holds it.</summary>
-/// <param name="Id">Its name on record.</param>
-/// <param name="Packed">Its bytes.</param>
-/// <param name="Format">Reads them.</param>
+/// <summary>An encoded run from a <see cref="ShardFile"/>.</summary>
+/// <param name="Id">The run id.</param>
+/// <param name="Packed">The encoded record.</param>
+/// <param name="Format">Its decoder.</param>
 public readonly record struct StoredRun(string Id, byte[] Packed, PackedRun Format)
 {
-    /// <summary>The run, under the names that the asker has for it.</summary>
+    /// <summary>Decodes the run, labelled with the caller's key.</summary>
     public RunRecord Read(RunKey key) => Format.Read(Id, Packed, key);
 
-    /// <summary>Whether it is just as another process has made it.</summary>
+    /// <summary>Whether the stored run equals the given record, ignoring names.</summary>
     public bool Is(RunRecord record) => Format.Holds(Packed, record);
 }

@@ -4,12 +4,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>The runs that this program has on record in files of shards.</summary>
-/// <remarks>No two processes write to one file: who repeats a part begins another. So a part may be made any number of
-/// times, also while it is still being made elsewhere. Only an index is kept in memory, about 50 bytes a run.
-/// </remarks>
-/// <param name="folder">Where the files are.</param>
-/// <param name="damaged">Told in one line of every file that has damaged lines.</param>
+/// <summary>This build's cached runs in shard files.</summary>
+/// <remarks>Every process writes its own file, so a shard may be simulated repeatedly, even concurrently. Only an index
+/// is kept in memory, about 50 bytes per run.</remarks>
+/// <param name="folder">The cache directory.</param>
+/// <param name="damaged">Receives one message per file with damaged lines.</param>
 public sealed class ShardFiles(string folder, Action<string> damaged)
 {
     private static readonly string[] Metrics = [.. MetricCatalogue.All.Select(metric => metric.Name)];
@@ -21,7 +20,7 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
 
     private Dictionary<UInt128, (int File, long Offset)> Index => field ??= Read();
 
-    /// <summary>A run by its name on record; null if it is not here.</summary>
+    /// <summary>Looks up a run by id; null if missing.</summary>
     public StoredRun? Find(string id)
     {
         lock (gate)
@@ -33,16 +32,15 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
         }
     }
 
-    /// <summary>Whether a run is here, without reading it.</summary>
+    /// <summary>Whether the index contains the run; does not read the record.</summary>
     internal bool Has(string id)
     {
         lock (gate) return Index.ContainsKey(RunId.Short(id));
     }
 
-    /// <summary>Puts a run on record. It stays if this process is killed.</summary>
-    /// <param name="shard">The part that this process makes.</param>
-    /// <param name="record">The run.</param>
-    /// <exception cref="System.IO.IOException">The disk failed or is full; the run is not on record.</exception>
+    /// <summary>Appends a run. The write survives if this process is killed.</summary>
+    /// <param name="shard">The shard that this process simulates.</param>
+    /// <exception cref="System.IO.IOException">The disk failed or is full; the run is not cached.</exception>
     public void Add(Shard shard, RunRecord record)
     {
         byte[] line = ShardFile.Line(record.Id, Format.Write(record));
@@ -77,7 +75,7 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
         return index;
     }
 
-    /// <summary>Makes the first file of a part that nobody else has made.</summary>
+    /// <summary>Creates this process's shard file under the first unused attempt number.</summary>
     private int Begin(Shard shard)
     {
         Directory.CreateDirectory(folder);

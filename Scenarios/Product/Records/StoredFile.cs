@@ -7,40 +7,38 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>What a file among the records holds.</summary>
+/// <summary>The kind of a cache file.</summary>
 public enum Stored
 {
     /// <summary>A finished run.</summary>
     Run,
 
-    /// <summary>A run that broke an invariant.</summary>
+    /// <summary>An invariant violation.</summary>
     Violation,
 
     /// <summary>A damaged record.</summary>
     Damaged,
 }
 
-/// <summary>A file of a <see cref="RecordStore"/>, seen from outside.</summary>
-/// <param name="Path">Where it lies.</param>
-/// <param name="Kind">What it holds.</param>
-/// <param name="Build">The program that wrote it; empty if it is damaged.</param>
+/// <summary>Metadata of a file in a <see cref="RecordStore"/>.</summary>
+/// <param name="Build">The writer's build hash; empty if the file is damaged.</param>
 /// <param name="Bytes">Its size.</param>
 /// <param name="UsedAt">When it was written or last read.</param>
 public sealed partial record StoredFile(string Path, Stored Kind, string Build, long Bytes, DateTime UsedAt)
 {
-    /// <summary>How many runs it holds: one, or those of a part of a study.</summary>
+    /// <summary>The number of runs in the file; only shard files have several.</summary>
     public int Runs => ShortIds.Count();
 
-    /// <summary>The ids of those runs; see <see cref="RunId.Short"/>.</summary>
+    /// <summary>The ids of the file's runs; see <see cref="RunId.Short"/>.</summary>
     internal IEnumerable<UInt128> ShortIds =>
         ShardFile.At(Path)?.Entries(_ => { }).Select(entry => RunId.Short(entry.Words[0]))
         ?? [RunId.Short(System.IO.Path.GetFileName(Path))];
 
-    /// <summary>More than stands before the program's fingerprint, whatever a scenario is called.</summary>
+    /// <summary>Enough to reach the build hash, even after the longest scenario name.</summary>
     private const int HeadBytes = 4096;
 
-    /// <summary>Looks at a file.</summary>
-    /// <returns>Null if it is none of a store's, or gone.</returns>
+    /// <summary>Reads a record file's metadata.</summary>
+    /// <returns>Null if the file is missing or not a cache file.</returns>
     public static StoredFile? Of(string path)
     {
         Match name = Name().Match(System.IO.Path.GetFileName(path));
@@ -52,7 +50,7 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
             file.LastWriteTimeUtc);
     }
 
-    /// <summary>Looks at a file of a part of a study.</summary>
+    /// <summary>Reads a shard file's metadata.</summary>
     public static StoredFile Of(ShardFile shard)
     {
         FileInfo file = new(shard.Path);
@@ -60,16 +58,16 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
             file.Length, file.LastWriteTimeUtc);
     }
 
-    /// <summary>The runs that it holds, called by their names on record if they have none of their own.</summary>
-    /// <exception cref="InvalidDataException">It is damaged, or of another format.</exception>
+    /// <summary>The file's runs. Those without a stored key are labelled by their id.</summary>
+    /// <exception cref="InvalidDataException">The file is damaged or of another format.</exception>
     public IEnumerable<RunRecord> Read() => ShardFile.At(Path) is { } shard
         ? shard.Runs(_ => { }).Select(run => run.Read(Unnamed(run.Id)))
         : [RecordText.Read(File.ReadAllBytes(Path), Unnamed(System.IO.Path.GetFileName(Path)))];
 
     private static RunKey Unnamed(string id) => new("unnamed", id[..12], 0);
 
-    /// <summary>Deletes it, unless another process has used it since.</summary>
-    /// <remarks>Who looks for the file meanwhile does not find it, and makes the run again.</remarks>
+    /// <summary>Deletes the file, unless another process has used it since <see cref="UsedAt"/>.</summary>
+    /// <remarks>A concurrent reader sees a cache miss and simulates the run again.</remarks>
     public bool Delete()
     {
         string aside = NewFile.Beside(Path);
@@ -94,7 +92,7 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
 
     private static string BuildIn(FileInfo file)
     {
-        // A pipe has no length, and to read it would be to wait for its writer.
+        // A pipe has length 0, and reading it would block.
         if (file.Length == 0) return "";
         byte[] head = new byte[HeadBytes];
         try
@@ -119,15 +117,15 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
     private static partial Regex Name();
 }
 
-/// <summary>A file that is written beside its place, to be moved there when it is whole.</summary>
+/// <summary>Atomic file writes: write a temporary file next to the target, then rename it.</summary>
 public static class NewFile
 {
     private const string Mark = ".tmp.";
 
-    /// <summary>A name beside a path that no other process uses.</summary>
+    /// <summary>A unique temporary name next to the path.</summary>
     public static string Beside(string path) => $"{path}{Mark}{Environment.ProcessId}.{Guid.NewGuid():N}";
 
-    /// <summary>Removes what killed processes left in a folder.</summary>
+    /// <summary>Removes temporary files that killed processes left in a folder.</summary>
     public static void RemoveLeftovers(string folder, SearchOption depth)
     {
         if (!Directory.Exists(folder)) return;
@@ -137,8 +135,10 @@ public static class NewFile
         }
     }
 
-    /// <summary>Removes what killed processes left beside one path. The folder may be the user's, so only names that
-    /// <see cref="Beside"/> makes are touched.</summary>
+    /// <summary>
+    /// Removes stale temporary files of one path. The folder may be the user's, so only names generated by
+    /// <see cref="Beside"/> are touched.
+    /// </summary>
     internal static void RemoveLeftoversOf(string path)
     {
         string whole = Path.GetFullPath(path);
@@ -153,7 +153,7 @@ public static class NewFile
     }
 
     /// <summary>Replaces several files that belong together. None is replaced until all are written.</summary>
-    /// <exception cref="IOException">The disk failed or is full; what was there stays.</exception>
+    /// <exception cref="IOException">The disk failed or is full; existing files are kept.</exception>
     internal static void ReplaceAll(params IReadOnlyList<(string Path, Action<Stream> Write)> files)
     {
         string[] temporary = [.. files.Select(file => Beside(file.Path))];
@@ -174,8 +174,8 @@ public static class NewFile
         }
     }
 
-    /// <summary>Puts a whole file where nothing is.</summary>
-    /// <returns>Whether nothing was there.</returns>
+    /// <summary>Creates a file atomically, unless the path exists.</summary>
+    /// <returns>Whether the file was created.</returns>
     /// <exception cref="IOException">The disk failed or is full; nothing is left behind.</exception>
     public static bool TryCreate(string path, byte[] bytes)
     {
@@ -189,7 +189,7 @@ public static class NewFile
         }
         catch (FileNotFoundException)
         {
-            // A process of another container does not see this one, and took the file for a leftover.
+            // A process in another container cannot see our PID, and deleted the temporary file as stale.
             return false;
         }
         catch (IOException) when (Path.Exists(path))
@@ -202,8 +202,8 @@ public static class NewFile
         }
     }
 
-    /// <summary>Puts a whole file in the place of another, or where none was.</summary>
-    /// <exception cref="IOException">The disk failed or is full; what was there stays.</exception>
+    /// <summary>Creates or replaces a file atomically.</summary>
+    /// <exception cref="IOException">The disk failed or is full; an existing file is kept.</exception>
     public static void Replace(string path, Action<Stream> write)
     {
         string temporary = Beside(path);
@@ -223,8 +223,8 @@ public static class NewFile
         }
     }
 
-    /// <summary>Fails before any work is done if nothing could be written at a path afterwards.</summary>
-    /// <exception cref="ScenarioException">The path is no place for a file.</exception>
+    /// <summary>Checks that an output path is writable, before any work is done.</summary>
+    /// <exception cref="ScenarioException">No file can be written there.</exception>
     public static void EnsureWritable(string option, string path)
     {
         if (path.Length == 0) throw new ScenarioException($"{option} is empty; name a file");
@@ -242,7 +242,7 @@ public static class NewFile
         }
     }
 
-    /// <summary>Whether the process that began a file is gone; a younger one may have its number.</summary>
+    /// <summary>Whether the temporary file's writer has exited, allowing for PID reuse.</summary>
     private static bool IsLeftover(string path)
     {
         string number = path[(path.LastIndexOf(Mark, StringComparison.Ordinal) + Mark.Length)..].Split('.')[0];
@@ -258,12 +258,12 @@ public static class NewFile
         }
         catch (Win32Exception)
         {
-            // Another user's process; it lives.
+            // A live process of another user.
             return false;
         }
     }
 
-    /// <summary>Writes a file that is not there yet, through to the disk.</summary>
+    /// <summary>Writes a new file and flushes it to disk.</summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public static void Write(string path, Action<Stream> write)
     {
@@ -275,7 +275,7 @@ public static class NewFile
         }
         catch (ArgumentOutOfRangeException tooLarge) when (tooLarge.ParamName is "value")
         {
-            // The platform's name for a file beyond what the file system or a quota allows.
+            // How .NET reports that a file exceeds the file system's or a quota's size limit.
             throw new IOException("The file exceeds the size limit of the file system or the quota", tooLarge);
         }
     }

@@ -5,13 +5,12 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Whose mistake it is if a run gives two results.</summary>
+/// <summary>Determines whether a user's rule made a run nondeterministic.</summary>
 internal static class UnrepeatableRules
 {
-    /// <summary>Returns only if no rule of the user's can be the cause.</summary>
-    /// <param name="run">The run, which is simulated again to find the first answer of a rule that differs.</param>
-    /// <param name="records">Its results so far.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <summary>Returns only if no user rule can be the cause.</summary>
+    /// <param name="run">Simulated again to find the first rule output that differs.</param>
+    /// <param name="records">The run's results so far.</param>
     /// <exception cref="RuleException">A rule is the cause, or may be.</exception>
     public static void Check(PlannedRun run, IReadOnlyList<RunRecord?> records, CancellationToken cancel)
     {

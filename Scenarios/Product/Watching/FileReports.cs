@@ -4,17 +4,18 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>What <c>flowsim run</c> does for one version of the user's file: the runs of all its scenarios, the results
-/// folder and the terminal. It yields to the controls, and resumes from the cache.</summary>
-/// <param name="options">What was asked.</param>
+/// <summary>
+/// Does the work of <c>flowsim run</c> for one version of the watched file: simulates all scenarios, writes the results
+/// folder and prints the results. Control changes interrupt it; it resumes from the cache.
+/// </summary>
 /// <param name="scenarios">The scenarios of that version.</param>
 /// <param name="server">Serves the report.</param>
-/// <param name="output">Gets the answers.</param>
-/// <param name="error">Gets everything that is wrong.</param>
+/// <param name="output">Receives the results.</param>
+/// <param name="error">Receives errors.</param>
 internal sealed class FileReports(
     RunOptions options, IReadOnlyList<LiveScenario> scenarios, PageServer server, TextWriter output, TextWriter error)
 {
-    /// <summary>Seeds per report: all sets have their first runs before any has its second.</summary>
+    /// <summary>Seed counts after which an interim report is written.</summary>
     private static readonly int[] Steps = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
     private int reported;
@@ -22,14 +23,13 @@ internal sealed class FileReports(
     public IReadOnlyList<LiveScenario> Scenarios => scenarios;
 
     /// <summary>Writes the reports that are still missing.</summary>
-    /// <param name="warn">Gets what the live page should point to, or null.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <param name="warn">Receives a warning for the live page, or null.</param>
     public void Write(Action<string?> warn, CancellationToken cancel)
     {
         int all = scenarios.Max(scenario => scenario.Seeds);
         try
         {
-            // The live page has the interim results of a single scenario.
+            // With a single scenario, the live page already shows interim results.
             foreach (int seeds in Steps.Where(step => step < all && scenarios.Count > 1).Append(all))
             {
                 if (seeds > reported && (cancel.IsCancellationRequested || !Write(seeds, all, warn, cancel))) return;
@@ -37,13 +37,13 @@ internal sealed class FileReports(
         }
         catch (ScenarioException wrong)
         {
-            // The file has changed again, or the results folder has.
+            // The scenario file or the results folder changed meanwhile.
             server.Tell(wrong.Report(), isWrong: true);
             warn(wrong.Message);
         }
     }
 
-    /// <returns>Whether it came to an end.</returns>
+    /// <returns>False if interrupted.</returns>
     private bool Write(int seeds, int all, Action<string?> warn, CancellationToken cancel)
     {
         using StringWriter said = new();

@@ -14,32 +14,34 @@ internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, Par
 /// <param name="Id">Its name in requests.</param>
 /// <param name="Label">Its name on the page.</param>
 /// <param name="Read">The effective value, as a user writes it.</param>
-/// <param name="Write">Puts a value into the keys of the scenario or set. The reader validates it later.</param>
+/// <param name="Write">Writes a value into the scenario's or set's keys. Validation happens later.</param>
 internal sealed record LiveControl(
     string Id, string Label, Func<ControlSource, string> Read, Func<YamlMapping, string, YamlMapping> Write)
 {
-    /// <summary>Whether it changes the candidate set, and not the whole scenario.</summary>
+    /// <summary>Whether the control changes the candidate set rather than the whole scenario.</summary>
     public bool IsOfSet { get; init; }
 
-    /// <summary>The positions of its slider in ascending order; empty for no slider.</summary>
+    /// <summary>Slider positions in ascending order; empty for no slider.</summary>
     public Func<ControlSource, IEnumerable<string>> Stops { get; init; } = _ => [];
 
     /// <summary>The options of a group of check boxes, whose value is a comma-separated list.</summary>
     public IReadOnlyList<string> Choices { get; init; } = [];
 
-    /// <summary>Whether it is one check box, whose value is <c>true</c> or <c>false</c>.</summary>
+    /// <summary>Whether the control is a single check box with the value <c>true</c> or <c>false</c>.</summary>
     public bool IsSwitch { get; init; }
 
-    /// <summary>Why it cannot apply; null if it can.</summary>
+    /// <summary>Why the control is disabled; null if enabled.</summary>
     public Func<ControlSource, string?> Disabled { get; init; } = _ => null;
 
-    /// <summary>What limits its effect; null for nothing.</summary>
+    /// <summary>A hint on what limits the control's effect, or null.</summary>
     public Func<ControlSource, string?> Caveat { get; init; } = _ => null;
 
-    /// <summary>The largest value that a request may set, if the reader's own limit allows endless runs.</summary>
+    /// <summary>
+    /// The largest value that a request may set, where the format's limit allows excessively long runs.
+    /// </summary>
     public string? Most { get; init; }
 
-    /// <summary>The positions of its slider, which include the value that it starts at.</summary>
+    /// <summary>The slider positions, including the initial value.</summary>
     public IReadOnlyList<string> StopsFrom(ControlSource start)
     {
         List<string> stops = [.. Stops(start)];
@@ -65,11 +67,11 @@ internal sealed record LiveControl(
         Enumerable.Range(0, (int)((last - first) / step) + 1)
             .Select(i => string.Create(CultureInfo.InvariantCulture, $"{first + i * step:0.####}{unit}"));
 
-    /// <summary>A mapping with another value at a path of keys, or without the last key.</summary>
+    /// <summary>Copies a mapping with the value at a key path replaced; null removes the key.</summary>
     public static YamlMapping Put(YamlMapping mapping, YamlNode? value, params ReadOnlySpan<string> path) =>
         mapping.With(path[0], path.Length == 1 ? value
             : Put(mapping.Find(path[0]) as YamlMapping ?? Yaml.Mapping(), value, path[1..]));
 
-    /// <summary>The entries of a list that may be missing or empty, or be one entry without brackets.</summary>
+    /// <summary>The entries of an optional list; a single value counts as one entry.</summary>
     public static IReadOnlyList<YamlNode> Entries(YamlNode? list) => list is { SaysNothing: false } ? list.Each : [];
 }

@@ -15,10 +15,10 @@ internal sealed record NamedSet(string Name, YamlMapping Keys)
     public bool IsCalled(string? name) => string.Equals(Name, name, StringComparison.Ordinal);
 }
 
-/// <summary>All that the page has changed of one scenario.</summary>
+/// <summary>All edits made to one scenario on the live page.</summary>
 internal sealed record LiveEdits
 {
-    /// <summary>The controls that were moved, the latest last.</summary>
+    /// <summary>The changed controls, most recent last.</summary>
     public IReadOnlyList<ControlValue> Values { get; init; } = [];
 
     /// <summary>The set that the candidate starts from; null for the first.</summary>
@@ -27,10 +27,10 @@ internal sealed record LiveEdits
     /// <summary>Earlier candidates that stay in the comparison.</summary>
     public IReadOnlyList<NamedSet> Pins { get; init; } = [];
 
-    /// <summary>The first seed of a confirmation; null for the file's seeds.</summary>
+    /// <summary>The first seed of a confirmation on fresh seeds; null for the file's seeds.</summary>
     public ulong? FirstFreshSeed { get; init; }
 
-    /// <summary>The same with a control at a value, or at its start for an empty text.</summary>
+    /// <summary>A copy with one control set; empty text resets the control.</summary>
     public LiveEdits With(LiveControl control, string text) => this with
     {
         Values =
@@ -41,18 +41,17 @@ internal sealed record LiveEdits
         FirstFreshSeed = null,
     };
 
-    /// <summary>The same without a candidate, and with the controls at the values of a set.</summary>
+    /// <summary>A copy without a candidate, whose controls start at the given set's values.</summary>
     public LiveEdits StartingAt(string set) =>
         this with { From = set, Values = [.. Values.Where(value => !value.Control.IsOfSet)] };
 }
 
-/// <summary>What the screen shows: a scenario file's text, and the ordinary reader's and planner's view of it.
-/// </summary>
-/// <param name="Text">The text, which is also the download.</param>
-/// <param name="File">The text as read.</param>
-/// <param name="Plan">The runs of the scenario, under its conditions too.</param>
-/// <param name="Start">The values that the controls start at.</param>
-/// <param name="Now">The values that they have.</param>
+/// <summary>The edited scenario on the live page: its YAML text, parsed and planned like any file.</summary>
+/// <param name="Text">The YAML, also offered for download.</param>
+/// <param name="File">The parsed text.</param>
+/// <param name="Plan">The scenario's runs, including those under its conditions.</param>
+/// <param name="Start">The controls' initial values.</param>
+/// <param name="Now">The controls' current values.</param>
 internal sealed record LiveDraft(
     string Text, ScenarioFile File, IReadOnlyList<PlannedRun> Plan, ControlSource Start, ControlSource Now)
 {
@@ -61,16 +60,16 @@ internal sealed record LiveDraft(
     /// <summary>The set that the controls add; null if they add none.</summary>
     public NamedSet? Candidate { get; init; }
 
-    /// <summary>Whether its runs are those of the user's file.</summary>
+    /// <summary>Whether the draft has the same runs as the user's file.</summary>
     public bool IsOriginal { get; init; }
 
-    /// <summary>The files that the text names, relative to itself.</summary>
+    /// <summary>The files that the text references, as relative paths.</summary>
     public IReadOnlyList<string> Needs { get; init; } = [];
 
     /// <summary>The planner's notes that the user's file does not have.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Whether a control's effective value differs from its start.</summary>
+    /// <summary>Whether a control's effective value differs from its initial value.</summary>
     public bool IsChanged(LiveControl control) =>
         !control.Read(Start).Equals(control.Read(Now), StringComparison.Ordinal);
 }

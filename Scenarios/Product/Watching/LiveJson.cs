@@ -8,8 +8,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>The state of a session as live.js reads it; its JSDoc types describe the fields.</summary>
 internal static class LiveJson
 {
-    /// <param name="state">The state.</param>
-    /// <param name="drawn">The revision of the result that the browser has, which is not sent again.</param>
+    /// <param name="drawn">The result revision that the browser already has, which is not resent.</param>
     public static string Of(LiveState state, long drawn) => new JsonObject
     {
         ["revision"] = state.Revision,
@@ -60,7 +59,7 @@ internal static class LiveJson
         IReadOnlyList<string> stops = control.StopsFrom(draft.Start);
         string? typed = state.Edits.Values.FirstOrDefault(value => ReferenceEquals(value.Control, control))?.Text;
         string effective = control.Read(draft.Now);
-        // While a value is invalid there is no effective one, and the last valid draft may have an older one.
+        // While an edit is invalid, the last valid draft is stale, so show the typed text.
         string value = state.Error is null ? effective : typed ?? effective;
         return new JsonObject
         {

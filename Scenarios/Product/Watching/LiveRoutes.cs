@@ -7,12 +7,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The requests of the live page. None names a file: a change is a control's name and a short text.</summary>
+/// <summary>
+/// HTTP routes of the live page. No request names a file: a change is a control name and a short text.
+/// </summary>
 /// <param name="session">The page's state.</param>
 /// <param name="fileName">The name of the user's file.</param>
 internal sealed class LiveRoutes(LiveSession session, string fileName)
 {
-    /// <summary>The most characters of a name or value.</summary>
+    /// <summary>Maximum length of a name or value.</summary>
     public const int LongestValue = 200;
 
     private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
@@ -37,7 +39,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
     };
 
     /// <summary>Carries out a change: <c>{ "action": "set", "name": "KI", "value": "0.06" }</c>.</summary>
-    /// <returns>The generation that has it.</returns>
+    /// <returns>The generation that includes the change.</returns>
     public PageResponse Post(byte[] body)
     {
         if (Fields(body) is not { } fields)
@@ -88,7 +90,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         }
     }
 
-    /// <summary>The state, once it is newer than the browser's or some time has passed.</summary>
+    /// <summary>Long poll: returns the state once it differs from the browser's revision, or after a timeout.</summary>
     private async Task<PageResponse> Poll(long after, long drawn)
     {
         using CancellationTokenSource patience = new(LongestPoll);

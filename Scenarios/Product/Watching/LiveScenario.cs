@@ -6,8 +6,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A scenario of the user's file, and the scenario files that the controls make of it.</summary>
-/// <remarks>Every draft is text that is read again, so that the download cannot differ from the screen.</remarks>
+/// <summary>A scenario of the watched file, and the drafts that control edits derive from it.</summary>
+/// <remarks>Every draft is written as YAML and parsed again, so the download always matches the screen.</remarks>
 internal sealed class LiveScenario
 {
     public const string BaselineMoved = "This changes the schedule or window that all sets share. They are all "
@@ -24,14 +24,14 @@ internal sealed class LiveScenario
 
     /// <param name="file">The user's file.</param>
     /// <param name="scenario">One of its scenarios.</param>
-    /// <param name="all">The runs of the file.</param>
+    /// <param name="all">All planned runs of the file.</param>
     public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> all)
     {
         (this.file, this.scenario) = (file, scenario);
         written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
-        // The sweep of a study applies to every set, so its cells are no sets to start from.
+        // A study's sweep applies to every set, so its cells are not offered as starting sets.
         WrittenScenario text =
             ScenarioFormat.Section.Read(IsStudy ? written.With(SweepFormat.Sweep.Key, null) : written);
         WrittenSeeds = text.Seeds;
@@ -44,7 +44,7 @@ internal sealed class LiveScenario
 
     public int Seeds => scenario.Seeds.Count;
 
-    /// <summary>The seeds in the file, from which a study with a rare cause derives those that it runs.</summary>
+    /// <summary>The seeds in the file. A rare-cause study derives its simulated seeds from them.</summary>
     public IReadOnlyList<ulong> WrittenSeeds { get; }
 
     /// <summary>The name of the download.</summary>
@@ -57,11 +57,13 @@ internal sealed class LiveScenario
 
     private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
-    /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one, and the
-    /// screened seeds of a rare cause allow no paired verdict.</summary>
+    /// <summary>
+    /// Whether a candidate is added as another set. Grids and maps without a sets axis have only one set, and a rare
+    /// cause's screened seeds allow no paired verdict.
+    /// </summary>
     public bool AddsSets { get; }
 
-    /// <summary>What the page should know of how the controls apply; null for nothing.</summary>
+    /// <summary>A note for the live page on how the controls apply, or null.</summary>
     public string? Remark => HasOrderings ? "'orderings' simulates fixed events, so there is nothing to control."
         : IsStudy && !AddsSets
         ? "'rare-cause' allows no paired verdict. The controls change the study itself, so there is nothing to pin."
@@ -81,25 +83,25 @@ internal sealed class LiveScenario
     public NamedSet StartOf(LiveEdits edits) =>
         SetsOf(edits).FirstOrDefault(set => set.IsCalled(edits.From)) ?? SetsOf(edits).First();
 
-    /// <summary>The set that the controls show; null for the baseline.</summary>
+    /// <summary>The name of the set that the controls show; null for the baseline.</summary>
     public string? SubjectOf(LiveDraft draft) => IsStudy
         ? sets[0].IsCalled(draft.Now.Own.Name) ? null : draft.Now.Own.Name
         : ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name;
 
-    /// <summary>Whether the user's file has a run, under whatever name.</summary>
+    /// <summary>Whether the user's file plans a run with the same id.</summary>
     public bool Has(PlannedRun run) =>
         bySeed[run.Spec.Seed].Any(own => own.Id.Equals(run.Id, StringComparison.Ordinal));
 
-    /// <summary>A range of as many seeds as the file has.</summary>
+    /// <summary>A seed range starting at <paramref name="first"/>, as long as the file's seed list.</summary>
     public string SeedsFrom(ulong first) =>
         FormattableString.Invariant($"{first}..{first + (ulong)WrittenSeeds.Count - 1}");
 
-    /// <summary>A name that no set has yet.</summary>
+    /// <summary>An unused set name.</summary>
     public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
         .First(name => !sets.Concat(edits.Pins).Any(set => set.IsCalled(name)));
 
-    /// <summary>Edits that were made to an earlier version of the file, as far as they apply to this one.</summary>
+    /// <summary>Carries over the edits to an earlier version of the file that still apply.</summary>
     public LiveEdits Adopted(LiveEdits edits)
     {
         LiveEdits adopted = new()
@@ -120,11 +122,11 @@ internal sealed class LiveScenario
         return adopted;
     }
 
-    /// <summary>The scenario with some edits.</summary>
+    /// <summary>Applies edits to the scenario.</summary>
     /// <exception cref="ScenarioException">A value is invalid.</exception>
     public LiveDraft Draft(LiveEdits edits)
     {
-        // `flowsim run` would search for a scenario with `tune`, so even unedited it gets a text of its own.
+        // `flowsim run` would start the search of `tune`, so such a scenario is rewritten even without edits.
         if (edits is { Values: [], Pins: [], FirstFreshSeed: null } && scenario.Tune is null)
         {
             ControlSource start = new(written, scenario, Find(scenario, StartOf(edits).Name)!, StartOf(edits));
@@ -146,7 +148,7 @@ internal sealed class LiveScenario
                 throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
         }
 
-        // A candidate that is back at its start is none.
+        // Drop a candidate whose controls are all at their initial values.
         return draft.Candidate is not null && !Controls.Any(control => control.IsOfSet && draft.IsChanged(control))
             ? Draft(edits.StartingAt(StartOf(edits).Name))
             : draft;
@@ -168,7 +170,7 @@ internal sealed class LiveScenario
         string text = BlockText.Of(Yaml.Mapping(
             ("format", Yaml.Word(scenario.Format.Number.ToString(CultureInfo.InvariantCulture))),
             ("scenarios", Yaml.List(keys))));
-        // The files that it names are those that were read with the user's file.
+        // Reuse the included files that were read with the user's file.
         var read = ScenarioFile.Of(
             Closure.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
@@ -192,7 +194,8 @@ internal sealed class LiveScenario
         };
     }
 
-    /// <summary>What replaces the file's question once the scenario that it asks about has changed; otherwise null.
+    /// <summary>
+    /// A description of the scenario-wide edits, which replaces the file's question; null without any.
     /// </summary>
     private string? QuestionAfter(LiveEdits edits, NamedSet set)
     {
@@ -208,7 +211,7 @@ internal sealed class LiveScenario
         return changes.Length == 0 ? null : $"Changed scenario. {string.Join("; ", changes)}";
     }
 
-    /// <summary>Whether the baseline of a study has other runs than in the user's file, given the same seed.</summary>
+    /// <summary>Whether the edits change a study's baseline run for the same seed.</summary>
     private bool MovesBaseline(Scenario now)
     {
         if (!IsStudy || !AddsSets) return false;
@@ -217,7 +220,7 @@ internal sealed class LiveScenario
         return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].IsWatched)(scenario.Seeds[0]));
     }
 
-    /// <summary>The scenario with more sets after its own. The baseline stays the first.</summary>
+    /// <summary>Appends sets to the scenario. The baseline stays first.</summary>
     private YamlMapping Added(YamlMapping keys, IReadOnlyList<NamedSet> more)
     {
         if (more.Count == 0) return keys;
@@ -236,7 +239,9 @@ internal sealed class LiveScenario
             .With(Sets, WrittenOut([.. sets, .. more]));
     }
 
-    /// <summary>A reference to an arm of a study without sets, once the labels begin with the name of a set.</summary>
+    /// <summary>
+    /// Rewrites an arm reference when a study gains sets, since arm labels then start with a set name.
+    /// </summary>
     private string InFirstSet(string path, string word)
     {
         if (path[1..] is not ("expect[]/set" or "expect/set" or "limits[]/than" or "limits/than")) return word;
@@ -245,7 +250,7 @@ internal sealed class LiveScenario
             : $"{sets[0].Name}+{scenario.Arms.First(arm => arm.Set.Equals(set, StringComparison.Ordinal)).Label}";
     }
 
-    /// <remarks>A sweep can give its sets names that a list of sets does not allow.</remarks>
+    /// <remarks>Renames swept sets whose names are invalid in a <c>sets</c> list.</remarks>
     private static YamlList WrittenOut(IReadOnlyList<NamedSet> all) => Yaml.List([.. all.Select((set, i) =>
         (Scalars.SetName.Takes(Yaml.Word(set.Name)) ? set
             : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).Written)]);
@@ -253,7 +258,7 @@ internal sealed class LiveScenario
     private static YamlMapping Applied(YamlMapping keys, IEnumerable<ControlValue> values) =>
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
 
-    /// <summary>A set, or the first cell of a map or grid that has its parameters, or a study's first arm.</summary>
+    /// <summary>The named set, or its first cell in a map or grid, or a study's first arm.</summary>
     private static ParameterSet? Find(Scenario scenario, string set)
     {
         if (scenario.Grid is not null || scenario.Arms.Count > 0) return scenario.Sets[0];
@@ -281,7 +286,7 @@ internal sealed class LiveScenario
     private static string Comment(string[] needs) => needs.Length == 0 ? ""
         : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", needs))}\n";
 
-    /// <summary>A note without its lines and its grid cell, whose name has values that controls change.</summary>
+    /// <summary>Strips line numbers and the grid cell name from a note, since edits change both.</summary>
     private string WithoutPlaces(string note) =>
         Regex.Replace(scenario.Grid is null && !IsStudy ? note : Regex.Replace(note, @"^\S+: | \(also .*\)\z", ""),
             @"line \d+|\S+:\d+:\d+", "");

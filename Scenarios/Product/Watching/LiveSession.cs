@@ -6,18 +6,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A value that the reader refused.</summary>
-/// <param name="Control">The control to show it beside; null if none is to blame.</param>
-/// <param name="Message">The reader's message, without its place in the generated text.</param>
+/// <summary>A control value that failed validation.</summary>
+/// <param name="Control">The control that caused the error; null if unknown.</param>
+/// <param name="Message">The error message, without its position in the generated YAML.</param>
 internal sealed record ControlError(LiveControl? Control, string Message);
 
-/// <summary>Everything that the page shows, at one moment.</summary>
+/// <summary>An immutable snapshot of the live page's state.</summary>
 internal sealed record LiveState
 {
-    /// <summary>Grows with every update.</summary>
+    /// <summary>Incremented on every update.</summary>
     public long Revision { get; init; }
 
-    /// <summary>Grows with every change of the controls or the file.</summary>
+    /// <summary>Incremented on every change to the controls or the file.</summary>
     public long Generation { get; init; }
 
     /// <summary>Cancelled when the next generation begins.</summary>
@@ -51,35 +51,35 @@ internal sealed record LiveState
 
     public long ScreenGeneration { get; init; }
 
-    /// <summary>The revision that brought the screen.</summary>
+    /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
     public long ScreenRevision { get; init; }
 
-    /// <summary>The distinct candidates of this scenario whose results were shown.</summary>
+    /// <summary>Number of distinct candidates with displayed results in this scenario.</summary>
     public int Tried { get; init; }
 
-    /// <summary>The confirmations of this scenario whose results were shown.</summary>
+    /// <summary>Number of confirmations with displayed results in this scenario.</summary>
     public int Confirmations { get; init; }
 
-    /// <summary>What the report of the whole file has that this scenario's does not show; null for nothing.</summary>
+    /// <summary>A warning from the whole file's report, such as halts in other scenarios; null if none.</summary>
     public string? Elsewhere { get; init; }
 
-    /// <summary>Whether nothing runs, not even in the background.</summary>
+    /// <summary>Whether all work, including background reports, has finished.</summary>
     public bool IsIdle { get; init; }
 
-    /// <summary>Whether the draft is what the controls and the file say.</summary>
+    /// <summary>Whether the draft reflects the current controls and file without errors.</summary>
     public bool IsValid => this is { IsPlanning: false, Draft: not null, Error: null, FileError: null };
 
     public bool IsCurrent => IsValid && Screen is not null && ScreenGeneration == Generation;
 }
 
-/// <summary>The state of the live page, shared by all browsers, and the changes that they can ask for.</summary>
+/// <summary>The live page's state, shared by all browsers, and the operations that change it.</summary>
 internal sealed class LiveSession : IDisposable
 {
     public const int MostPins = 12;
 
     private const ulong SeedBlock = 1_000;
 
-    /// <summary>Held during a change, which takes as long as planning.</summary>
+    /// <summary>Serializes changes; held throughout planning.</summary>
     private readonly Lock changing = new();
 
     private readonly Lock gate = new();
@@ -104,8 +104,7 @@ internal sealed class LiveSession : IDisposable
         }
     }
 
-    /// <summary>Reads the user's file, and keeps the edits.</summary>
-    /// <param name="read">Reads it.</param>
+    /// <summary>Loads the user's file, keeping the edits.</summary>
     /// <param name="selection">The scenarios to offer.</param>
     /// <param name="isWatched">Whether invariants are checked.</param>
     public void Load(Func<ScenarioFile> read, Selection selection, bool isWatched = true) => Change(before =>
@@ -126,19 +125,19 @@ internal sealed class LiveSession : IDisposable
         }
     });
 
-    /// <summary>Shows another scenario. Each keeps its edits.</summary>
+    /// <summary>Switches scenario. Each scenario keeps its edits.</summary>
     public void Select(string scenario) => Change(before => Showing(before, scenario),
         now => now.Scenarios.Any(one => Same(one.Name, scenario)) ? null : "there is no such scenario");
 
-    /// <summary>Moves a control; an empty value puts it back.</summary>
+    /// <summary>Sets a control; an empty value resets it.</summary>
     public void Set(string control, string value) => Edit(now => now.Edits.With(ControlOf(now, control)!, value.Trim()),
         now => ControlOf(now, control) is null ? "there is no such control" : null);
 
-    /// <summary>Puts the controls at the values of a set.</summary>
+    /// <summary>Sets the controls to a parameter set's values.</summary>
     public void StartAt(string set) => Edit(now => now.Edits.StartingAt(set) with { FirstFreshSeed = null },
         now => now.Scenario!.SetsOf(now.Edits).Any(one => one.IsCalled(set)) ? null : "there is no such set");
 
-    /// <summary>Puts all controls back. Pinned sets stay.</summary>
+    /// <summary>Resets all controls. Pinned sets stay.</summary>
     public void Reset() => Edit(now => new LiveEdits { Pins = now.Edits.Pins }, _ => null);
 
     /// <summary>Keeps the candidate as a set, named after its changes. The controls stay at its values.</summary>
@@ -167,12 +166,12 @@ internal sealed class LiveSession : IDisposable
             FirstFreshSeed = null,
         }, now => now.Edits.Pins.Any(pin => pin.IsCalled(set)) ? null : "there is no such pinned set");
 
-    /// <summary>Repeats the screen on as many seeds that nothing in this session has used.</summary>
+    /// <summary>Repeats the comparison on the same number of seeds, all unused in this session.</summary>
     public void Confirm() => Edit(
         now => now.Edits with { FirstFreshSeed = FreshSeeds(now.Scenario!.WrittenSeeds.Count) },
         now => now.IsValid ? null : "there is no result to confirm");
 
-    /// <summary>Shows progress, unless its generation is over.</summary>
+    /// <summary>Publishes progress, unless the generation is outdated.</summary>
     public void Show(long generation, LiveProgress progress, LiveScreen? screen) => Update(generation, now =>
         screen is null ? now with { Progress = progress } : Counted(now, isShown: true) with
         {
@@ -182,7 +181,7 @@ internal sealed class LiveSession : IDisposable
             ScreenRevision = now.Revision + 1,
         });
 
-    /// <summary>Updates the state, unless a generation is over.</summary>
+    /// <summary>Updates the state, unless the generation is outdated.</summary>
     public void Update(long generation, Func<LiveState, LiveState> change) =>
         Update(now => now.Generation == generation ? change(now) : now);
 
@@ -266,7 +265,7 @@ internal sealed class LiveSession : IDisposable
         }
         catch (ScenarioException wrong)
         {
-            // The latest value without which this error goes away.
+            // Blame the most recent edit whose removal clears this error.
             ControlValue? cause = edits.Values.Reverse().FirstOrDefault(value =>
                 !Same(ErrorOf(scenario, edits.With(value.Control, "")), WithoutPlace(wrong)));
             return next with
@@ -290,12 +289,12 @@ internal sealed class LiveSession : IDisposable
         }
     }
 
-    /// <summary>The message without its lines, which are those of the generated text.</summary>
+    /// <summary>The message without line numbers, which refer to the generated YAML.</summary>
     private static string WithoutPlace(ScenarioException wrong) => wrong.At is null ? wrong.Message
         : Regex.Replace(wrong.Problem, @"the crash in line \d+;.*",
             "another crash in the file; add the offline nodes there, with 'except'");
 
-    /// <summary>The state with its counts, in which a candidate counts from its first result on.</summary>
+    /// <summary>Updates the candidate and confirmation counts. Each counts once its first result is shown.</summary>
     private LiveState Counted(LiveState now, bool isShown)
     {
         if (now is not { Scenario: { } scenario, Draft: { } draft }) return now;
@@ -310,7 +309,9 @@ internal sealed class LiveSession : IDisposable
         };
     }
 
-    /// <summary>Reserves a range above all seeds so far, so that a watched download gets new ones too.</summary>
+    /// <summary>
+    /// Reserves a range above all seeds used so far, so that watching a downloaded draft also yields fresh seeds.
+    /// </summary>
     private ulong FreshSeeds(int count)
     {
         ulong first = (usedSeeds.Where(seed => seed < long.MaxValue / 2).DefaultIfEmpty().Max() / SeedBlock + 1)

@@ -15,26 +15,25 @@ namespace FlowSim.Scenarios.Watching;
 
 /// <summary>The result of a draft's first seeds.</summary>
 /// <param name="Result">The typed result.</param>
-/// <param name="Data">The same as the HTML report draws it.</param>
-/// <param name="Seeds">The seeds in it.</param>
-/// <param name="OfSeeds">The seeds of the scenario.</param>
+/// <param name="Data">The result, serialized for the HTML report.</param>
+/// <param name="Seeds">Number of seeds evaluated.</param>
+/// <param name="OfSeeds">Total number of seeds.</param>
 internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds, int OfSeeds)
 {
     public bool IsInterim => Seeds < OfSeeds;
 }
 
-/// <summary>How far the runs of a draft are.</summary>
-/// <param name="Share">The finished share of the runs that were missing.</param>
+/// <summary>Progress of a draft's runs.</summary>
+/// <param name="Share">The finished fraction of the uncached runs.</param>
 /// <param name="LaterHalts">Finished runs that halted or failed, and whose seed is not on the screen yet.</param>
 internal sealed record LiveProgress(double Share, int LaterHalts);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
-/// <remarks>A result always has the first seeds, with all their sets and conditions. Taking runs as they finish would
-/// favour the short ones.</remarks>
+/// <remarks>A result always covers a prefix of the seeds, with all their sets and conditions. Taking runs as they
+/// finish would bias it towards short runs.</remarks>
 /// <param name="scenario">The user's scenario.</param>
-/// <param name="draft">What the controls made of it.</param>
+/// <param name="draft">The scenario with the edits applied.</param>
 /// <param name="records">Finished runs.</param>
-/// <param name="options">The command's options.</param>
 internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRuns records, RunOptions options)
 {
     private readonly PlannedRun[][] seeds =
@@ -46,9 +45,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private int shown;
 
     /// <summary>Runs until all seeds are shown.</summary>
-    /// <param name="show">Gets the progress, with each new result.</param>
-    /// <param name="cancel">Stops at once.</param>
-    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    /// <param name="show">Receives progress and each new result.</param>
+    /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public void Run(Action<LiveProgress, LiveScreen?> show, CancellationToken cancel)
     {
         PlannedRun[] rest = [.. seeds.SelectMany(runs => runs).SkipWhile(run => Load(run, cancel))];
@@ -69,7 +67,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
                 double share = simulated / Math.Max(1.0, simulated + draft.Plan.Count - finished.Count);
                 show(new LiveProgress(share, haltedSeeds.Count(seed => !onScreen.Contains(seed))), screen);
                 if (isOver || shown == seeds.Length) break;
-                // Interim results take at most a quarter of a core from the runs.
+                // Limit interim evaluation to 25 % of one core.
                 Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(begun), cancel)], cancel);
                 Task.WaitAny([simulating, news.WaitAsync(stop.Token)], cancel);
             }
@@ -91,17 +89,17 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         LiveDraft draft = scenario.Draft(new LiveEdits { FirstFreshSeed = 1 });
         try
         {
-            // Methods are optimized in the background once they have been called often.
+            // Tiered compilation optimizes frequently called methods in the background.
             new MemoryRuns().Simulate(draft.File, [.. draft.Plan.Take(3)], _ => { }, limit.Token);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            // A long run has compiled what it needs by now.
+            // After three seconds, even a long run has triggered the JIT.
         }
     }
 
-    /// <remarks>Edits run on threads: they share the compiled code, start at once, and survive a cancellation. The
-    /// file's own runs use worker processes like any other command, as those scale better.</remarks>
+    /// <remarks>Edited drafts run on threads, which share JIT-compiled code, start at once and survive cancellation.
+    /// The file's own runs use worker processes, which scale better.</remarks>
     private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
     {
         if (runs.Length == 0) return;
@@ -148,7 +146,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             ? new PageCommand(Quote.Argument(options.File), CommandHint.Options(null, options.Out))
             : new PageCommand(Quote.Argument(scenario.FileName), ""))
         {
-            // Whoever moves a slider wants that set's numbers, even if another set leads.
+            // Show the edited set's numbers, even if another set is better.
             Subject = scenario.SubjectOf(draft),
         };
         ScenarioOutcome outcome = Evaluation.Of(on);

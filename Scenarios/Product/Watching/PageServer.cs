@@ -25,12 +25,12 @@ internal sealed record PageResponse(string Type, string Text)
     public static PageResponse Refused(HttpStatusCode status, string why) => new("text/plain", why) { Status = status };
 }
 
-/// <summary>Serves a page to browsers on this machine, with a line that says how far the runs are.</summary>
+/// <summary>Serves the report and a progress line to local browsers.</summary>
 /// <remarks>It listens on the loopback address only. The Host check stops DNS rebinding, and the Origin check stops
 /// other sites in the same browser.</remarks>
 public sealed class PageServer : IDisposable
 {
-    /// <summary>The most bytes of a request's body.</summary>
+    /// <summary>Maximum request body size in bytes.</summary>
     internal const int LargestBody = 4_096;
 
     private const string Host = "127.0.0.1";
@@ -47,15 +47,15 @@ public sealed class PageServer : IDisposable
     private string line = "";
     private bool isWrong;
 
-    /// <param name="port">The port; null for any that is free.</param>
+    /// <param name="port">The port; null for any free port.</param>
     /// <exception cref="ScenarioException">The port is taken.</exception>
     public PageServer(int? port) : this(port, null, TextWriter.Null)
     {
     }
 
-    /// <param name="port">The port; null for any that is free.</param>
-    /// <param name="live">The live page, which moves the other one to <c>/report</c>; null for none.</param>
-    /// <param name="error">Gets internal errors.</param>
+    /// <param name="port">The port; null for any free port.</param>
+    /// <param name="live">The live page's routes, which move the report to <c>/report</c>; may be null.</param>
+    /// <param name="error">Receives internal errors.</param>
     internal PageServer(int? port, LiveRoutes? live, TextWriter error)
     {
         (this.live, this.error) = (live, error);
@@ -76,16 +76,16 @@ public sealed class PageServer : IDisposable
         _ = Task.Run(Serve);
     }
 
-    /// <summary>What to open.</summary>
+    /// <summary>The server's URL.</summary>
     public string Address { get; }
 
-    /// <summary>Shows a line above the page.</summary>
+    /// <summary>Sets the status line above the report.</summary>
     public void Tell(string text, bool isWrong)
     {
         lock (gate) (line, this.isWrong) = (text, isWrong);
     }
 
-    /// <summary>Shows a page; browsers load it anew.</summary>
+    /// <summary>Serves a report file and makes browsers reload.</summary>
     public void Show(string file)
     {
         lock (gate) (page, version) = (file, version + 1);
@@ -131,7 +131,7 @@ public sealed class PageServer : IDisposable
             }
             catch (Exception gone) when (IsGone(gone))
             {
-                // The browser left, or the command ended.
+                // The browser disconnected, or the server stopped.
             }
         }
     }
@@ -161,8 +161,8 @@ public sealed class PageServer : IDisposable
         }
     }
 
-    /// <summary>Why a request is not looked at; null if it is.</summary>
-    /// <remarks>The port in Host may be another one, as behind an SSH tunnel.</remarks>
+    /// <summary>The error response for a disallowed request; null if allowed.</summary>
+    /// <remarks>The port in the Host header may differ, as behind an SSH tunnel.</remarks>
     private static PageResponse? Refusal(HttpListenerRequest request)
     {
         string host = request.Headers["Host"] ?? "";

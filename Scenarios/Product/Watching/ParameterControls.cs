@@ -7,14 +7,14 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The controls of every scenario but an upgrade study: cruise control, timeout and offline nodes.</summary>
+/// <summary>The controls for scenarios other than upgrade studies: cruise control, timeout and offline nodes.</summary>
 internal static class ParameterControls
 {
     private const string Faults = "faults";
     private const string Crash = "crash";
     private const string LongestView = "1m";
 
-    /// <summary>In the order of the page.</summary>
+    /// <summary>In display order.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
         Gain("KP", [.. Steps(0, 6, 0.1m)]),
@@ -27,7 +27,7 @@ internal static class ParameterControls
         {
             IsOfSet = true,
             Most = LongestView,
-            // An epoch lasts whole seconds.
+            // An epoch's target duration must be whole seconds.
             Stops = at => Milliseconds(at.Set.Epoch.TargetView, 2_000,
                 1_000 / (long)BigInteger.GreatestCommonDivisor(at.Set.Epoch.Views, 100)),
             Caveat = at => ((string[])["target-view-time", "target-duration"])
@@ -49,7 +49,7 @@ internal static class ParameterControls
         },
     ];
 
-    /// <summary>A set's flags for a node's command line, with a comment on what has no flag.</summary>
+    /// <summary>A set's command-line flags for a node, with comments for settings that have no flag.</summary>
     public static string FlagsOf(ParameterSet set)
     {
         IEnumerable<string> constants = ParameterFormat.ConstantSettings
@@ -91,7 +91,9 @@ internal static class ParameterControls
         return at => setting.TextIn(at.Set.Parameters);
     }
 
-    /// <summary>About 200 multiples of a step, up to the usual end or twice the present value.</summary>
+    /// <summary>
+    /// Slider positions: about 200 multiples of a step, up to the usual maximum or twice the current value.
+    /// </summary>
     private static IEnumerable<string> Milliseconds(SimDuration present, long usual, long step)
     {
         long last = Math.Clamp(2 * present.Nanoseconds / SimDuration.NanosecondsPerMillisecond, usual, 60_000);
@@ -134,7 +136,8 @@ internal static class ParameterControls
         at.Scenario.Outages is not null || Mentions(at.Written.Find("conditions"), Crash)
         || Entries(at.Written.Find(Faults)).Count(fault => Mentions(fault, Crash)) > (OfflineIn(at) > 0 ? 1 : 0);
 
-    /// <remarks>The fault keeps its place, which names its random draw: more nodes include the same ones.</remarks>
+    /// <remarks>The fault keeps its list index, which keys its random draw, so a larger count selects a
+    /// superset.</remarks>
     private static YamlMapping WithOffline(YamlMapping scenario, string value)
     {
         List<YamlNode> faults = [.. Entries(scenario.Find(Faults))];

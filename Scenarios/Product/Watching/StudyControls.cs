@@ -21,7 +21,7 @@ internal static class StudyControls
     private static readonly string[] Ages =
         ["10s", "30s", .. Steps(1, 10, 1, "m"), "15m", "30m", "1h", "2h", "4h", "8h", "24h"];
 
-    /// <summary>In the order of the page.</summary>
+    /// <summary>In display order.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
         Of("max-version", "Maximum version (not in flow-go)", study => study.Cap == VersionCap.None ? "false" : "true",
@@ -53,7 +53,7 @@ internal static class StudyControls
         Factor("over", study => study.Rollout.Over is { } over ? Text(over.Time) : Automatic,
             (study, value) => Put(study, value is Automatic ? null : Yaml.Word(value), "rollout", "over")) with
         {
-            // A set cannot take back a time that the study gives.
+            // A set cannot unset a duration that the study specifies.
             Stops = at =>
             [
                 .. StudyOf(at.Written, Yaml.Mapping()).Rollout.Over is null ? [Automatic] : (string[])[],
@@ -89,7 +89,7 @@ internal static class StudyControls
         },
     ];
 
-    /// <summary>A control that is also a factor of a sweep, and has the factor's name as its id.</summary>
+    /// <summary>A control for a sweep factor; its id is the factor's name.</summary>
     private static LiveControl Factor(string id, Func<WrittenStudy, string> read,
         Func<YamlMapping, string, YamlMapping> write, string[]? stops = null) =>
         Of(id, FactorLabels.Of(id), read, write, stops);
@@ -125,7 +125,7 @@ internal static class StudyControls
     private static string CanaryOf(WrittenStudy study) => study.Rollout.Canary is not { } canary ? None
         : canary.Share > 0 ? Percent(canary.Share) : canary.Count.ToString(CultureInfo.InvariantCulture);
 
-    /// <remarks>A number goes under its key, so that the file's soak time stays.</remarks>
+    /// <remarks>Writes a number under <c>count</c> or <c>share</c>, to preserve the file's soak time.</remarks>
     private static YamlMapping WithCanary(YamlMapping study, string value)
     {
         if (NumberOf(value) is null) return Put(study, Yaml.Word(value), "rollout", "canary");

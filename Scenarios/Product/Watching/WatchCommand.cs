@@ -7,18 +7,19 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The verb <c>watch</c>: serves the report with live controls, and follows the file in an editor.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="port">Where the page is; null for any free port.</param>
-/// <param name="output">Gets the address and each answer.</param>
-/// <param name="error">Gets everything that is wrong.</param>
+/// <summary>
+/// The <c>watch</c> command: serves the report with live controls and reloads the file when it is saved.
+/// </summary>
+/// <param name="port">The HTTP port; null for any free port.</param>
+/// <param name="output">Receives the URL and the results.</param>
+/// <param name="error">Receives errors.</param>
 public sealed class WatchCommand(RunOptions options, int? port, TextWriter output, TextWriter error)
 {
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(200);
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Watches until the token is cancelled, which is how it is meant to end.</summary>
+    /// <summary>Watches until cancelled; cancellation is the normal exit.</summary>
     public int Run(CancellationToken cancel)
     {
         if (!File.Exists(options.File)) throw new ScenarioException($"there is no file '{options.File}'");
@@ -51,7 +52,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         return ExitCode.Ok;
     }
 
-    /// <summary>For each change: first the screen, then the results folder.</summary>
+    /// <summary>Handles each change: updates the live page first, then the results folder.</summary>
     private void Work(LiveSession session, PageServer server, CancellationToken end)
     {
         MemoryRuns records = new(options.Workers, RecordStore.In(options.Out, line => error.Write(line + "\n")));
@@ -89,7 +90,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         writing.Wait(CancellationToken.None);
     }
 
-    /// <summary>The state after the next change; null at the end.</summary>
+    /// <summary>Waits for the next planned change; null on shutdown.</summary>
     private static LiveState? Next(LiveSession session, long done, CancellationToken end)
     {
         try
@@ -103,7 +104,9 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         }
     }
 
-    /// <summary>Shows a failure on the page and in the terminal. The next change may well succeed.</summary>
+    /// <summary>
+    /// Runs work and reports any failure on the page and in the terminal, without ending the command.
+    /// </summary>
     private void Guard(LiveSession session, LiveState state, Action work)
     {
         try
@@ -112,7 +115,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         }
         catch (OperationCanceledException)
         {
-            // A newer change, or the end.
+            // Superseded by a newer change, or shutting down.
         }
         catch (Exception failed)
         {
@@ -129,15 +132,15 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         }
     }
 
-    /// <summary>Loads the file whenever it or a file that it names changes.</summary>
-    /// <remarks>It polls, as not every file system reports changes.</remarks>
+    /// <summary>Reloads the scenario file whenever it or an included file changes.</summary>
+    /// <remarks>Polls, because not every file system reports changes.</remarks>
     private void Follow(LiveSession session, PageServer server, CancellationToken end)
     {
         string folder = Path.GetDirectoryName(Path.GetFullPath(options.File))!;
         string[] named = [];
         while (!end.IsCancellationRequested)
         {
-            // Before the file is read, so that no save falls between the two.
+            // Take timestamps before reading, so that no save is missed.
             Dictionary<string, (DateTime, long)> before = Stamps(withTables: true);
             server.Tell("loading the scenario file", isWrong: false);
             session.Load(() =>
@@ -156,7 +159,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
                 server.Tell(report, isWrong: true);
             }
 
-            // Which tables a file with an error names is unknown.
+            // An invalid file's includes are unknown, so watch all CSV files in its folder.
             while (!end.WaitHandle.WaitOne(Glance))
             {
                 if (Stamps(withTables: report is not null).Except(before).Any()) break;

@@ -2,31 +2,33 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Workers;
 
-/// <summary>How FlowSim's own failures are told: in one line, with the stack trace only on demand.</summary>
-/// <param name="Line">What broke, in one line.</param>
-/// <param name="Digest">Fingerprint of the run up to it, if the simulation itself found the fault.</param>
+/// <summary>A failure inside FlowSim, reported in one line with an optional stack trace.</summary>
+/// <param name="Line">The one-line message.</param>
+/// <param name="Digest">The trace digest up to the failure, if the simulation detected it.</param>
 /// <param name="Details">The stack trace.</param>
-/// <param name="IsLost">Whether nothing is wrong with the run: its worker was lost, and it can be made again.</param>
-/// <param name="IsResult">Whether FlowSim made no mistake: more nodes were at fault than the protocol tolerates.
-/// </param>
+/// <param name="IsLost">Whether the worker was lost, so that the run can be retried.</param>
+/// <param name="IsResult">Whether this is a legitimate outcome: more nodes were faulty than the protocol
+/// tolerates.</param>
 public sealed record Failure(
     string Line, string? Digest, string Details, bool IsLost = false, bool IsResult = false)
 {
-    /// <summary>The environment variable that asks for stack traces.</summary>
+    /// <summary>The environment variable that enables stack traces.</summary>
     public const string TraceVariable = "FLOWSIM_TRACE";
 
-    /// <summary>What a worker answers to an order of another build.</summary>
+    /// <summary>A worker's reply to a work order from a different build.</summary>
     public static readonly Failure OtherBuild =
         new("worker lost: the FlowSim build was replaced during the simulation", null, "", IsLost: true);
 
-    /// <summary>Whether a user's own rule failed, which is no mistake of FlowSim's.</summary>
+    /// <summary>Whether the failure is in a user's rule rather than in FlowSim.</summary>
     public bool IsOfRule { get; init; }
 
-    /// <summary>The stack trace, or nothing if it was not asked for.</summary>
+    /// <summary>The stack trace if enabled; otherwise empty.</summary>
     public string Trace =>
         Environment.GetEnvironmentVariable(TraceVariable) is "1" ? Details.ReplaceLineEndings("\n") + "\n" : "";
 
-    /// <summary>A violation, a mistake in FlowSim or in a user's rule, or a lack of memory.</summary>
+    /// <summary>
+    /// Classifies an exception: invariant violation, internal error, failed user rule or out of memory.
+    /// </summary>
     public static Failure Of(Exception failure) => failure.GetBaseException() is OutOfMemoryException
         ? new("out of memory: finished runs are cached; repeat the command with more memory, fewer --workers or a "
             + "smaller study", null, failure.ToString(), IsLost: true)
@@ -34,7 +36,7 @@ public sealed record Failure(
             ? new(ScenarioException.OneLine(failure.Message), null, $"{failure.InnerException}") { IsOfRule = true }
             : OfFault(failure);
 
-    /// <summary>Ends the command if a user's rule failed: the other runs would fail alike, and have no use.</summary>
+    /// <summary>Aborts the command if a user's rule failed, since the other runs would fail too.</summary>
     /// <param name="run">The name of the run.</param>
     internal void ThrowIfOfRule(string run)
     {
@@ -48,9 +50,8 @@ public sealed record Failure(
         (failure as InvariantViolation)?.Digest, failure.ToString(),
         IsResult: failure is InvariantViolation { IsResult: true });
 
-    /// <summary>The loss of a worker.</summary>
-    /// <param name="lost">How it was lost.</param>
-    /// <param name="work">What it was doing.</param>
+    /// <summary>The failure for a lost worker.</summary>
+    /// <param name="work">What the worker was simulating.</param>
     public static Failure Of(WorkerLostException lost, string work) => new(
         ScenarioException.OneLine($"worker lost: the process that simulated {work} {lost.Message}"), null, lost.Said,
         IsLost: true);

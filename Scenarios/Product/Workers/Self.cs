@@ -3,16 +3,14 @@ using System.Text;
 
 namespace FlowSim.Scenarios.Workers;
 
-/// <summary>How FlowSim starts FlowSim.</summary>
+/// <summary>Starts FlowSim child processes.</summary>
 internal static class Self
 {
     private const string Host = "dotnet";
 
-    /// <summary>A process of this very program with the same environment, its streams in our hands.</summary>
-    /// <remarks>
-    /// The program may have any name and lie anywhere. The <c>dotnet</c> host is asked for it only where it runs the
-    /// program already, or another program uses FlowSim. A program with its own rules starts itself.
-    /// </remarks>
+    /// <summary>Starts this executable as a child with the same environment and redirected streams.</summary>
+    /// <remarks>The executable may have any name and location. The <c>dotnet</c> host is used only if it already hosts
+    /// this process or FlowSim is used as a library. An application with custom rules starts itself.</remarks>
     public static Process Start(params string[] words)
     {
         if (RuleRegistry.Host is { } host) return Start(host, words);
@@ -25,9 +23,9 @@ internal static class Self
 
     private static bool IsHosted => Path.GetFileNameWithoutExtension(Environment.ProcessPath!) is Host;
 
-    /// <summary>A process of any build of FlowSim.</summary>
-    /// <param name="program">Its executable or its library.</param>
-    /// <param name="words">Its command line.</param>
+    /// <summary>Starts any FlowSim build.</summary>
+    /// <param name="program">The executable or DLL.</param>
+    /// <param name="words">The arguments.</param>
     public static Process Start(string program, IReadOnlyList<string> words) =>
         Path.GetExtension(program) is ".dll"
             ? Begin(IsHosted ? Environment.ProcessPath! : Host, ["exec", program, .. words])

@@ -8,16 +8,18 @@ using System.Threading;
 
 namespace FlowSim.Scenarios.Workers;
 
-/// <summary>This process and workers beside it, so that no two pieces of work share a heap.</summary>
-/// <param name="order">The plan they work on.</param>
-/// <param name="here">The same plan as this process made it.</param>
-/// <param name="count">Pieces at a time; the first slot is this process.</param>
+/// <summary>
+/// Distributes tasks over this process and worker processes, so that concurrent tasks never share a heap.
+/// </summary>
+/// <param name="order">Lets workers rebuild the plan.</param>
+/// <param name="here">This process's copy of the plan.</param>
+/// <param name="count">The number of slots; the first is this process.</param>
 public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDisposable
 {
     private readonly WorkSlot[] slots =
         [.. Enumerable.Range(0, count).Select(i => new WorkSlot(order, i == 0 ? here : null))];
 
-    /// <summary>Processor time of the workers up to their last answers.</summary>
+    /// <summary>Total worker CPU time as of their last replies.</summary>
     public TimeSpan CpuBeside => new(slots.Sum(slot => slot.CpuBeside.Ticks));
 
     /// <inheritdoc cref="Share{TSlot}"/>
@@ -29,14 +31,13 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
         foreach (WorkSlot slot in slots) slot.Dispose();
     }
 
-    /// <summary>Gives numbered pieces one by one to whichever slot is free, and waits for all.</summary>
-    /// <param name="slots">Who works: the first on the calling thread, each other on a thread of its own.</param>
-    /// <param name="pieces">How many pieces there are.</param>
-    /// <param name="work">Has a slot do a piece; false if the slot can do no more.</param>
-    /// <param name="cancel">Stops soon.</param>
-    /// <exception cref="OperationCanceledException">Cancelled before the last piece was done.</exception>
-    /// <remarks>Another exception of a piece stops the others, and is thrown. If no slot can do more, the remaining
-    /// pieces stay undone: <paramref name="work"/> knows why.</remarks>
+    /// <summary>Assigns numbered tasks to free slots and waits for all.</summary>
+    /// <param name="slots">The first runs on the calling thread, every other on its own.</param>
+    /// <param name="pieces">The number of tasks.</param>
+    /// <param name="work">Runs a task on a slot; returns false to retire the slot.</param>
+    /// <exception cref="OperationCanceledException">Cancelled before the last task finished.</exception>
+    /// <remarks>The first exception cancels the other tasks and is rethrown. If all slots retire, the remaining tasks
+    /// are skipped, and <paramref name="work"/> must report why.</remarks>
     public static void Share<TSlot>(
         IReadOnlyList<TSlot> slots, int pieces, Func<TSlot, int, CancellationToken, bool> work,
         CancellationToken cancel)
@@ -59,7 +60,7 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
             }
             catch (Exception e)
             {
-                // That the others were then cancelled is no news.
+                // Keep the first exception, not the cancellations that it causes.
                 Interlocked.CompareExchange(ref failed, e, null);
                 stop.Cancel();
             }
@@ -81,20 +82,20 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
     }
 }
 
-/// <summary>Does pieces of a plan: this process itself, or a worker that starts when it is first needed.</summary>
-/// <param name="order">The plan.</param>
-/// <param name="here">The plan as this process made it; null for a worker.</param>
+/// <summary>Runs tasks either in this process or in a lazily started worker.</summary>
+/// <param name="order">Lets the worker rebuild the plan.</param>
+/// <param name="here">This process's copy of the plan; null to use a worker.</param>
 public sealed class WorkSlot(WorkOrder order, IWork? here) : IDisposable
 {
     private Worker? worker;
 
-    /// <summary>Processor time of the worker up to its last answer.</summary>
+    /// <summary>The worker's CPU time as of its last reply.</summary>
     public TimeSpan CpuBeside => worker?.Cpu ?? TimeSpan.Zero;
 
-    /// <summary>Does a piece.</summary>
-    /// <param name="piece">Its name in the plan.</param>
-    /// <param name="what">What the piece is, for the message if the worker is lost.</param>
-    /// <param name="cancel">Ends the worker.</param>
+    /// <summary>Runs a task.</summary>
+    /// <param name="piece">The task's name in the plan.</param>
+    /// <param name="what">Describes the task if the worker is lost.</param>
+    /// <param name="cancel">Kills the worker.</param>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public Reply Do(string piece, string what, CancellationToken cancel)
     {
@@ -113,14 +114,12 @@ public sealed class WorkSlot(WorkOrder order, IWork? here) : IDisposable
     public void Dispose() => worker?.Dispose();
 }
 
-/// <summary>A process of FlowSim beside this one that works on one plan: a piece's name in, its reply out.</summary>
-/// <remarks>
-/// It touches no file that anybody keeps, so it may be killed at any time. It ends with its input, hence with this
-/// process, however that ends.
-/// </remarks>
+/// <summary>A child process that receives task names from one plan and replies with their results.</summary>
+/// <remarks>It writes no persistent files, so it may be killed at any time. It exits when its stdin closes, so it never
+/// outlives its parent.</remarks>
 public sealed class Worker : IDisposable
 {
-    /// <summary>The hidden verb by which FlowSim starts itself.</summary>
+    /// <summary>The hidden command that starts a worker.</summary>
     public const string Verb = "worker";
 
     private const int MostSaid = 10_000;
@@ -128,15 +127,14 @@ public sealed class Worker : IDisposable
     private const int Interrupt = 2;
     private const int Terminate = 15;
 
-    /// <summary>Time for a process whose output has ended to end itself.</summary>
+    /// <summary>How long a worker may take to exit after closing its stdout.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
     private readonly Process process;
     private readonly StringBuilder said = new();
 
-    /// <summary>Starts it.</summary>
-    /// <param name="order">The plan it is to work on.</param>
-    /// <exception cref="WorkerLostException">It cannot be started.</exception>
+    /// <summary>Starts the worker process.</summary>
+    /// <exception cref="WorkerLostException">The process cannot be started.</exception>
     public Worker(WorkOrder order)
     {
         try
@@ -153,16 +151,16 @@ public sealed class Worker : IDisposable
         Tell(order.ToLine());
     }
 
-    /// <summary>The number of the process.</summary>
+    /// <summary>The process ID.</summary>
     public int Id => process.Id;
 
-    /// <summary>Processor time of the process up to its last answer.</summary>
+    /// <summary>The worker's CPU time as of its last reply.</summary>
     public TimeSpan Cpu { get; private set; }
 
-    /// <summary>Has it do a piece and waits.</summary>
-    /// <param name="piece">The piece's name in the plan.</param>
-    /// <param name="cancel">Ends the process.</param>
-    /// <exception cref="OperationCanceledException">Cancelled, or a signal to all of us came very early.</exception>
+    /// <summary>Sends a task and waits for the reply.</summary>
+    /// <param name="piece">The task's name in the plan.</param>
+    /// <param name="cancel">Kills the process.</param>
+    /// <exception cref="OperationCanceledException">Cancelled, or SIGINT or SIGTERM ended the worker first.</exception>
     /// <exception cref="WorkerLostException">It ended.</exception>
     public Reply Ask(string piece, CancellationToken cancel)
     {
@@ -183,7 +181,7 @@ public sealed class Worker : IDisposable
         process.Dispose();
     }
 
-    /// <remarks>That a worker is lost shows when its answer is read.</remarks>
+    /// <remarks>Write errors are ignored: a lost worker is detected when its reply is read.</remarks>
     private void Tell(string line)
     {
         try
@@ -207,7 +205,7 @@ public sealed class Worker : IDisposable
             : FormattableString.Invariant($"ended with exit code {process.ExitCode}");
         lock (said)
         {
-            // With this code the worker has named the cause itself, such as a lack of memory for the plan.
+            // With this exit code, the worker printed the cause itself, such as running out of memory while planning.
             return new WorkerLostException(
                 process.ExitCode is ExitCode.InputOutputFailure ? $"ended: {said.ToString().TrimEnd()}" : how,
                 said.ToString());
@@ -223,13 +221,13 @@ public sealed class Worker : IDisposable
     }
 }
 
-/// <summary>What a worker replies when it was given a piece of work: the result, or why there is none.</summary>
+/// <summary>A worker's reply to a task: a result or a failure.</summary>
 public sealed record Reply(string? Result, Failure? Failure)
 {
     private const string Done = "done";
     private const string Failed = "failed";
 
-    /// <summary>Does a piece in this process.</summary>
+    /// <summary>Runs a task in this process.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public static Reply Of(IWork work, string piece, CancellationToken cancel)
     {
@@ -243,7 +241,7 @@ public sealed record Reply(string? Result, Failure? Failure)
         }
     }
 
-    /// <summary>The reply as a worker writes it: processor time of its process so far, length, kind and JSON.</summary>
+    /// <summary>The wire format: CPU ticks so far, JSON length, kind and JSON.</summary>
     public string ToLine(TimeSpan cpu)
     {
         string json = Result ?? JsonSerializer.Serialize(Failure!, WorkerJson.Default.Failure);
@@ -251,7 +249,7 @@ public sealed record Reply(string? Result, Failure? Failure)
             $"{cpu.Ticks} {json.Length} {(Result is null ? Failed : Done)} {json}");
     }
 
-    /// <summary>Reads a worker's line; null if the worker ended before the line did.</summary>
+    /// <summary>Parses a worker's line; null if it is truncated.</summary>
     public static (Reply Reply, TimeSpan Cpu)? OfLine(string line)
     {
         if (line.Split(' ', 4) is not [var ticks, var length, var kind, var json]
@@ -263,8 +261,8 @@ public sealed record Reply(string? Result, Failure? Failure)
     }
 }
 
-/// <summary>What a worker is told, line by line, by whoever started it.</summary>
-/// <remarks>The end of the input ends the worker wherever it is: nobody waits for an answer any more.</remarks>
+/// <summary>The lines that a worker receives from its parent.</summary>
+/// <remarks>End of input cancels the worker immediately, since the parent no longer awaits a reply.</remarks>
 public sealed class Inbox : IDisposable
 {
     private readonly BlockingCollection<string> lines = [];
@@ -288,52 +286,50 @@ public sealed class Inbox : IDisposable
     }
 }
 
-/// <summary>A plan of work in named pieces.</summary>
-/// <remarks>
-/// Every process of one build makes the same plan from the same <see cref="WorkOrder"/>. So a share of the plan is a
-/// list of names, and no process has to send another what a piece consists of.
-/// </remarks>
+/// <summary>A plan of named tasks.</summary>
+/// <remarks>Every process of one build derives the same plan from a <see cref="WorkOrder"/>, so processes exchange only
+/// task names.</remarks>
 public interface IWork
 {
-    /// <summary>Does a piece, one at a time.</summary>
+    /// <summary>Runs one task; calls must not overlap.</summary>
     /// <returns>The result: a JSON object in ASCII, on one line.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     string Do(string piece, CancellationToken cancel);
 }
 
-/// <summary>What another process needs to make the same plan.</summary>
+/// <summary>The input from which a worker rebuilds the plan.</summary>
 /// <param name="Kind">The kind of work.</param>
-/// <param name="Text">All that decides the plan.</param>
-/// <param name="Build">The build that made the plan; another build refuses the order.</param>
+/// <param name="Text">The serialized inputs of the plan.</param>
+/// <param name="Build">The sender's build hash; other builds refuse the order.</param>
 public sealed record WorkOrder(string Kind, string Text, string Build)
 {
-    /// <summary>An order to workers of this build.</summary>
+    /// <summary>Creates an order for this build.</summary>
     public static WorkOrder Of(string kind, string text) => new(kind, text, Scenarios.Build.ProgramHash);
 
-    /// <summary>Reads the line that a worker is told first.</summary>
+    /// <summary>Parses the first line that a worker receives.</summary>
     public static WorkOrder OfLine(string line) => JsonSerializer.Deserialize(line, WorkerJson.Default.WorkOrder)!;
 
-    /// <summary>The order as that line.</summary>
+    /// <summary>Serializes the order as one line.</summary>
     public string ToLine() => JsonSerializer.Serialize(this, WorkerJson.Default.WorkOrder);
 }
 
-/// <summary>What processes of FlowSim tell each other, beside results.</summary>
+/// <summary>JSON serializer for inter-process messages other than results.</summary>
 [JsonSerializable(typeof(WorkOrder))]
 [JsonSerializable(typeof(Failure))]
 internal sealed partial class WorkerJson : JsonSerializerContext;
 
-/// <summary>A piece of work failed, here or in a worker, and all that was to follow from it with it.</summary>
-/// <param name="failure">What is to be told.</param>
+/// <summary>A task failed, here or in a worker, which aborts the work that depends on it.</summary>
+/// <param name="failure">The failure to report.</param>
 public sealed class WorkFailedException(Failure failure) : Exception(failure.Line)
 {
     public Failure Failure { get; } = failure;
 }
 
-/// <summary>A worker's process came to an unexpected end: killed, short of memory, or never started.</summary>
-/// <param name="how">How it ended, as the end of a sentence about the worker.</param>
-/// <param name="said">What it wrote to its error output.</param>
+/// <summary>A worker process was killed, ran out of memory or failed to start.</summary>
+/// <param name="how">Completes a sentence whose subject is the worker.</param>
+/// <param name="said">The worker's stderr.</param>
 public sealed class WorkerLostException(string how, string said) : Exception(ScenarioException.OneLine(how))
 {
-    /// <summary>The last words of the worker.</summary>
+    /// <summary>The worker's stderr.</summary>
     public string Said { get; } = said;
 }
