@@ -4,31 +4,30 @@ using System.Text;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>The program that computes: its version, and fingerprints of its sources.</summary>
+/// <summary>The running FlowSim build: its version and source hashes.</summary>
 public static class Build
 {
-    /// <summary>The file that people start, without its ending.</summary>
+    /// <summary>The executable's name, without extension.</summary>
     public const string Program = "flowsim";
 
-    /// <summary>Whether this process is that program, and no other one that uses FlowSim.</summary>
+    /// <summary>Whether this process is <c>flowsim</c> itself, rather than a program that uses it as a library.
+    /// </summary>
     public static readonly bool IsRunning = Assembly.GetEntryAssembly()?.GetName().Name is Program;
 
-    /// <summary>The version of the release.</summary>
     public static readonly string Version =
         typeof(Build).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
             .InformationalVersion;
 
-    /// <summary>SHA-256 over the contents of the sources that make a run's record from its specification, lower-case
-    /// hexadecimal. Builds with the same value share their cached runs.</summary>
-    /// <remarks>Reading and planning are no part of it: what they decide is in the specification, and so in the run's
-    /// id. Folder, compiler and platform do not matter either.</remarks>
+    /// <summary>SHA-256 of the sources that turn a run's specification into its record, in lower-case hexadecimal.
+    /// Builds with the same value share cached runs.</summary>
+    /// <remarks>Parsing and planning are excluded: their output is the specification, which the run's id covers. The
+    /// hash is independent of folder, compiler and platform.</remarks>
     public static readonly string Hash = Fingerprint(RecordSources);
 
-    /// <summary>The same over all sources of the program, for what also depends on planning or evaluation.</summary>
+    /// <summary>The hash of all sources, for results that also depend on planning or evaluation.</summary>
     public static readonly string ProgramHash = Fingerprint("sources.txt");
 
-    /// <summary>What people call the build: six digits of <see cref="Hash"/>, then six of <see cref="ProgramHash"/>.
-    /// </summary>
+    /// <summary>The build id: six digits of <see cref="Hash"/>, then six of <see cref="ProgramHash"/>.</summary>
     public static readonly string Id = Hash[..Half] + ProgramHash[..Half];
 
     /// <summary>How reports name the program.</summary>
@@ -39,10 +38,10 @@ public static class Build
 
     private const int Half = 6;
 
-    /// <summary>As much of a program's fingerprint as people are shown.</summary>
+    /// <summary>The prefix of a hash that is shown to users.</summary>
     public static string ShortOf(string hash) => hash[..(2 * Half)];
 
-    /// <summary>Whether a text is the <see cref="Id"/> of a build whose records have a fingerprint.</summary>
+    /// <summary>Whether a string is the <see cref="Id"/> of a build with the given <see cref="Hash"/>.</summary>
     internal static bool IsIdOf(string id, string hash) => id.Length == 2 * Half && id.All(char.IsAsciiHexDigitLower)
         && hash.StartsWith(id[..Half], StringComparison.Ordinal);
 
@@ -54,7 +53,7 @@ public static class Build
         return text.ReadToEnd().Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
     }
 
-    /// <remarks>The list is in the order that a disk has the files, and paths are the platform's.</remarks>
+    /// <remarks>Paths are dropped and hashes sorted, because path syntax and file order vary by platform.</remarks>
     private static string Fingerprint(string resource)
     {
         string[] contents = Array.ConvertAll(Listed(resource), line => line.Split(' ')[0]);

@@ -7,7 +7,7 @@ using System.Text;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>The fingerprint of a user's compiled code.</summary>
+/// <summary>The hash of a user's compiled code.</summary>
 /// <remarks>It covers the type's whole assembly and the libraries beside it that it uses, but not FlowSim, which
 /// <see cref="Build.Hash"/> covers. Debug information is left out, so comments and the folder do not matter.</remarks>
 internal static class CodeHash
@@ -34,7 +34,7 @@ internal static class CodeHash
         using PEReader image = new(File.OpenRead(file));
         MetadataReader metadata = image.GetMetadataReader();
 
-        // The module's id is a hash over the debug information too.
+        // Clear the module id (MVID), which also depends on debug information.
         byte[] tables = [.. image.GetMetadata().GetContent()];
         byte[] id = metadata.GetGuid(metadata.GetModuleDefinition().Mvid).ToByteArray();
         tables.AsSpan(tables.AsSpan().IndexOf(id), id.Length).Clear();

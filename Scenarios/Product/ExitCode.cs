@@ -3,7 +3,7 @@ using System.Reflection;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>What the process tells its caller; the whole table.</summary>
+/// <summary>All exit codes of the process.</summary>
 public static class ExitCode
 {
     [Description("Success.")]
@@ -29,7 +29,7 @@ public static class ExitCode
     [Description("Interrupted. Finished runs are cached; repeat the command to resume.")]
     public const int Interrupted = 130;
 
-    /// <summary>All of them with their descriptions, rising.</summary>
+    /// <summary>The codes with their descriptions, in ascending order.</summary>
     public static IReadOnlyList<(int Code, string Meaning)> All { get; } =
     [
         .. typeof(ExitCode).GetFields(BindingFlags.Public | BindingFlags.Static).Where(field => field.IsLiteral)

@@ -5,8 +5,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>The rules of a program that hosts FlowSim, by the names that scenario files use under <c>rules</c>.
-/// </summary>
+/// <summary>The custom rules of a host program, by the names that scenario files use under <c>rules</c>.</summary>
 public sealed class RuleRegistry
 {
     /// <summary>The names of built-in choices.</summary>
@@ -35,9 +34,8 @@ public sealed class RuleRegistry
     public RuleRegistry Leaders<T>(string name)
         where T : ILeaderRule, new() => Add<ILeaderRule, T>(name);
 
-    /// <summary>Does some work, such as <c>Simulate.Yaml</c>, in which scenarios can name some rules.</summary>
+    /// <summary>Runs an action, such as <c>Simulate.Yaml</c>, with custom rules available to its scenarios.</summary>
     /// <param name="register">Registers the rules.</param>
-    /// <param name="work">The work.</param>
     /// <param name="host">A program that runs FlowSim's commands with the same rules, for worker processes.</param>
     /// <exception cref="ScenarioException">A name is invalid or taken.</exception>
     public static T During<T>(Action<RuleRegistry> register, Func<T> work, Assembly? host = null)

@@ -3,57 +3,57 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>A key that is unknown where it stands, though it may belong elsewhere.</summary>
-/// <param name="Key">As written.</param>
-/// <param name="Said">What says so, without what is allowed there.</param>
-/// <param name="Near">A key that is allowed there and ends with it; null for none.</param>
+/// <summary>A key that is not allowed at its position, though it may be valid elsewhere.</summary>
+/// <param name="Said">The error message, without the list of allowed keys.</param>
+/// <param name="Near">An allowed key that ends with this one; null if there is none.</param>
 public sealed record UnknownKey(string Key, string Said, string? Near)
 {
-    /// <summary>Whether no key that is allowed there resembles it.</summary>
+    /// <summary>Whether no allowed key resembles this one.</summary>
     internal bool IsForeign { get; init; }
 }
 
-/// <summary>A user's mistake in an input file: one line that says where, what, and what is allowed.</summary>
-/// <remarks>Messages quote what a file holds, so line breaks, escape codes and endless words are cut here.</remarks>
+/// <summary>An error in a user's input file: one line with the position, the problem and what is allowed.</summary>
+/// <remarks>Messages quote file content, so line breaks and escape codes are removed and long text is truncated.
+/// </remarks>
 public sealed class ScenarioException(string message) : Exception(OneLine(message))
 {
     private const int Longest = 1000;
 
-    /// <summary>The key that is unknown where it stands; null if that is not the mistake.</summary>
+    /// <summary>The unknown key; null for other errors.</summary>
     public UnknownKey? Unknown { get; init; }
 
-    /// <summary>Where the mistake is; null if it is in no file.</summary>
+    /// <summary>The error's position; null if it is not in a file.</summary>
     public (string File, int Line, int Column)? At { get; init; }
 
-    /// <summary>The message without its place.</summary>
+    /// <summary>The message without the position.</summary>
     internal string Problem => At is null ? Message : Regex.Replace(Message, @"^.*?:\d+:\d+: ", "");
 
-    /// <summary>The key that a misspelt one stands for, if its value fits there.</summary>
+    /// <summary>The key that a misspelt one probably means, if the value is valid for it.</summary>
     internal string? Meant { get; init; }
 
-    /// <summary>The required key whose absence is the mistake.</summary>
+    /// <summary>The required key that is missing.</summary>
     internal string? Lacking { get; init; }
 
-    /// <summary>The plan rule that found it; null if none did.</summary>
+    /// <summary>The plan rule that raised this error; null if none did.</summary>
     internal string? Rule { get; set; }
 
-    /// <summary>Finds all errors of its file; null if it is not about a scenario file.</summary>
-    /// <remarks>Only on demand: searches and shrinking load many files that they expect to be refused.</remarks>
+    /// <summary>Finds all errors in the same file; null if this error is not about a scenario file.</summary>
+    /// <remarks>Evaluated lazily, because searches and shrinking load many files that they expect to be rejected.
+    /// </remarks>
     internal Func<IReadOnlyList<string>>? FindAll { get; set; }
 
-    /// <summary>What to show a user: a line for this error and for each other independent one in the same scenario
-    /// file, in the order of the file.</summary>
+    /// <summary>A line for this error and each other independent one in the same scenario file, in file order.
+    /// </summary>
     public string Report() => string.Join('\n', FindAll?.Invoke() ?? [Message]);
 
-    /// <summary>The same mistake in other words.</summary>
+    /// <summary>A copy with a different message.</summary>
     internal ScenarioException Reworded(string text) => new(text) { At = At, Rule = Rule };
 
-    /// <summary>Whether a character does something where it is shown: controls, line breaks, marks of direction.
-    /// </summary>
+    /// <summary>Whether a character affects display: a control character, line break or bidirectional mark.</summary>
     public static bool ActsOnReader(char letter) => char.IsControl(letter) || letter is '\u061C' or '\u200E' or '\u200F'
         or (>= '\u2028' and <= '\u202E') or (>= '\u2066' and <= '\u2069');
 
-    /// <summary>A text made fit for one line of a terminal.</summary>
+    /// <summary>Sanitizes and truncates text for one terminal line.</summary>
     public static string OneLine(string text)
     {
         StringBuilder line = new();

@@ -8,28 +8,27 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>When somebody took what runs came to for right, and why.</summary>
+/// <summary>The date and reason of a <c>check --accept</c>.</summary>
 public sealed record Acceptance(DateOnly Night, string Why);
 
-/// <summary>What the runs of a scenario file came to when they were last accepted.</summary>
-/// <param name="Accepted">Who changed it why, the oldest first.</param>
-/// <param name="Files">Hash of the scenario file and of those that it mentions.</param>
-/// <param name="Turned">Verdicts that turn in a world that challenges them, a line each.</param>
+/// <summary>The last accepted results of a scenario file.</summary>
+/// <param name="Accepted">The acceptances, oldest first.</param>
+/// <param name="Files">Hash of the scenario file and the files that it references.</param>
+/// <param name="Turned">A line for each verdict that a model variant reverses.</param>
 /// <param name="Runs">A line per run, in the order of the plan.</param>
-/// <param name="Metrics">All metrics that the program knew: a new one is no change of what was there.</param>
+/// <param name="Metrics">All metrics that the build knew, so that a metric added later is not a change.</param>
 public sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files, IReadOnlyList<string> Turned,
     IReadOnlyList<RunLine> Runs, IReadOnlyList<string> Metrics)
 {
-    /// <summary>Before anything was accepted.</summary>
+    /// <summary>The empty baseline.</summary>
     public static readonly Baseline None = new([], "-", [], [], []);
 
-    /// <summary>The file beside a scenario file.</summary>
+    /// <summary>The path of a scenario file's baseline.</summary>
     public static string PathOf(string scenarioFile) => Path.ChangeExtension(scenarioFile, "baseline");
 
-    /// <summary>Takes what some scenarios came to for right; what is known of others stays.</summary>
-    /// <param name="tonight">What they came to.</param>
-    /// <param name="isMeant">Whether a scenario is one of them.</param>
-    /// <param name="acceptance">Who says so.</param>
+    /// <summary>Accepts the current results of the selected scenarios and keeps those of the others.</summary>
+    /// <param name="tonight">The current results.</param>
+    /// <param name="isMeant">Whether a scenario is selected.</param>
     public Baseline With(Baseline tonight, Predicate<string> isMeant, Acceptance acceptance)
     {
         RunLine[] others = [.. Runs.Where(run => !isMeant(run.Key.Scenario))];
@@ -44,17 +43,17 @@ public sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files, 
     }
 }
 
-/// <summary>A baseline as a text that people read and git compares: a line per run with its main figures, and below
-/// a line for each other figure, with a column per seed.</summary>
+/// <summary>The baseline file format, readable and suited to git diffs: a row per run with the headline metrics, then a
+/// row per other metric with a column per seed.</summary>
 public static class BaselineText
 {
     private const string Family = "flowsim baseline ";
     private const string Format = Family + "2";
 
-    /// <summary>The same text, with fingerprints that also covered messages which change nothing.</summary>
+    /// <summary>Format 1 has the same layout, but its digests also covered messages that have no effect.</summary>
     private const string First = Family + "1";
 
-    /// <summary>Stands before such a fingerprint where only other scenarios were accepted since.</summary>
+    /// <summary>Prefixes a format-1 digest that remains after only other scenarios were accepted.</summary>
     private const string OldMark = "1:";
     private const string AcceptedMark = "accepted ";
     private const string ScenarioMark = "scenario: ";
@@ -91,8 +90,7 @@ public static class BaselineText
         text.Write($"\n{MetricsMark}{string.Join(' ', baseline.Metrics)}\n");
     }
 
-    /// <summary>Reads a baseline.</summary>
-    /// <exception cref="ScenarioException">It is damaged, or none.</exception>
+    /// <exception cref="ScenarioException">The file is damaged or not a baseline.</exception>
     public static Baseline Read(InputFile file)
     {
         List<Acceptance> accepted = [];
@@ -126,7 +124,7 @@ public static class BaselineText
             }
         }
 
-        // The metrics stand at the end, so that a file which was cut off is known by it.
+        // The metrics line comes last, so its absence reveals truncation.
         return metrics.Length > 0
             ? new Baseline(accepted, files, turned, blocks.Runs, metrics)
             : throw new Place(file.Name, lines.Length, 1).Error($"the baseline file is truncated; {Restore}");
@@ -175,8 +173,8 @@ public static class BaselineText
             text.Write(string.Join("  ", row.Select((word, i) => word.PadRight(widths[i]))).TrimEnd() + "\n");
     }
 
-    /// <summary>Puts the two tables of each set together.</summary>
-    /// <param name="areDigestsOld">Whether its fingerprints cannot be held against those of today.</param>
+    /// <summary>Joins the two tables of each set.</summary>
+    /// <param name="areDigestsOld">Whether the file's digests cannot be compared with current ones.</param>
     private sealed class BlockReader(bool areDigestsOld)
     {
         private readonly List<RunLine> runs = [];
@@ -254,34 +252,34 @@ public static class BaselineText
     }
 }
 
-/// <summary>A run as a baseline keeps it.</summary>
-/// <remarks>Figures have as many digits as the file, so that what is read is what was written.</remarks>
+/// <summary>A run as stored in a baseline.</summary>
+/// <remarks>Values are rounded to the file's precision, so that they round-trip exactly.</remarks>
 /// <param name="Key">Scenario, set and seed.</param>
-/// <param name="Asked">What decides it, as a hash that knows nothing of the program.</param>
-/// <param name="Digest">Fingerprint of everything that happened.</param>
-/// <param name="Checkpoints">The first digits of the fingerprint at every thousandth view.</param>
-/// <param name="Wrong">What is wrong with it, in words of <see cref="WrongRun"/>; mostly nothing.</param>
-/// <param name="Figures">What was measured, by metric.</param>
-/// <param name="Plan">Its parameters and its world in words, for whoever asks what was changed.</param>
+/// <param name="Asked">A hash of the run's inputs, independent of the build.</param>
+/// <param name="Digest">The digest of the whole trace.</param>
+/// <param name="Checkpoints">The first digits of the digest at every thousandth view.</param>
+/// <param name="Wrong">The run's <see cref="WrongRun"/> failure codes; usually none.</param>
+/// <param name="Figures">The measured values, by metric.</param>
+/// <param name="Plan">The parameters and scenario as text, used to describe edits.</param>
 public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
     IReadOnlyList<string> Wrong, IReadOnlyDictionary<string, Bounded> Figures, IReadOnlyList<string> Plan)
 {
-    /// <summary>Whether an earlier version took the fingerprint, of something else than today's.</summary>
+    /// <summary>Whether the digest is in an earlier format and cannot be compared.</summary>
     public bool IsDigestOld { get; init; }
 
     /// <summary>Begins the line of <see cref="Plan"/> that has a hash of the scenario as it is written.</summary>
     internal const string WrittenMark = "as written: ";
 
-    /// <summary>That line; null in baselines of 0.2.0 or earlier.</summary>
+    /// <summary>The plan line with that hash; null in baselines of 0.2.0 or earlier.</summary>
     internal string? Written => Plan.FirstOrDefault(line => line.StartsWith(WrittenMark, StringComparison.Ordinal));
 
-    /// <summary>Whether it is a current run whose inputs FlowSim derives from an <c>upgrade-study</c>.</summary>
+    /// <summary>Whether this is a current run whose inputs derive from an <c>upgrade-study</c>.</summary>
     internal bool IsOfStudy => Planned?.Scenario.StudyAssumptions.Count > 0;
 
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
     private PlannedRun? Planned { get; init; }
 
-    /// <summary>A run that came to its end.</summary>
+    /// <summary>The line of a completed run.</summary>
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked), record.Digest,
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
@@ -292,7 +290,8 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         Planned = run,
     };
 
-    /// <summary>A run that ended as the protocol broke: more nodes are at fault than it tolerates.</summary>
+    /// <summary>The line of a run that violated an invariant because more nodes were faulty than the protocol
+    /// tolerates.</summary>
     public static RunLine OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked),
         failure.Digest!, [], [WrongRun.Broken], new Dictionary<string, Bounded>(StringComparer.Ordinal), plan)
@@ -300,17 +299,17 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         Planned = run,
     };
 
-    /// <summary>Whether a planned run is this one, under this name or another.</summary>
+    /// <summary>Whether a planned run has this run's key or inputs.</summary>
     public bool IsOf(PlannedRun run) => run.Key == Key || HasInputsOf(run);
 
     /// <summary>Whether a current run has the inputs of this one, whichever release hashed them.</summary>
     internal bool HasInputsOf(RunLine now) =>
         now.Planned is { } run ? HasInputsOf(run) : Asked.Equals(now.Asked, StringComparison.Ordinal);
 
-    /// <summary>Whether something is wrong with it, in a word of <see cref="WrongRun"/>.</summary>
+    /// <summary>Whether the run has the given <see cref="WrongRun"/> failure code.</summary>
     public bool Is(string word) => Wrong.Contains(word, StringComparer.Ordinal);
 
-    /// <summary>What comparisons take.</summary>
+    /// <summary>Converts the run to a measurement for paired tests.</summary>
     public Measurement As(string set) => new(Key with { Set = set },
         [.. Figures.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Bound))],
         new DurationHistogram(), new ViewSeries(1, []))
@@ -322,21 +321,21 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         run.AskedByAnyRelease.Any(asked => Build.ShortOf(asked).Equals(Asked, StringComparison.Ordinal));
 }
 
-/// <summary>A figure as a word of a baseline, and back.</summary>
-/// <remarks>Seven digits: what differs beyond them is no change of the protocol, and nobody reads them.</remarks>
+/// <summary>Formats and parses metric values in a baseline file.</summary>
+/// <remarks>Values keep seven significant digits; smaller differences do not indicate a protocol change.</remarks>
 public static class FigureWord
 {
-    /// <summary>Stands for a figure that was not measured.</summary>
+    /// <summary>Marks a value that was not measured.</summary>
     public const string None = "-";
 
     private const double FirstWithoutFraction = 1e6;
 
-    /// <summary>The number with the digits that a baseline has.</summary>
+    /// <summary>Rounds to the precision of a baseline file.</summary>
     public static double Rounded(double value) => double.Parse(Digits(value), CultureInfo.InvariantCulture);
 
     public static string Of(Bounded? figure) => figure is { } known ? Mark(known.Bound) + Digits(known.Value) : None;
 
-    /// <exception cref="FormatException">The word is no figure.</exception>
+    /// <exception cref="FormatException">The text is not a metric value.</exception>
     public static Bounded? Parse(string word)
     {
         if (word is None) return null;

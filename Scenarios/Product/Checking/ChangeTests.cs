@@ -7,8 +7,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>The paired tests of a check: each metric of each changed set against the baseline.</summary>
-/// <remarks>They are one family, so that a large file raises no false alarms. As in a comparison, the primary metrics
-/// take most of its error rate.</remarks>
+/// <remarks>The tests share one family-wise error rate, so that a large file raises no extra false alarms. As in a
+/// comparison, the primary metrics get most of that rate.</remarks>
 internal sealed class ChangeTests
 {
     private const string Baseline = "baseline";
@@ -17,7 +17,7 @@ internal sealed class ChangeTests
     private readonly MovedFigure[] judged;
 
     /// <param name="runs">The runs, compared with the baseline.</param>
-    /// <param name="criteria">By scenario, how its sets are judged.</param>
+    /// <param name="criteria">The comparison criteria, by scenario.</param>
     public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
         Pairs[] pairs = [.. ChangedSets(runs).SelectMany(set => PairsOf(set, criteria[set[0].Key.Scenario]))
@@ -40,7 +40,7 @@ internal sealed class ChangeTests
     /// <summary>The metrics that changed by more than their margin, in the order of reports.</summary>
     public IReadOnlyList<MovedFigure> Moved { get; }
 
-    /// <summary>The runs that both the baseline and the file have, of each set in which one of them changed.</summary>
+    /// <summary>For each set with a changed run, the runs that are in both the baseline and the file.</summary>
     public static IEnumerable<ComparedRun[]> ChangedSets(IEnumerable<ComparedRun> runs) => runs
         .Where(run => run is { Before: not null, Now: not null }).GroupBy(run => (run.Key.Scenario, run.Key.Set))
         .Where(set => set.Any(run => !run.IsUnchanged)).Select(set => set.ToArray());
@@ -66,7 +66,7 @@ internal sealed class ChangeTests
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.Known.Append(SafetyMeasure.HaltedAtEnd)
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
-        // With an upgrade, divergence and halts are primary too: in the first form that the baseline holds.
+        // With an upgrade, divergence and halts are primary too. For each, use the first metric that the baseline has.
         MetricDefinition?[] ofUpgrade = !set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name) ? [] :
         [
             First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
@@ -81,7 +81,7 @@ internal sealed class ChangeTests
         MetricDefinition? First(params MetricDefinition[] metrics) =>
             Array.Find(metrics, metric => pairs.Any(one => one.Metric == metric));
 
-        // A run that has another name now is still the same pair.
+        // A renamed run stays paired with its baseline run.
         SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
             SafetyMeasure.WithHalt(line(run)).As(name) with { Key = run.Key with { Set = name } })]);
     }
@@ -94,7 +94,7 @@ internal sealed class ChangeTests
 
         private (Estimate Before, Estimate Now)? Absolute { get; init; }
 
-        /// <summary>Also a value that is censored and was not, or the reverse.</summary>
+        /// <summary>Also true if the value's censoring changed.</summary>
         public bool IsBeyondMargin => Now.Bound != Before.Bound
             || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
 

@@ -10,30 +10,28 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>What a night's runs came to, held against the baseline.</summary>
-/// <param name="File">The scenario file as its user wrote it.</param>
-/// <param name="Night">The night.</param>
-/// <param name="Baseline">What was accepted before.</param>
+/// <summary>The result of a regression check: the current runs compared with the baseline.</summary>
+/// <param name="File">The scenario file's path, as the user typed it.</param>
+/// <param name="Night">The date of the check.</param>
 /// <param name="Runs">Every run of the file or the baseline.</param>
-/// <param name="Moved">Figures that moved beyond their margins.</param>
+/// <param name="Moved">Metrics that changed by more than their equivalence margins.</param>
 /// <param name="Missed">A line for each expectation that is missed and was not when the baseline was accepted.</param>
 public sealed record Check(string File, DateOnly Night, Baseline Baseline, IReadOnlyList<ComparedRun> Runs,
     IReadOnlyList<MovedFigure> Moved, IReadOnlyList<RunNote> Missed)
 {
-    /// <summary>A line for each run under a new seed that broke a check of the protocol, or whose chain stopped.
-    /// </summary>
+    /// <summary>A line for each run with a new seed that halted, forked or violated an invariant.</summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
     /// <summary>The runs with new seeds that have a result. Only those in <see cref="Found"/> fail the check.</summary>
     internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];
 
-    /// <summary>The runs with new seeds that have none.</summary>
+    /// <summary>The runs with new seeds that have no result.</summary>
     internal IReadOnlyList<RunKey> Unfinished { get; init; } = [];
 
-    /// <summary>The history of each scenario, with this check; empty if the check could not be added to it.</summary>
+    /// <summary>Each scenario's history, including this check; empty if this check could not be added.</summary>
     internal IReadOnlyList<ScenarioHistory> History { get; init; } = [];
 
-    /// <summary>A line for each file of the history that was left out, and each pool with unfinished runs.</summary>
+    /// <summary>A line for each skipped history file and each pool with unfinished runs.</summary>
     internal IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     /// <summary>A line for each run that has no result.</summary>
@@ -45,57 +43,58 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>The findings of the current runs with the file's seeds. They do not affect the verdict.</summary>
     internal IReadOnlyList<(string Scenario, ResultFinding Finding)> Findings { get; init; } = [];
 
-    /// <summary>Why the night is not judged; null if it is.</summary>
+    /// <summary>Why the check is incomplete and has no verdict; null if it is complete.</summary>
     public string? Unjudged { get; init; }
 
-    /// <summary>A line for each scenario with a search, which a check does not repeat.</summary>
+    /// <summary>A line for each scenario with a <c>tune</c> search, which a check does not repeat.</summary>
     internal IReadOnlyList<string> Searches { get; init; } = [];
 
-    /// <summary>Whether runs of a study with a rare cause changed. <see cref="Moved"/> leaves those out.</summary>
+    /// <summary>Whether any run changed in a study whose seeds are screened for a rare cause. <see cref="Moved"/> omits
+    /// such studies.</summary>
     internal bool HasScreenedChanges { get; init; }
 
     /// <summary>The options that a printed command needs to act on the same runs.</summary>
     internal string Options { get; init; } = "";
 
-    /// <summary>A line for each of the scenario file that somebody changed, where the older file was kept.</summary>
+    /// <summary>The edits to the scenario file since the last passing check, if a copy was saved then.</summary>
     public IReadOnlyList<string> Edits { get; init; } = [];
 
-    /// <summary>A line for each verdict that turns in another world, and was not accepted.</summary>
+    /// <summary>A line for each verdict that a model variant reverses, unless the baseline accepts that.</summary>
     public IReadOnlyList<string> Turned { get; init; } = [];
 
-    /// <summary>A line for each verdict that turns only as FlowSim judges the same runs otherwise than when they were
-    /// accepted: no change of theirs.</summary>
+    /// <summary>A line for each new reversal that arises only because this build evaluates unchanged runs differently.
+    /// These do not count as changes.</summary>
     public IReadOnlyList<string> Rejudged { get; init; } = [];
 
-    /// <summary>The first night of the present course of runs that changed, where nights are kept.</summary>
+    /// <summary>For each changed run, the date since which it has had its current digest, if known.</summary>
     public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
 
-    /// <summary>Where the first run that changed parts from an older program's; nothing without one.</summary>
+    /// <summary>Where the trace of <see cref="Asked"/> first differs from an older build's; empty without such a build.
+    /// </summary>
     public IReadOnlyList<string> Beginning { get; init; } = [];
 
-    /// <summary>The run that shows best where a change of the program begins; null if the program changed nothing.
-    /// </summary>
+    /// <summary>The run whose trace differs earliest although its inputs were not edited; null if the build changed no
+    /// run.</summary>
     public ComparedRun? First => Runs.Where(run => run is { Before: not null, Now: not null, IsAskedOtherwise: false }
             && (run.HasParted || run.Recounted.Count > 0))
         .MinBy(run => run.HasParted ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
 
-    /// <summary>The run that an older program is asked for: that, or one that somebody changed in the file. The program
-    /// may have changed it too.</summary>
+    /// <summary>The run to replay with an older build: <see cref="First"/>, or else a changed run with edited inputs,
+    /// which the build may have affected too.</summary>
     public ComparedRun? Asked => First
         ?? Runs.FirstOrDefault(run => run is { Now: not null, IsAskedOtherwise: true, IsUnchanged: false });
 
-    /// <summary>The runs that are not as they were.</summary>
     public IReadOnlyList<ComparedRun> Changed => [.. Runs.Where(run => !run.IsUnchanged)];
 
-    /// <summary>Whether there is nothing to say.</summary>
+    /// <summary>Whether the check passed.</summary>
     public bool IsUnchanged => Unjudged is null && !HasChanged && Found.Count == 0;
 
-    /// <summary>Whether something is not as it was accepted.</summary>
+    /// <summary>Whether any run or verdict differs from the baseline.</summary>
     public bool HasChanged => Changed.Count > 0 || Turned.Count > 0;
 }
 
-/// <summary>Why a check has no verdict. <c>check.json</c> has these released values; people read
-/// <see cref="Text"/>.</summary>
+/// <summary>Reasons for an incomplete check. These values are part of the released <c>check.json</c> format;
+/// <see cref="Text"/> gives the wording for users.</summary>
 internal static class Incomplete
 {
     public const string InternalError = "FlowSim is wrong, so this night is not judged";
@@ -112,52 +111,47 @@ internal static class Incomplete
     };
 }
 
-/// <summary>One run, held against the baseline.</summary>
-/// <param name="Before">What was accepted; null for a run that is new.</param>
-/// <param name="Now">What it came to; null for a run that is no longer asked for.</param>
-/// <param name="Recounted">Metrics whose figures differ.</param>
-/// <param name="IsAskedOtherwise">Whether somebody changed what decides it: a parameter, or the world.</param>
+/// <summary>One run, compared with the baseline.</summary>
+/// <param name="Before">The accepted result; null for a new run.</param>
+/// <param name="Now">The current result; null for a run that is no longer in the file.</param>
+/// <param name="Recounted">Metrics whose values differ.</param>
+/// <param name="IsAskedOtherwise">Whether the run's inputs (parameters or scenario) were edited.</param>
 public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
-    /// <summary>Whether it is of a study that is expanded differently than in the baseline's release, so that an edit
-    /// of the file can be neither shown nor ruled out.</summary>
+    /// <summary>Whether the run belongs to a study that the baseline's release expanded differently, so that an edit of
+    /// the file can be neither confirmed nor ruled out.</summary>
     internal bool IsCauseUnknown { get; init; }
 
-    /// <summary>Which run it is.</summary>
     public RunKey Key => (Now ?? Before)!.Key;
 
-    /// <summary>Whether it went another way than before, as far as fingerprints say.</summary>
+    /// <summary>Whether the trace digest differs from the baseline's.</summary>
     public bool HasParted => Before is { IsDigestOld: false } && Now is not null
         && !string.Equals(Before.Digest, Now.Digest, StringComparison.Ordinal);
 
-    /// <summary>What is wrong with it and was not, or not accepted yet.</summary>
+    /// <summary>Failures of this run that the baseline does not have.</summary>
     public IEnumerable<string> NewlyWrong => (Now?.Wrong ?? []).Where(word => Before?.Is(word) != true);
 
-    /// <summary>What was wrong with it and no longer is.</summary>
+    /// <summary>Failures in the baseline that no longer occur.</summary>
     public IEnumerable<string> NoLongerWrong =>
         Before is null || Now is null ? [] : Before.Wrong.Where(word => !Now.Is(word));
 
-    /// <summary>Whether something else is wrong with it than was accepted.</summary>
+    /// <summary>Whether the run's failures differ from the accepted ones.</summary>
     public bool IsOtherwiseWrong => NewlyWrong.Concat(NoLongerWrong).Any();
 
-    /// <summary>Whether there is nothing to say.</summary>
     public bool IsUnchanged => Before is not null && Now is not null
         && !HasParted && !IsOtherwiseWrong && Recounted.Count == 0;
 
-    /// <summary>The checkpoint before which it parted from the older run; null if that was after the last.</summary>
+    /// <summary>The first checkpoint at which the traces differ; null if they agree at all checkpoints.</summary>
     public View? PartedBefore => Before!.Checkpoints.Zip(Now!.Checkpoints)
         .Where(pair => pair.First != pair.Second).Select(pair => (View?)pair.First.View).FirstOrDefault();
 
-    /// <summary>Holds tonight's runs against a baseline.</summary>
-    /// <remarks>
-    /// A name means the same every night, whatever stands under it. Only a run whose name is new is looked for among
-    /// those whose name is gone: by what decides it, or by its digest, as another program may describe it otherwise.
-    /// </remarks>
-    /// <param name="baseline">What was accepted.</param>
-    /// <param name="tonight">What runs came to.</param>
-    /// <param name="asked">The names of all runs that are asked for, also of those that were lost.</param>
-    /// <param name="isMeant">Whether a scenario is in question: what others came to is not missed.</param>
+    /// <summary>Pairs the current runs with the baseline's.</summary>
+    /// <remarks>Runs are matched by name, even if their inputs changed. Only a run with a new name is matched against
+    /// removed runs: by its inputs, or by its digest, since another build may hash the inputs differently.</remarks>
+    /// <param name="tonight">The current results.</param>
+    /// <param name="asked">The keys of all planned runs, including those without a result.</param>
+    /// <param name="isMeant">Whether a scenario is selected. Runs of other scenarios do not count as removed.</param>
     public static IReadOnlyList<ComparedRun> Of(
         Baseline baseline, Baseline tonight, IReadOnlySet<RunKey> asked, Predicate<string> isMeant)
     {
@@ -177,7 +171,7 @@ public sealed record ComparedRun(
             }
 
             string[] differing = before is null ? [] : Differing(before, now, known);
-            // An expected downtime also depends on the chances, and on the runs under their conditions.
+            // The expected downtime also depends on the conditions' probabilities and runs.
             bool mayBeEdited = before is not null && !isSameFile
                 && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal))
                 && !(before.Written is { } written && Same(written, now.Written ?? ""));
@@ -209,28 +203,26 @@ public sealed record ComparedRun(
 /// <summary>A line about one run.</summary>
 public sealed record RunNote(RunKey Run, string Line)
 {
-    /// <summary>Why a run has no result. What is said of a lost worker names its run already.</summary>
+    /// <summary>Why a run has no result. The message for a lost worker already names the run.</summary>
     public static RunNote Of(FinishedRun failed) => new(failed.Run.Key,
         failed.Failure!.IsLost ? failed.Failure.Line : $"{failed.Run.Name}: {failed.Failure.Line}");
 }
 
-/// <summary>A metric that moved beyond its margin in a parameter set.</summary>
-/// <param name="Scenario">The scenario.</param>
-/// <param name="Set">The parameter set.</param>
-/// <param name="Metric">The metric.</param>
-/// <param name="Before">Its figure in the baseline.</param>
-/// <param name="Now">Its figure tonight.</param>
-/// <param name="Difference">By how much a run typically moved.</param>
-/// <param name="Margin">What would have counted as equal; null for nothing.</param>
-/// <param name="Claim">What that says of seeds that were not simulated.</param>
-/// <param name="MoreSeeds">How many more would likely say it; null if it is said, or too many.</param>
+/// <summary>A metric that changed by more than its equivalence margin in a parameter set.</summary>
+/// <param name="Before">The value in the baseline.</param>
+/// <param name="Now">The current value.</param>
+/// <param name="Difference">The typical paired difference per seed.</param>
+/// <param name="Margin">The equivalence margin; null if there is none.</param>
+/// <param name="Claim">The verdict of the paired test.</param>
+/// <param name="MoreSeeds">The estimated further seeds needed for a verdict; null if there is one, or if too many are
+/// needed.</param>
 public sealed record MovedFigure(string Scenario, string Set, MetricDefinition Metric, Estimate Before, Estimate Now,
     Estimate Difference, double? Margin, Claim Claim, int? MoreSeeds)
 {
-    /// <summary>Whether it is a primary metric of its scenario.</summary>
+    /// <summary>Whether the metric is primary in its scenario.</summary>
     internal bool IsPrimary { get; init; }
 
-    /// <summary>The medians of the absolute values, where 0 is best; otherwise null.</summary>
+    /// <summary>The medians of the absolute values, for a metric whose optimum is 0; otherwise null.</summary>
     internal (Estimate Before, Estimate Now)? Absolute { get; init; }
 
     /// <summary>The two values that the difference refers to.</summary>
@@ -238,25 +230,24 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
 
     internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
 
-    /// <summary>Whether it has no verdict, but moved the bad way with an interval that excludes 0. The adjustment for
-    /// many tests guards claims of a gain, and must not hide a loss.</summary>
+    /// <summary>Whether the metric has no verdict, but worsened with a confidence interval that excludes 0. The
+    /// multiple-testing adjustment guards against false gains and must not hide a loss.</summary>
     internal bool IsLikelyLoss => Claim is Claim.Undecided or Claim.Incomplete or Claim.Differs
         && Metric.Criterion.IsHigherGood is { } isHigherGood && (IsPrimary || Metric.IsHeadline || Metric.IsTrouble)
         && Difference is { HasInterval: true } && (isHigherGood ? Difference.High < 0 : Difference.Low > 0);
 
-    /// <summary>All that moved: the primary metrics, then the others. Within each, what is significantly worse comes
-    /// first, and then the order is that of the catalogue.</summary>
-    /// <param name="runs">The runs, held against the baseline.</param>
-    /// <param name="criteria">By scenario, how its sets are judged.</param>
+    /// <summary>All changed metrics, the primary ones first. Within each group, significantly worse metrics come first,
+    /// then catalogue order applies.</summary>
+    /// <param name="criteria">The comparison criteria, by scenario.</param>
     public static IReadOnlyList<MovedFigure> Of(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria) =>
         new ChangeTests(runs, criteria).Moved;
 }
 
-/// <summary>What makes <c>run</c> end with exit code 1 because of one run, in a word each.</summary>
+/// <summary>Codes for the failures of a single run that make <c>run</c> exit with code 1.</summary>
 public static class WrongRun
 {
-    /// <summary>More nodes are at fault than the protocol tolerates, and it broke.</summary>
+    /// <summary>An invariant was violated because more nodes are faulty than the protocol tolerates.</summary>
     public const string Broken = "broken";
 
     internal const string ChainStopped = "chain-stopped";
@@ -265,29 +256,29 @@ public static class WrongRun
 
     private const string Missed = "missed:";
 
-    /// <summary>What is wrong with a run; mostly nothing.</summary>
+    /// <summary>The failure codes of a run; usually none.</summary>
     public static IEnumerable<string> Words(PlannedRun run, RunRecord record)
     {
         if (OfChain(run, record) is { } word) yield return word;
         if (CutShort.IsCutShort(run, record)) yield return "cut-short";
-        // What is expected, is expected in the world of the file.
+        // Expectations apply only to the base case, not to model variants.
         if (run.Scenario.World is not null) yield break;
         foreach (string bounds in Expected.MissedBy(run.Scenario, record.Measurement).Select(BoundsOf)
             .Distinct(StringComparer.Ordinal))
             yield return Missed + bounds;
     }
 
-    /// <summary>What is wrong with the chain of a run, unless its scenario allows it; mostly nothing.</summary>
+    /// <summary>The code of a fork or halt that the scenario does not allow; null if there is none.</summary>
     public static string? OfChain(PlannedRun run, RunRecord record) =>
         !BrokenChains.IsMissed(run.Scenario, [record.Measurement]) ? null
         : record.Measurement.ForkedSince is not null ? Forked
         : record.Measurement.Halted is not null ? ChainStopped
         : "sealing-stopped";
 
-    /// <summary>Whether a word says that a figure is not as expected, and the chain may be well.</summary>
+    /// <summary>Whether a code denotes a missed expectation rather than a failure of the chain.</summary>
     public static bool IsMissed(string word) => word.StartsWith(Missed, StringComparison.Ordinal);
 
-    /// <summary>A word as people read it.</summary>
+    /// <summary>The wording of a failure code for users.</summary>
     internal static string Text(string word) => word switch
     {
         Broken => "a protocol invariant was violated",
@@ -297,8 +288,9 @@ public static class WrongRun
         _ => Sentence(word),
     };
 
-    /// <summary>A word as <c>check.json</c> has it. These values are released and do not change.</summary>
-    /// <exception cref="FormatException">It is none of these words.</exception>
+    /// <summary>The wording of a failure code in <c>check.json</c>. These values are released and must not change.
+    /// </summary>
+    /// <exception cref="FormatException">The code is unknown.</exception>
     public static string Sentence(string word) => word switch
     {
         Broken => "the protocol broke",
@@ -311,7 +303,7 @@ public static class WrongRun
         _ => throw new FormatException($"'{word}' says nothing of a run"),
     };
 
-    /// <summary>An expectation as one word: with other bounds it is another.</summary>
+    /// <summary>An expectation's code. It includes the bounds, so editing them yields a new code.</summary>
     private static string BoundsOf(Expectation expectation) => string.Create(CultureInfo.InvariantCulture,
         $"{expectation.Metric}{(expectation.Min is { } min ? $"≥{min:R}" : "")}")
         + string.Create(CultureInfo.InvariantCulture, $"{(expectation.Max is { } max ? $"≤{max:R}" : "")}");

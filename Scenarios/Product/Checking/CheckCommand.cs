@@ -10,31 +10,29 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>What the user asked of <c>flowsim check</c> beside its runs.</summary>
-/// <param name="Accept">Why tonight's runs are right; null to accept nothing.</param>
-/// <param name="NewSeeds">Under how many seeds of this night each set is tried, too.</param>
-/// <param name="Budget">How long it may take; null for as long as it takes.</param>
-/// <param name="Night">The night.</param>
+/// <summary>The options specific to <c>flowsim check</c>.</summary>
+/// <param name="Accept">The reason for accepting the current results as the baseline; null to accept nothing.</param>
+/// <param name="NewSeeds">The number of additional, date-derived seeds per set.</param>
+/// <param name="Budget">The wall-clock limit; null for none.</param>
+/// <param name="Night">The date of the check.</param>
 public sealed record CheckOptions(string? Accept, int NewSeeds, TimeSpan? Budget, DateOnly Night);
 
-/// <summary>The verb <c>check</c>: makes a file's runs and holds each against what was accepted.</summary>
-/// <remarks>What needs a reader goes to the error stream, and nothing else does: a quiet night sends no mail.</remarks>
-/// <param name="run">What to run, and where it is kept.</param>
-/// <param name="options">How to check.</param>
-/// <param name="output">Gets progress, and the answer if nothing changed.</param>
-/// <param name="error">Gets what changed.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>check</c> command: simulates a file's runs and compares each with the baseline.</summary>
+/// <remarks>Only what needs attention goes to stderr, so a passing cron job sends no mail.</remarks>
+/// <param name="run">What to simulate, and where results are stored.</param>
+/// <param name="output">Receives progress, and the verdict if nothing changed.</param>
+/// <param name="error">Receives the changes.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
 public sealed class CheckCommand(
     RunOptions run, CheckOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>A file that is rewritten needs no list of its lines.</summary>
+    /// <summary>Limits the edits shown, so that a rewritten file is not listed in full.</summary>
     private const int MostEdits = 12;
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Checks, or stops when the token is cancelled.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <exception cref="ScenarioException">The input is invalid; nothing was written.</exception>
     public int Run(CancellationToken cancel)
     {
         CheckFiles.Delete(run);
@@ -74,7 +72,8 @@ public sealed class CheckCommand(
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
             check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
-        // The history takes the new seeds whatever became of them, but no median of some of the file's seeds.
+        // Update the history even if new seeds did not finish, but not if runs with the file's seeds are missing: their
+        // median would be partial.
         string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
         foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
@@ -105,13 +104,13 @@ public sealed class CheckCommand(
             : check.IsUnchanged ? ExitCode.Ok
             : ExitCode.ExpectationMissed;
 
-        // Nothing wrong is only as much as was tried, also after tonight's runs were accepted.
+        // A check cannot pass with unfinished new seeds, even after --accept.
         Check Judged(Check one) => one.IsUnchanged && tried > ExitCode.ExpectationMissed
             ? one with { Unjudged = Incomplete.SeedsMissing }
             : one;
     }
 
-    /// <summary>Adds a check to the history in the folder of its file.</summary>
+    /// <summary>Adds a check to the history in the scenario file's results folder.</summary>
     private Check WithHistory(Check check, ScenarioFile file, Tonight tonight, string folder)
     {
         PlannedRun[][] scenarios = [.. tonight.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
@@ -128,7 +127,7 @@ public sealed class CheckCommand(
         };
     }
 
-    /// <summary>A note if a history starts although the file may have been checked before, in another place.</summary>
+    /// <summary>A note if a new history starts although the file may have been checked under another path.</summary>
     private IEnumerable<string> NewHistory(Check check, string folder)
     {
         string own = Path.Combine(folder, HistoryFolder.Name);
@@ -143,8 +142,8 @@ public sealed class CheckCommand(
                 + "copy the files of the old history folder there to keep that history";
     }
 
-    /// <summary>Writes something that later checks need.</summary>
-    /// <returns>Why that failed; null if it did not.</returns>
+    /// <summary>Saves state for later checks.</summary>
+    /// <returns>The error message; null on success.</returns>
     private string? Saved(Action write)
     {
         try
@@ -225,21 +224,17 @@ public sealed class CheckCommand(
     }
 }
 
-/// <summary>The scenario file as it was on the last night without news: it tells which lines somebody changed since.
-/// </summary>
-/// <param name="path">Where it is kept.</param>
+/// <summary>A copy of the scenario file from the last passing check, used to list later edits.</summary>
 internal sealed class AcceptedFile(string path)
 {
-    /// <summary>Keeps it as it is tonight.</summary>
     public void Keep(byte[] text) => NewFile.Replace(path, stream => stream.Write(text));
 
-    /// <summary>A line for each that differs tonight, but for comments; none if nothing was kept.</summary>
-    /// <param name="name">What the file is called.</param>
-    /// <param name="text">Tonight's.</param>
+    /// <summary>Describes each changed line, ignoring comments; empty if no copy was saved.</summary>
+    /// <param name="text">The file's current content.</param>
     public IReadOnlyList<string> Edits(string name, byte[] text) =>
         File.Exists(path) ? [.. Between(name, Lines(File.ReadAllBytes(path)), Lines(text))] : [];
 
-    /// <summary>What one text lacks of the other once their longest common part is left out.</summary>
+    /// <summary>A line diff based on the longest common subsequence.</summary>
     private static IEnumerable<string> Between(
         string name, (int Number, string Text)[] old, (int Number, string Text)[] now)
     {
@@ -295,16 +290,16 @@ internal sealed class AcceptedFile(string path)
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }
 
-/// <summary>The program of the last quiet night, kept so that the first loud one can show where it parts from it.
-/// </summary>
-/// <param name="folder">Where it is, in a folder that is called by its build.</param>
+/// <summary>A copy of the build that ran the last passing check, so that a failing check can find where its traces
+/// first differ.</summary>
+/// <param name="folder">Contains the copy, in a subfolder named after the build id.</param>
 internal sealed class QuietProgram(string folder)
 {
     private const string Name = Build.Program;
 
     private static readonly string Own = Build.Id;
 
-    /// <summary>The program, if it is another build than this one; null for none.</summary>
+    /// <summary>The saved build, if it differs from the running one; otherwise null.</summary>
     public OlderProgram? Older => (
         from kept in Kept
         where !IsCalled(kept, Own)
@@ -313,17 +308,17 @@ internal sealed class QuietProgram(string folder)
         where File.Exists(program)
         select new OlderProgram(kept, program)).FirstOrDefault();
 
-    /// <summary>The folders of whole programs. One that is still written has a dot in its name.</summary>
+    /// <summary>The folders of complete copies. A copy in progress has a dot in its name.</summary>
     private string[] Kept => !Directory.Exists(folder) ? [] :
     [
         .. Directory.EnumerateDirectories(folder).Order(StringComparer.Ordinal)
             .Where(kept => !Path.GetFileName(kept).Contains('.', StringComparison.Ordinal)),
     ];
 
-    /// <summary>Keeps this program in the place of the older one.</summary>
+    /// <summary>Replaces the saved build with the running one.</summary>
     public void Keep()
     {
-        // Whoever uses FlowSim as a library has another program, with other files.
+        // A program that uses FlowSim as a library has different files.
         if (!Build.IsRunning) return;
         string place = Path.Combine(folder, Own);
         if (Directory.Exists(place)) return;
@@ -332,7 +327,7 @@ internal sealed class QuietProgram(string folder)
         Directory.CreateDirectory(copy);
         try
         {
-            // A native program is one file.
+            // A native AOT build is a single file.
             if (!RuntimeFeature.IsDynamicCodeSupported) File.Copy(Environment.ProcessPath!, Path.Combine(copy, Name));
             else CopyFiles(copy);
             Directory.Move(copy, place);
@@ -340,7 +335,7 @@ internal sealed class QuietProgram(string folder)
         }
         catch (IOException) when (Directory.Exists(place))
         {
-            // Another check of this file was faster.
+            // A concurrent check of this file saved the build first.
         }
         finally
         {
@@ -348,7 +343,7 @@ internal sealed class QuietProgram(string folder)
         }
     }
 
-    /// <summary>Copies what the program needs, by its own list: its folder may have anything else.</summary>
+    /// <summary>Copies the files listed in deps.json, since the program's folder may contain unrelated files.</summary>
     private static void CopyFiles(string copy)
     {
         string list = $"{Name}.deps.json";

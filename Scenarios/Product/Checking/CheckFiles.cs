@@ -9,33 +9,32 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>The files by which other tools and people without the terminal hear of a check.</summary>
+/// <summary>The report files of a check, for CI systems and other tools.</summary>
 public static class CheckFiles
 {
-    /// <summary>For programs.</summary>
     public const string Json = "check.json";
 
-    /// <summary>For what shows tests.</summary>
+    /// <summary>JUnit XML, for test viewers.</summary>
     public const string Xml = "check.xml";
 
-    /// <summary>For the summary of a job.</summary>
+    /// <summary>For a CI job summary.</summary>
     public const string Markdown = "check.md";
 
-    /// <summary>Deletes those of the last check: they must not pass for tonight's if this one does not come to its end.
-    /// </summary>
+    /// <summary>Deletes the previous check's files, so that they are not mistaken for current ones if this check
+    /// aborts.</summary>
     internal static void Delete(RunOptions run)
     {
         if (ResultsFolder.Find(run.Out, run.File) is not { } folder) return;
         foreach (string name in (string[])[Json, Xml, Markdown]) File.Delete(Path.Combine(folder, name));
     }
 
-    /// <summary>Writes them into the folder of a scenario file.</summary>
-    /// <returns>The check, which is incomplete instead of passed if a file was not written.</returns>
+    /// <summary>Writes the reports into the scenario file's results folder.</summary>
+    /// <returns>The check; a passed one becomes incomplete if a file was not written.</returns>
     internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> tell)
     {
         ResultsFolder folder = new(run.Out, tell, hasFigures: false);
         page.News = CheckNews.Of(check);
-        // First, so that the files for other tools can say if it is missing.
+        // Write the HTML report first, so that the other files can report its absence.
         if (!page.IsEmpty) folder.Write(check.File, page);
         check = Checked();
         folder.Write(check.File, Json, stream => CheckJson.Write(stream, check));
@@ -48,7 +47,7 @@ public static class CheckFiles
     }
 }
 
-/// <summary>A check for programs, with the meaning of every field.</summary>
+/// <summary>The format of <c>check.json</c>.</summary>
 public sealed partial record CheckJson(
     [property: Description("`flowsim-check/1`. Fields may be added, and never change their meaning.")] string Format,
     [property: Description("The scenario file.")] string File,
@@ -94,7 +93,6 @@ public sealed partial record CheckJson(
     [Description("The [findings](warnings.md) of the current runs with the file's seeds, accepted or not.")]
     public IReadOnlyList<Warned> Findings { get; init; } = [];
 
-    /// <summary>Writes it.</summary>
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
 
@@ -114,7 +112,6 @@ public sealed partial record CheckJson(
             DivergenceText.NameOf(one.Finding.Severity), one.Finding.Message))],
     };
 
-    /// <summary>A finding.</summary>
     public sealed record Warned(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set; null for all.")] string? Set,
@@ -178,7 +175,7 @@ public sealed partial record CheckJson(
             change.IsSignificant);
     }
 
-    /// <summary>One run.</summary>
+    /// <summary>A run compared with the baseline.</summary>
     public sealed record Run(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set.")] string Set,
@@ -202,7 +199,7 @@ public sealed partial record CheckJson(
             : run.IsUnchanged ? "unchanged" : "changed";
     }
 
-    /// <summary>A metric that moved.</summary>
+    /// <summary>A metric that changed by more than its margin.</summary>
     public sealed record Figure(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set.")] string Set,
@@ -227,13 +224,11 @@ public sealed partial record CheckJson(
     private sealed partial class CheckFileJson : JsonSerializerContext;
 }
 
-/// <summary>What a check says of one parameter set: what other tools call a test.</summary>
-/// <param name="Scenario">The scenario.</param>
-/// <param name="Set">The parameter set.</param>
-/// <param name="Lines">What is not as it was, the main thing first; none if all is.</param>
+/// <summary>The check's result for one parameter set, which CI tools show as a test case.</summary>
+/// <param name="Lines">The differences from the baseline, most important first; empty if there are none.</param>
 public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<string> Lines)
 {
-    /// <summary>Enough to see what a change did; all figures stand in check.json.</summary>
+    /// <summary>Enough metrics to show a change's effect; check.json has all of them.</summary>
     private const int MostFigures = 12;
 
     /// <summary>All sets, in the order of the plan.</summary>
@@ -257,7 +252,7 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
     }
 }
 
-/// <summary>A check as Markdown, for the summary of a job.</summary>
+/// <summary>A check as Markdown, for a CI job summary.</summary>
 public static class CheckMarkdown
 {
     /// <summary>GitHub drops a summary of more than 1 MiB; other steps of the job write into it too.</summary>
@@ -265,7 +260,7 @@ public static class CheckMarkdown
 
     private const int MostMoved = 100;
 
-    /// <summary>The text, the most important first.</summary>
+    /// <summary>The most important lines come first, because long text is truncated.</summary>
     public static string Text(Check check)
     {
         StringBuilder text = new();

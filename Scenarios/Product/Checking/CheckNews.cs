@@ -7,10 +7,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>A check at the top of the page: the answer, and what changed most.</summary>
+/// <summary>The check's summary at the top of the HTML report: the verdict and the largest changes.</summary>
 internal static class CheckNews
 {
-    /// <summary>More would leave no room for the pictures.</summary>
+    /// <summary>More lines would leave no room for the plots.</summary>
     private const int MostLines = 4;
 
     private const int MostSentences = 3;
@@ -19,7 +19,6 @@ internal static class CheckNews
 
     private const int MostPictures = 2;
 
-    /// <summary>What the page says of a check.</summary>
     public static PageNews Of(Check check)
     {
         (string Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
@@ -29,7 +28,7 @@ internal static class CheckNews
             .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsOfWindow || one.Claim is Claim.Worse)
             .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
-        // The list and the key numbers have the rest of a long answer.
+        // Keep the headline short; the list of changes and the key numbers give the rest.
         string answer = check.Safety.Count > 0 ? CheckText.Lead(check, most: 1) + NewSeedText.Clause(check)
             : CheckText.Answer(check);
         MetricHistory[] charts = [.. check.History.Where(one => one.HasCourse).SelectMany(one => one.Charts())];
@@ -89,7 +88,7 @@ internal static class CheckNews
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
     }
 
-    /// <summary>The changes in safety after the first, which the answer has.</summary>
+    /// <summary>The safety changes except the first, which is in the headline.</summary>
     private static IEnumerable<(string Scenario, string Text)> Safety(Check check) => check.Safety
         .DistinctBy(one => (one.Measure, one.IsRise)).Union(check.Safety).Skip(1)
         .Select(one => (one.Run.Scenario, $"{one.Run.Scenario}, set {one.Run.Set}: {one.Text}"));
@@ -98,7 +97,7 @@ internal static class CheckNews
         .Select(run => (run.Key.Scenario, Text: CountedWindow.Change(run))).Where(one => one.Text is not null)
         .Distinct().Select(one => (one.Scenario, $"{one.Scenario}: {one.Text}"));
 
-    /// <summary>What is wrong and was not accepted, a stopped chain before a missed expectation.</summary>
+    /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
     private static IEnumerable<(string Scenario, string Text)> Wrong(Check check) => check.Changed
         .SelectMany(run => run.NewlyWrong, (run, word) => (Run: run, Word: word))
         .GroupBy(one => (one.Run.Key.Scenario, one.Word), one => one.Run)
@@ -107,7 +106,7 @@ internal static class CheckNews
             + CheckText.Wrong(runs.Key.Word, runs.Count())))
         .Concat(check.Found.Select(note => (note.Run.Scenario, note.Line)));
 
-    /// <summary>What else happened to the runs of each scenario, and where that begins.</summary>
+    /// <summary>Each scenario's other changes, and the first trace difference.</summary>
     private static IEnumerable<(string Scenario, string Text)> Otherwise(Check check) => check.Changed
         .Where(run => run.HasParted || !run.NewlyWrong.Any())
         .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal).Select(changed =>
@@ -118,17 +117,17 @@ internal static class CheckNews
         })
         .Concat(check.Beginning.Take(1).Select(line => (check.Asked!.Key.Scenario, line)));
 
-    /// <summary>What somebody changed in the file: its lines, or else what its plan says.</summary>
+    /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
     private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []
         : check.Edits.Count > 0 ? check.Edits
         : check.Changed.Where(run => run is { IsAskedOtherwise: true, Before: not null, Now: not null })
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct(StringComparer.Ordinal);
 
-    /// <summary>A figure that moved, with what that says of other seeds.</summary>
+    /// <summary>A changed metric with its verdict.</summary>
     private static string Line(MovedFigure moved) => $"{CheckText.Verdict(moved.Claim)}: "
         + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
 
-    /// <summary>The same with a dot for each run.</summary>
+    /// <summary>A plot of a changed metric, with a dot per run.</summary>
     private static TwoNights Picture(Check check, MovedFigure moved)
     {
         ComparedRun[] runs = [.. check.Runs.Where(run => run is { Before: not null, Now: not null }

@@ -6,17 +6,17 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>A check in words.</summary>
+/// <summary>Formats the result of a check as text.</summary>
 public static class CheckText
 {
     private const int MostMoved = 12;
 
     private const int MostLeading = 3;
 
-    /// <summary>The answer in one sentence.</summary>
+    /// <summary>The verdict in one sentence.</summary>
     public static string Answer(Check check) => OfBaseline(check) + NewSeedText.Clause(check);
 
-    /// <summary>The gravest warnings about the current runs, and how many more the files have.</summary>
+    /// <summary>The most severe warnings about the current runs, and the number of further ones in check.md.</summary>
     internal static IEnumerable<string> Warnings(Check check)
     {
         const int Most = 3;
@@ -25,10 +25,9 @@ public static class CheckText
         return all.Length <= Most ? all : [.. all.Take(Most), Invariant($"check.md has {all.Length - Most} more.")];
     }
 
-    /// <summary>A finding with its code.</summary>
     internal static string Line(ResultFinding finding) => $"{finding.Message} [{finding.Code}]";
 
-    /// <summary>A verdict as prose has it. JSON keeps the names of <see cref="CompareTable"/>.</summary>
+    /// <summary>The wording of a verdict for users. JSON keeps the names of <see cref="CompareTable"/>.</summary>
     internal static string Verdict(Claim claim) => claim switch
     {
         Claim.Undecided => "inconclusive",
@@ -58,9 +57,9 @@ public static class CheckText
             + string.Join(", and ", parts.Where(part => part.Length > 0)) + Meaning(check);
     }
 
-    /// <summary>The largest change of each safety measure. Only a fork or a violated invariant comes before it.
+    /// <summary>The largest change in each safety measure, preceded only by new forks and invariant violations.
     /// </summary>
-    /// <param name="check">A check with such a change.</param>
+    /// <param name="check">A check with at least one safety change.</param>
     /// <param name="most">How many changes to name.</param>
     internal static string Lead(Check check, int most)
     {
@@ -86,16 +85,16 @@ public static class CheckText
 
     private static bool IsGravest(string word) => word is WrongRun.Broken or WrongRun.Forked;
 
-    /// <summary>Whether it matters, as far as the runs say.</summary>
+    /// <summary>A clause on the impact of the changes: new failures or changed metrics.</summary>
     private static string Meaning(Check check)
     {
         ComparedRun[] changed = [.. check.Changed.Where(run => run is { Before: not null, Now: not null })];
         if (changed.Length == 0) return "";
         bool hasLead = check.Safety.Count > 0;
-        // A chain that stopped leaves few figures, so that hardly any could move.
+        // Failures come first: a halted chain leaves few metrics to compare.
         if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault(word => !hasLead || !IsGravest(word)) is { } wrong)
             return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong, StringComparer.Ordinal)))}";
-        // After a change in safety, only what is worse is worth adding.
+        // After a safety change, add only metrics that are worse.
         if (hasLead)
         {
             return Named("worse", one => one.Claim is Claim.Worse
@@ -108,7 +107,7 @@ public static class CheckText
         if (check is { Moved.Count: 0, HasScreenedChanges: true })
             return "; metrics of screened seeds are not compared, the report has the current risks";
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
-        // A likely loss, or a primary metric without a verdict, is not hidden behind others that are better.
+        // Improved metrics must not hide a likely loss or a primary metric without a verdict.
         string? open = Named(Verdict(Claim.Undecided),
             one => one is { IsPrimary: true, IsLikelyLoss: false, Claim: Claim.Undecided or Claim.Incomplete });
         return Significant(Claim.Worse) + LikelyLosses(check) is { Length: > 0 } worse ? worse + open
@@ -141,24 +140,23 @@ public static class CheckText
             + (losses.Length > MostLeading ? Invariant($" and {losses.Length - MostLeading} more") : "");
     }
 
-    /// <summary>What happened to the runs, a line per set and kind of change; sets with a change in safety first.
-    /// </summary>
+    /// <summary>A line per set and kind of change; sets with a safety change first.</summary>
     public static IEnumerable<string> Changes(Check check) => check.Safety.Select(one => one.Run)
         .Concat(check.Changed.Select(run => run.Key)).Select(run => run with { Seed = 0 }).Distinct().SelectMany(set =>
             Changes(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set)], hasSafety: true)
                 .Select(line => $"{set.Scenario}, set {set.Set}: {line}"));
 
-    /// <summary>What is wrong with runs and was accepted: nobody should forget it.</summary>
+    /// <summary>Lists the failures that the baseline accepts, as a reminder.</summary>
     private static string Known(Check check) => string.Concat(
         Counted(check.Runs.SelectMany(run => run.Now?.Wrong ?? []))
             .Select(wrong => Invariant($"; accepted earlier: {WrongRun.Text(wrong.Word)} in {wrong.Count}")));
 
-    /// <summary>The figures that moved beyond their margins; null for none.</summary>
+    /// <summary>The table of metrics that changed by more than their margins; null if none did.</summary>
     public static SummaryTable? Moved(Check check, int most = MostMoved)
     {
         if (check.Moved.Count == 0) return null;
         string[][] primary = Rows(isPrimary: true), rows = [.. primary, .. Rows(isPrimary: false)];
-        // The primary metrics are never cut, and leave room for some others.
+        // Always show all primary metrics, and some others.
         most = Math.Max(most, primary.Length + most / 2);
         string[] more = rows.Length > most ? [Invariant($"{rows.Length - most} more not shown")] : [];
         return new SummaryTable("",
@@ -178,34 +176,32 @@ public static class CheckText
                     : [],
             ]);
 
-        // Sets that moved alike share a row.
+        // Sets with identical changes share a row.
         string[][] Rows(bool isPrimary) => [.. check.Moved.Where(one => one.IsPrimary == isPrimary).Select(RowOf)
             .GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)), StringComparer.Ordinal)
             .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
                 .. alike.First()[2..]])];
     }
 
-    /// <summary>A figure that moved, in one line.</summary>
+    /// <summary>A changed metric in one line.</summary>
     internal static string Moved(MovedFigure moved)
     {
         string[] row = RowOf(moved);
         return $"{row[2]}: baseline {row[3]}, current {row[4]}, change {row[5]}, paired {row[6]}: {row[7]}";
     }
 
-    /// <summary>The command that takes what runs came to for right.</summary>
+    /// <summary>The command that accepts the current results as the baseline.</summary>
     public static string AcceptCommand(Check check) =>
         $"{CommandHint.Program} check {Quote.Argument(check.File)}{check.Options} --accept \"reason\"";
 
-    /// <summary>The command that shows where a change of the program begins; null if the program changed nothing.
+    /// <summary>The command that finds the first difference from an older build; null if the build changed no run.
     /// </summary>
     public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
         : Invariant($"{CommandHint.Program} diff {Quote.Argument(check.File)} ")
             + Invariant($"--scenario {Quote.Argument(run.Scenario)} ")
             + Invariant($"--set {Quote.Argument(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
 
-    /// <summary>What happened to the runs of a set.</summary>
-    /// <param name="check">The check.</param>
-    /// <param name="set">The runs.</param>
+    /// <summary>Describes how the runs of a set changed.</summary>
     /// <param name="hasSafety">Whether to begin with its changes in safety and in the divergence window.</param>
     internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set, bool hasSafety)
     {
@@ -252,14 +248,14 @@ public static class CheckText
             yield return Wrong(word, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
         foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NoLongerWrong)))
             yield return Invariant($"resolved in {Runs(count, "")}: {WrongRun.Text(word)}");
-        // Without a baseline all are new, which need not be said of each set.
+        // Without a baseline every run is new, so do not repeat that for each set.
         if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
             yield return Invariant($"{Runs(added)} new");
         if (changed.Count(run => run.Now is null) is > 0 and { } gone)
             yield return Invariant($"{Runs(gone)} no longer in the file");
     }
 
-    /// <summary>What somebody changed in the file, as far as a plan says it.</summary>
+    /// <summary>Describes an edit of the scenario file by comparing the stored plans.</summary>
     internal static string PlanChange(IReadOnlyList<string> before, IReadOnlyList<string> now)
     {
         before = [.. before.Select(Planning.StoredPlanText.Current)];
@@ -275,7 +271,7 @@ public static class CheckText
             _ => $"the file has {string.Join(", ", came)} instead of {string.Join(", ", gone)}",
         };
 
-        // A line of flags differs in a few of them. Notes on calibration are the profile's prose, not the file's.
+        // Compare flags one by one. Skip calibration notes, which come from the profile and not from the file.
         static IEnumerable<string> Words(IEnumerable<string> plan) => plan
             .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line)
                 && !line.StartsWith(CountedWindow.Mark, StringComparison.Ordinal))
@@ -284,7 +280,7 @@ public static class CheckText
         static bool IsHash(string line) => line.StartsWith(RunLine.WrittenMark, StringComparison.Ordinal);
     }
 
-    /// <summary>What is wrong with some runs.</summary>
+    /// <summary>A failure and the number of runs that have it.</summary>
     internal static string Wrong(string word, int runs) =>
         Invariant($"{WrongRun.Text(word)} in {Runs(runs, "")}");
 

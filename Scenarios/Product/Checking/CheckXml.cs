@@ -5,11 +5,10 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>A check as JUnit XML, which GitHub's actions, GitLab and Jenkins show as tests: one per parameter set.
+/// <summary>Writes a check as JUnit XML for GitHub Actions, GitLab and Jenkins: one test case per parameter set.
 /// </summary>
 public static class CheckXml
 {
-    /// <summary>Writes it.</summary>
     public static void Write(Stream stream, Check check)
     {
         string file = Path.GetFileName(check.File);
@@ -39,14 +38,14 @@ public static class CheckXml
     private static XElement Suite(string name, XElement[] cases) =>
         new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
 
-    /// <remarks>GitLab shows the text of a failure and not its message, so that the text says all.</remarks>
+    /// <remarks>GitLab shows a failure's text but not its message attribute, so the text has every line.</remarks>
     private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
         "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
         new XAttribute("time", 0),
         lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
             Clean(string.Join('\n', lines))));
 
-    /// <summary>The case of a set, with its findings as its output.</summary>
+    /// <summary>The test case of a set, with the set's findings as output.</summary>
     private static XElement SetCase(Check check, CheckedSet set)
     {
         XElement test = Case(set.Scenario, set.Set, "failure", set.Lines);
@@ -60,7 +59,8 @@ public static class CheckXml
                 == (set.Scenario, set.Set);
     }
 
-    /// <summary>A case that always passes, with the findings and the pool of a set as its output.</summary>
+    /// <summary>A test case that always passes. Its output has the findings and pooled rates of a set's new seeds.
+    /// </summary>
     private static XElement NewSeedCase(Check check, string scenario, string set)
     {
         XElement test = Case(scenario, $"{set}, new seeds", "failure", []);
@@ -68,7 +68,7 @@ public static class CheckXml
         return test;
     }
 
-    /// <remarks>Some readers take a missing time for an error. Records say nothing of how long a run took.</remarks>
+    /// <remarks>Some JUnit parsers require a time. It is 0, because records store no wall-clock duration.</remarks>
     private static XAttribute[] Counts(XElement[] within) =>
     [
         new("tests", within.Sum(one => one.DescendantsAndSelf("testcase").Count())),
@@ -76,7 +76,7 @@ public static class CheckXml
         new("errors", within.Sum(one => one.Descendants("error").Count())), new("time", 0),
     ];
 
-    /// <summary>A text without letters that XML cannot have, such as a file may be called by.</summary>
+    /// <summary>Replaces characters that XML forbids, which file names may contain, with spaces.</summary>
     private static string Clean(string text) =>
         string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : ' '));
 }

@@ -8,11 +8,11 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>What the window metrics of a run refer to. A baseline stores it as a line of the run's plan, which
-/// earlier releases read as any other.</summary>
+/// <summary>The period and node counts behind a run's window metrics. A baseline stores them as an ordinary plan line,
+/// so that earlier releases can still read it.</summary>
 /// <param name="Period">The divergence window, in real time.</param>
-/// <param name="Executors">The execution nodes of the network.</param>
-/// <param name="Verifiers">Its verification nodes.</param>
+/// <param name="Executors">The number of execution nodes.</param>
+/// <param name="Verifiers">The number of verification nodes.</param>
 internal sealed record CountedWindow(string Period, int Executors, int Verifiers)
 {
     public const string Mark = "counted in: ";
@@ -23,7 +23,6 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
         FormattableString.Invariant($"{Mark}{Period}; execution {Executors}, verification {Verifiers}");
 
     /// <param name="window">The window in simulated time.</param>
-    /// <param name="scenario">Its scenario.</param>
     public static CountedWindow Of(DivergenceWindow window, Scenario scenario)
     {
         return new CountedWindow(WindowFormat.Format(new Window(Real(window.From), Real(window.Until)))
@@ -34,7 +33,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
         SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
     }
 
-    /// <summary>A record with its window metrics; the same record without a window.</summary>
+    /// <summary>Adds the window metrics to a record, if there is a window.</summary>
     public static RunRecord Measured(PlannedRun run, RunRecord record, DivergenceWindow? window) =>
         window is null || record.Measurement[WindowMetrics.Halted.Name] is not null ? record : record with
         {

@@ -11,7 +11,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>One night in the history of a scenario file, as it is stored.</summary>
+/// <summary>The stored history of a scenario file for one date.</summary>
 public sealed record HistoryEntry(
     [property: Description($"`{HistoryEntry.Current}`.")] string Format,
     [property: Description("The date of the check.")] DateOnly Night,
@@ -21,13 +21,13 @@ public sealed record HistoryEntry(
     internal const string Family = "flowsim-history/";
     internal const string Current = Family + "1";
 
-    /// <summary>Keys of a scenario that change neither a run with a new seed nor its events.</summary>
+    /// <summary>Scenario keys that affect neither a run with a new seed nor its events.</summary>
     private static readonly HashSet<string> Neutral =
         new(["question", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);
 
     private static readonly DurationHistogram Unused = new();
 
-    /// <summary>The metrics that the history follows: the primary ones and those with an expectation.</summary>
+    /// <summary>The metrics that the history tracks: the primary ones and those with an expectation.</summary>
     internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run) =>
     [
         .. run.Scenario.Criteria.Decides.Concat(run.Scenario.Map is { } map ? [map.Text.Outcome.Metric.Name] : [])
@@ -37,20 +37,20 @@ public sealed record HistoryEntry(
             .Distinct(StringComparer.Ordinal).Select(MetricCatalogue.Named),
     ];
 
-    /// <summary>Those of them that have a value, as text.</summary>
+    /// <summary>The tracked metrics that have a finite value, formatted as text.</summary>
     internal static IReadOnlyDictionary<string, string> ValuesOf(
         PlannedRun run, Func<MetricDefinition, Bounded?> find) => MetricsOf(run)
         .Select(metric => (metric.Name, Value: find(metric)))
         .Where(one => one.Value is { } known && double.IsFinite(known.Value))
         .ToDictionary(one => one.Name, one => FigureWord.Of(one.Value), StringComparer.Ordinal);
 
-    /// <summary>The median or mean of some runs, as other reports have it; null without runs.</summary>
+    /// <summary>The median or mean over runs, computed as in other reports; null without runs.</summary>
     internal static Bounded? Centre(MetricDefinition metric, IEnumerable<Bounded> runs) =>
         SetFigure.Of(new SetOfRuns("", [.. runs.Select(value => new Measurement(default,
             [new MetricValue(metric.Name, value.Value, value.Bound)], Unused, new ViewSeries(1, [])))]), metric)
             .Estimate is { } centre ? new Bounded(centre.Value, centre.Bound) : null;
 
-    /// <summary>A scenario on one night.</summary>
+    /// <summary>The check of one scenario on one date.</summary>
     public sealed record Checked(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("A hash of its inputs and expectations, as they were first written.")] string Inputs,
@@ -66,10 +66,9 @@ public sealed record HistoryEntry(
 
         internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0 || set.Unfinished is [_, ..]);
 
-        /// <param name="file">The scenario file.</param>
         /// <param name="planned">The runs of one scenario with the file's seeds.</param>
         /// <param name="results">Their results, and those of other scenarios.</param>
-        /// <param name="check">Has the runs with new seeds, of all scenarios.</param>
+        /// <param name="check">Supplies the runs with new seeds of all scenarios.</param>
         internal static Checked Of(ScenarioFile file, IReadOnlyList<PlannedRun> planned,
             IReadOnlyList<RunLine> results, Check check)
         {
@@ -95,14 +94,13 @@ public sealed record HistoryEntry(
             };
         }
 
-        /// <summary>This check with the <see cref="Inputs"/> of the last one, if only the order of keys differs.
-        /// </summary>
+        /// <summary>Keeps the previous check's <see cref="Inputs"/> if only the order of keys changed.</summary>
         internal Checked After(Checked? last) =>
             last?.SortedInputs?.Equals(SortedInputs, StringComparison.Ordinal) is true
                 ? this with { Inputs = last.Inputs }
                 : this;
 
-        /// <summary>What differs from another check of the scenario; null if their runs can be pooled.</summary>
+        /// <summary>What changed between two checks of the scenario; null if their runs can be pooled.</summary>
         internal string? ChangeFrom(Checked other)
         {
             bool hasInputs = Inputs.Equals(other.Inputs, StringComparison.Ordinal);
@@ -110,7 +108,7 @@ public sealed record HistoryEntry(
                 : hasInputs ? "simulator" : "scenario and simulator";
         }
 
-        /// <summary>This check in place of an earlier one of the same date, whose new seeds stay if they can.</summary>
+        /// <summary>Replaces an earlier check of the same date, keeping its new seeds if they can be pooled.</summary>
         internal Checked Over(Checked? earlier) => earlier is null ? this
             : ChangeFrom(earlier) is { } change ? this with { Replaces = change }
             : this with
@@ -121,8 +119,9 @@ public sealed record HistoryEntry(
 
         internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
 
-        /// <remarks>The text covers what a single seed does not show, such as the rate of random outages. Each set's
-        /// run with seed 1, whether the file lists it or not, covers the built-in profiles and the planning.</remarks>
+        /// <remarks>The YAML text covers inputs that a single seed does not reveal, such as the rate of random outages.
+        /// Each set's planned run with seed 1, listed in the file or not, covers the built-in profiles and the planner.
+        /// </remarks>
         private static string InputsOf(ScenarioFile file, YamlMapping written, string[] planning)
         {
             string text = BlockText.Of(written with
@@ -138,7 +137,7 @@ public sealed record HistoryEntry(
             });
         }
 
-        /// <remarks>The order of a sweep's factors has a meaning: it names the sets.</remarks>
+        /// <remarks>A sweep's factors stay unsorted, because their order determines the set names.</remarks>
         private static YamlNode Sorted(YamlNode node) => node switch
         {
             YamlList list => list with { Items = [.. list.Items.Select(Sorted)] },
@@ -151,7 +150,7 @@ public sealed record HistoryEntry(
         };
     }
 
-    /// <summary>A parameter set on one night.</summary>
+    /// <summary>The results of one parameter set on one date.</summary>
     public sealed record OfSet(
         [property: Description("The parameter set.")] string Set,
         [property: Description("By primary or expected metric, the median (for failure counts and window metrics, the "
@@ -164,13 +163,13 @@ public sealed record HistoryEntry(
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<ulong>? Unfinished { get; init; }
 
-        /// <summary>This set with the new seeds of an earlier check of the same date too.</summary>
+        /// <summary>Merges in the new seeds of an earlier check of the same date.</summary>
         internal OfSet Over(OfSet earlier) => (this with
         {
             NewSeeds = [.. NewSeeds.UnionBy(earlier.NewSeeds, run => run.Seed).OrderBy(run => run.Seed)],
         }).WithUnfinished([.. Unfinished ?? [], .. earlier.Unfinished ?? []]);
 
-        /// <summary>This set with those of some seeds as unfinished that have no run in it.</summary>
+        /// <summary>Marks the given seeds as unfinished, except those that have a result.</summary>
         internal OfSet WithUnfinished(IEnumerable<ulong> seeds) => this with
         {
             Unfinished = seeds.Except(NewSeeds.Select(run => run.Seed)).Order().ToArray() is [_, ..] left ? left : null,

@@ -6,8 +6,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>The history of a scenario file on disk: a file per night, so that damage costs one night at most.</summary>
-/// <param name="folder">Where the files are.</param>
+/// <summary>The history of a scenario file on disk. Each date has its own file, so a damaged file loses only one date.
+/// </summary>
 internal sealed partial class HistoryFolder(string folder)
 {
     public const string Name = "history";
@@ -26,15 +26,15 @@ internal sealed partial class HistoryFolder(string folder)
 
     private readonly List<string> notes = [];
 
-    /// <summary>A line for each file that was left out or replaced.</summary>
+    /// <summary>A line for each file that was skipped or replaced.</summary>
     public IReadOnlyList<string> Notes => notes;
 
-    /// <summary>Whether <see cref="Add"/> found no night at all.</summary>
+    /// <summary>Whether <see cref="Add"/> found no history files.</summary>
     public bool IsNew { get; private set; }
 
-    /// <summary>Adds scenarios to the entry of a night. A file that cannot be read is never lost.</summary>
+    /// <summary>Adds scenarios to the entry of a date. An unreadable file is never overwritten.</summary>
     /// <returns>All entries, by date.</returns>
-    /// <exception cref="IOException">The entry was not written; what was there stays.</exception>
+    /// <exception cref="IOException">The entry was not written; the previous content remains.</exception>
     public IReadOnlyList<HistoryEntry> Add(DateOnly night, IReadOnlyList<HistoryEntry.Checked> scenarios)
     {
         Directory.CreateDirectory(folder);
@@ -86,7 +86,8 @@ internal sealed partial class HistoryFolder(string folder)
         return [.. all.Values];
     }
 
-    /// <returns>The entry, or the name of its format if that is a later one; neither if the file is damaged.</returns>
+    /// <returns>The entry, or the format's name if that is newer than this build; neither if the file is damaged.
+    /// </returns>
     private static (HistoryEntry? Entry, string? Newer) Read(string path, DateOnly night)
     {
         try
@@ -107,8 +108,8 @@ internal sealed partial class HistoryFolder(string folder)
         }
     }
 
-    /// <remarks>A night has only its own seeds, each once per set, so the seeds of a pool are distinct.</remarks>
-    /// <exception cref="FormatException">A value is no number.</exception>
+    /// <remarks>Each date may have only its own seeds, once per set, so that pooled seeds are distinct.</remarks>
+    /// <exception cref="FormatException">A value is not a number.</exception>
     private static bool IsValid(HistoryEntry entry)
     {
         return Each(entry.Scenarios, one => one.Scenario, scenario => scenario.Order is > 0 and < long.MaxValue - 1
@@ -134,7 +135,7 @@ internal sealed partial class HistoryFolder(string folder)
         return Path.GetFileName(aside);
     }
 
-    /// <summary>Waits until no other check reads or writes the folder. The lock ends with its process.</summary>
+    /// <summary>Waits for exclusive access to the folder. The lock is released if the process exits.</summary>
     private FileStream Lock()
     {
         const int MostTries = 600;

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>The new seeds of a check and their pools in words, for all formats.</summary>
+/// <summary>Describes a check's new seeds and pooled rates, for all output formats.</summary>
 internal static class NewSeedText
 {
     /// <summary>For instance <c>1 halted, 3 missed an expectation</c>; empty without events.</summary>
@@ -14,7 +14,7 @@ internal static class NewSeedText
         where count > 0
         select Invariant($"{count} {kind.Verb}"));
 
-    /// <summary>What the answer says of the new seeds; empty without any.</summary>
+    /// <summary>The verdict's clause on new seeds; empty without any.</summary>
     public static string Clause(Check check) => check.NewRuns.Count == 0
         ? check.Unfinished.Count == 0 ? "" : "; no run with a new seed finished"
         : $"; of {Words.Count(check.NewRuns.Count, "run")} with new seeds, "
@@ -38,12 +38,12 @@ internal static class NewSeedText
             .OrderBy(run => RunEvent.All.TakeWhile(kind => !run.Stored.Has(kind)).Count()),
     ];
 
-    /// <summary>The scenarios that had new seeds on any night.</summary>
+    /// <summary>The scenarios that had new seeds in any check.</summary>
     public static IEnumerable<ScenarioHistory> Pools(Check check) => check.History.Where(one => one.HasPool);
 
     public static string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}";
 
-    /// <summary>The lines for a terminal. Without new seeds it gets only the notes.</summary>
+    /// <summary>The terminal output; only the history notes if there are no new seeds.</summary>
     public static IEnumerable<string> Terminal(Check check)
     {
         if (Heading(check) is { } heading)
@@ -78,7 +78,7 @@ internal static class NewSeedText
             yield return $"- {Quote.Markdown(run.Finding!)}. Replay: {Quote.Markdown(run.Replay, MarkdownPlace.Code)}";
     }
 
-    /// <summary>What is known of the new seeds of one set, for the output of its test case.</summary>
+    /// <summary>The findings and pooled rates of one set, for the output of its JUnit test case.</summary>
     public static IEnumerable<string> OfSet(Check check, string scenario, string set) =>
     [
         .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))

@@ -13,14 +13,13 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>Simulates every set with seeds derived from the date.</summary>
-/// <remarks>These runs have no baseline. The seeds are the date with a number, so that each run can be repeated.
+/// <remarks>These runs have no baseline. A seed is the date followed by a counter, so each run is reproducible.
 /// </remarks>
-/// <param name="file">The file.</param>
-/// <param name="run">What was asked of it.</param>
-/// <param name="tonight">The results of the file's own seeds: a set that always halts there fails nothing here.</param>
-/// <param name="output">Gets progress.</param>
-/// <param name="error">Gets everything that is wrong; synchronized.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <param name="tonight">The results with the file's seeds. A failure that occurs with all of them does not fail the
+/// check here.</param>
+/// <param name="output">Receives progress.</param>
+/// <param name="error">Receives errors; must be synchronized.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
 internal sealed class NewSeeds(
     ScenarioFile file, RunOptions run, Baseline tonight, TextWriter output, TextWriter error, int? columns)
 {
@@ -42,17 +41,15 @@ internal sealed class NewSeeds(
     /// <summary>Runs that lost their worker or had an internal error.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
-    /// <summary>The seeds of a night.</summary>
     public static IReadOnlyList<ulong> Of(DateOnly night, int count) =>
         [.. Enumerable.Range(1, count).Select(number => Number(night) * PerNight + (ulong)number)];
 
-    /// <summary>Whether a seed is one of a night's.</summary>
+    /// <summary>Whether a seed was derived from the given date.</summary>
     public static bool IsOf(DateOnly night, ulong seed) => seed / PerNight == Number(night);
 
-    /// <summary>The least <c>--new-seeds</c> that includes a seed on its night.</summary>
+    /// <summary>The smallest <c>--new-seeds</c> that includes the given seed.</summary>
     public static int CountFor(ulong seed) => (int)(seed % PerNight);
 
-    /// <summary>Simulates the runs.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Try(DateOnly night, int count, CancellationToken cancel)
     {
@@ -66,7 +63,7 @@ internal sealed class NewSeeds(
         PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
         batch.Simulate(chosen, cancel);
         int code = batch.Finish();
-        // Also if the time was up before the last of them: no other night has these seeds.
+        // Collect results even after a timeout: no other date has these seeds.
         RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
         HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))
@@ -105,15 +102,15 @@ internal sealed class NewSeeds(
 
     private static ulong Number(DateOnly night) => (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);
 
-    /// <summary>Whether it happens to a set under every seed of the file. New seeds are there for what happens now and
-    /// then.</summary>
+    /// <summary>Whether the set has this failure with every seed of the file. New seeds look for occasional failures.
+    /// </summary>
     private bool IsKnown(PlannedRun planned, string word) => tonight.Runs
         .Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 })).All(one => one.Is(word));
 }
 
-/// <summary>What can go wrong in a run with a new seed, whether or not it fails the check.</summary>
-/// <param name="Name">Its stored name, which is the code of its finding.</param>
-/// <param name="Verb">What such runs did.</param>
+/// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>
+/// <param name="Name">The stored name, which is also the finding's code.</param>
+/// <param name="Verb">The phrase that follows "3 of 10 runs" in reports.</param>
 internal sealed record RunEvent(string Name, string Verb)
 {
     public static readonly RunEvent Violation = new("violation", "violated an invariant");
@@ -132,15 +129,13 @@ internal sealed record RunEvent(string Name, string Verb)
 }
 
 /// <summary>A run with a new seed.</summary>
-/// <param name="Key">Which run.</param>
-/// <param name="Stored">What the history keeps of it.</param>
+/// <param name="Stored">The run's entry in the history.</param>
 /// <param name="Finding">What went wrong, as a line; null if nothing did.</param>
-/// <param name="Replay">The command that replays it.</param>
+/// <param name="Replay">The command that replays the run.</param>
 internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Finding, string Replay)
 {
-    /// <param name="run">The run.</param>
-    /// <param name="record">Its record, with window metrics if it has an upgrade.</param>
-    /// <param name="replay">The command that replays it.</param>
+    /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
+    /// <param name="replay">The command that replays the run.</param>
     public static NewRun Of(PlannedRun run, RunRecord record, string replay) => Of(run, [.. EventsOf(run, record)],
         HistoryEntry.ValuesOf(run, metric => record.Measurement.Find(metric.Name)), replay);
 
@@ -159,7 +154,7 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         Measurement measured = record.Measurement;
         if (measured.ForkedSince is not null)
         {
-            // Its other values mix two chains.
+            // After a fork, the other metrics mix two chains.
             yield return (RunEvent.Fork, WrongRun.Text(WrongRun.Forked));
             yield break;
         }

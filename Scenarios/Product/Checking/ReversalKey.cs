@@ -4,13 +4,13 @@ using FlowSim.Analysis.Report;
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>How a baseline file stores an accepted reversal of a verdict.</summary>
-/// <remarks>Released baselines hold these lines and are compared as text, so the form is fixed. People read
-/// <see cref="SensitivityText.Turns"/> instead.</remarks>
+/// <remarks>Baselines of earlier releases contain these lines, which are compared as text, so the format is fixed.
+/// Users see <see cref="SensitivityText.Turns"/> instead.</remarks>
 internal static class ReversalKey
 {
     private const int MostNamed = 3;
 
-    /// <summary>The line of an answer that a model variant reverses or may reverse.</summary>
+    /// <summary>The stored line for a verdict that a model variant reverses or may reverse.</summary>
     public static string Of(string scenario, VariedAnswer answer)
     {
         List<string> turns = [];

@@ -7,17 +7,16 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>A count of halts, incorrect seals or diverged nodes that a baseline can hold.</summary>
-/// <param name="Metric">The metric.</param>
 /// <param name="Noun">What is counted.</param>
-/// <param name="Among">The denominator in one run, of which the metric is a share; null if it is a count.</param>
+/// <param name="Among">The denominator in one run if the metric is a fraction; null if it is a count.</param>
 internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<RunLine, int?>? Among)
 {
     /// <summary>1 if finalization or sealing was stalled at the end of a run. It is derived from the censoring of
     /// other metrics, so baselines without window metrics have it too.</summary>
     public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
 
-    /// <summary>The gravest concern first. Each has its window metrics, and metrics of the whole run in order of
-    /// preference.</summary>
+    /// <summary>Halts, incorrect seals and divergence, in order of severity. Each has its window metrics, and whole-run
+    /// metrics in order of preference.</summary>
     public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
     [
         ([new(WindowMetrics.Halted, "halted runs", _ => 1)],
@@ -35,7 +34,7 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
             ]),
     ];
 
-    /// <summary>A run with <see cref="HaltedAtEnd"/>, if its metrics tell.</summary>
+    /// <summary>Adds <see cref="HaltedAtEnd"/> to a run, if it can be derived from the run's metrics.</summary>
     /// <remarks>A count of events is censored only by a finalization halt, and the sealing downtime only by a stall
     /// that has not ended.</remarks>
     public static RunLine WithHalt(RunLine run)
@@ -51,7 +50,7 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         };
     }
 
-    /// <summary>The count in one run; null if it lacks the metric.</summary>
+    /// <summary>The count in one run; null if the run lacks the metric.</summary>
     public SafetyTally? In(RunLine run) => !run.Figures.TryGetValue(Metric.Name, out Bounded value) ? null
         : Among is null ? new SafetyTally((int)value.Value, null)
         : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
@@ -72,14 +71,14 @@ internal readonly record struct SafetyTally(int Count, int? Of)
 /// <summary>A change in halts, incorrect seals or divergence of one set, significant or not.</summary>
 /// <param name="Run">A run of the set.</param>
 /// <param name="Measure">What is counted.</param>
-/// <param name="Before">The total in the baseline, over the seeds that have the metric both there and now.</param>
+/// <param name="Before">The baseline's total over the seeds that have the metric in both checks.</param>
 /// <param name="Now">The current total over the same seeds.</param>
 internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTally Before, SafetyTally Now)
 {
-    /// <summary>Its paired test; null if it is within the margin, or was not tested.</summary>
+    /// <summary>The paired test; null if the change is within the margin or was not tested.</summary>
     public MovedFigure? Test { get; init; }
 
-    /// <summary>Whether its seeds were screened for a rare cause, so that no test is valid.</summary>
+    /// <summary>Whether the seeds were screened for a rare cause, which invalidates the test.</summary>
     public bool IsScreened { get; init; }
 
     public bool IsRise => Now.Rate > Before.Rate;
@@ -117,7 +116,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         ];
     }
 
-    /// <remarks>The whole run counts where the baseline has no window metrics, or where they miss a change.</remarks>
+    /// <remarks>Whole-run metrics are used if the baseline has no window metrics, or if those miss a change.</remarks>
     private static IEnumerable<SafetyChange> In(ComparedRun[] set)
     {
         // Without an upgrade, a halt that the scenario does not allow is reported as a failure of its run.

@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>The nights on which a scenario was checked: its pool of new seeds, and its metrics over time.</summary>
+/// <summary>The past checks of a scenario: pooled runs with new seeds, and metrics over time.</summary>
 internal sealed class ScenarioHistory
 {
     private const int MostNights = 90;
@@ -16,14 +16,14 @@ internal sealed class ScenarioHistory
 
     private readonly PlannedRun[] sets;
 
-    /// <summary>By date.</summary>
+    /// <summary>All checks, sorted by date.</summary>
     private readonly (DateOnly Night, HistoryEntry.Checked Check)[] nights;
 
-    /// <summary>The checks since the last change, by date.</summary>
+    /// <summary>The checks since the scenario or simulator last changed, sorted by date.</summary>
     private readonly (DateOnly Night, HistoryEntry.Checked Check)[] pooled;
 
     /// <param name="planned">The current runs of a scenario.</param>
-    /// <param name="entries">The history by date, with the current check as the last that was added.</param>
+    /// <param name="entries">The history by date; the current check must be the most recently added.</param>
     public ScenarioHistory(IEnumerable<PlannedRun> planned, IReadOnlyList<HistoryEntry> entries)
     {
         sets = [.. planned.DistinctBy(run => run.Set)];
@@ -34,7 +34,7 @@ internal sealed class ScenarioHistory
                where one.Scenario.Equals(Name, StringComparison.Ordinal)
                select (entry.Night, one),
         ];
-        // An old date can be checked again after a change, so dates do not tell what came first.
+        // An old date can be checked again after a change, so sort by Order and not by date.
         (DateOnly Night, HistoryEntry.Checked Check)[] latest = [.. nights.OrderByDescending(one => one.Check.Order)];
         HistoryEntry.Checked now = latest[0].Check;
         pooled = [.. latest.TakeWhile(one => now.ChangeFrom(one.Check) is null).OrderBy(one => one.Night)];
@@ -44,23 +44,23 @@ internal sealed class ScenarioHistory
 
     public string Name => sets[0].Scenario.Name;
 
-    /// <summary>What changed before the pool began; null if it has all nights.</summary>
+    /// <summary>What changed before the pool began; null if the pool covers all checks.</summary>
     public string? Change { get; }
 
     /// <summary>The dates in the pool that have new seeds.</summary>
     public IReadOnlyList<DateOnly> Nights =>
         [.. pooled.Where(one => one.Check.HasNewSeeds).Select(one => one.Night)];
 
-    /// <summary>The rates of each set in the pool. Sets share their seeds, so they are never added up.</summary>
+    /// <summary>The pooled event rates of each set. Sets share their seeds, so their counts are never summed.</summary>
     public IReadOnlyList<PooledRate> Rates { get; }
 
-    /// <summary>Whether it had new seeds on any night.</summary>
+    /// <summary>Whether any check had new seeds.</summary>
     public bool HasPool => Array.Exists(nights, one => one.Check.HasNewSeeds);
 
     /// <summary>Whether a chart would show more than the current runs with the file's seeds.</summary>
     public bool HasCourse => nights.Length > 1 || HasPool;
 
-    /// <summary>Which nights are pooled, and why no more.</summary>
+    /// <summary>States the pooled dates, and the change that started the pool.</summary>
     public string Heading => Nights switch
     {
         [] => $"{Name}: no new seeds since the {Change} changed",
@@ -69,7 +69,7 @@ internal sealed class ScenarioHistory
             + (Change is null ? "" : $"; the {Change} changed, which started a new pool"),
     };
 
-    /// <summary>How to finish the pool's unfinished runs; nothing without any.</summary>
+    /// <summary>Instructions for finishing the pool's unfinished runs, if there are any.</summary>
     public IEnumerable<string> Notes
     {
         get
@@ -122,8 +122,7 @@ internal sealed class ScenarioHistory
             values.TryGetValue(metric.Name, out string? word) ? FigureWord.Parse(word) : null;
     }
 
-    /// <remarks>A run that ended in a violation or a fork cannot tell whether it would have had another event.
-    /// </remarks>
+    /// <remarks>After a violation or a fork, it is unknown whether the run would have had other events.</remarks>
     private IEnumerable<PooledRate> RatesOf(PlannedRun set)
     {
         HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
@@ -143,18 +142,18 @@ internal sealed class ScenarioHistory
 }
 
 /// <summary>How many of a set's pooled runs had an event.</summary>
-/// <remarks>The unit is the run, as the nodes of one run fail together.</remarks>
+/// <remarks>The sampling unit is the run, because node failures within a run are correlated.</remarks>
 internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Runs)
 {
-    /// <summary>Further runs, which did not finish.</summary>
+    /// <summary>Unfinished runs, not counted in <see cref="Runs"/>.</summary>
     public int Unfinished { get; init; }
 
-    /// <summary>Further runs, which ended in a fork or a violation before they could tell.</summary>
+    /// <summary>Runs whose outcome a fork or violation left unknown, not counted in <see cref="Runs"/>.</summary>
     public int Broken { get; init; }
 
     public int Unknown => Unfinished + Broken;
 
-    /// <summary>Its interval holds on all nights at once.</summary>
+    /// <summary>The rate with an anytime-valid confidence interval, which holds across all checks at once.</summary>
     public Estimate Share => Proportion.Anytime(Count, Runs, Unknown);
 
     /// <summary>For instance <c>0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)</c>.</summary>
@@ -174,8 +173,7 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
         }
     }
 
-    /// <summary>Two significant digits, and more near 100%. Bounds are rounded outwards, so that they stay true.
-    /// </summary>
+    /// <summary>Two significant digits, and more near 100%. Bounds are rounded outwards to preserve coverage.</summary>
     private static string Percent(double share, Func<double, double> round)
     {
         double scale = 1;

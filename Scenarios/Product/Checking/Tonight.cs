@@ -13,13 +13,10 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>The runs of a file as they come out tonight.</summary>
-/// <param name="file">The file.</param>
-/// <param name="run">What was asked of it.</param>
-/// <param name="baseline">What was accepted.</param>
-/// <param name="output">Gets progress.</param>
-/// <param name="error">Gets everything that is wrong; synchronized.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The current results of a scenario file, which a check compares with the baseline.</summary>
+/// <param name="output">Receives progress.</param>
+/// <param name="error">Receives errors; must be synchronized.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
 internal sealed class Tonight(
     ScenarioFile file, RunOptions run, Baseline baseline, TextWriter output, TextWriter error, int? columns)
 {
@@ -32,42 +29,41 @@ internal sealed class Tonight(
     private IReadOnlyList<PlannedRun> asked = [];
     private Nights? nights;
 
-    /// <summary>The page of the file; null before the runs are made.</summary>
+    /// <summary>The HTML report; null before <see cref="Make"/>.</summary>
     public PageReport? Page { get; private set; }
 
     /// <summary>Runs that have no result.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
-    /// <summary>The selected runs, without those under conditions and challenges.</summary>
+    /// <summary>The selected runs, excluding those of conditions and model variants.</summary>
     public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
 
-    /// <summary>What the runs came to.</summary>
+    /// <summary>The current results in baseline form.</summary>
     public Baseline AsBaseline => new([], files, [.. turned.Select(one => one.Key)],
         [.. asked.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
         [.. MetricCatalogue.Known.Select(metric => metric.Name)]);
 
-    /// <summary>What is likely not meant in the file, if somebody touched it since it was accepted.</summary>
+    /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
     public IEnumerable<string> Notes => string.Equals(files, baseline.Files, StringComparison.Ordinal) ? [] :
         from scenario in asked.Where(planned => planned.Scenario.World is null).GroupBy(planned => planned.Scenario)
         from note in PlanNotes.Of(scenario)
         select $"{scenario.Key.Name}: note: {note}";
 
-    /// <summary>What may be misread in the file, whether or not it was accepted so.</summary>
+    /// <summary>Notes on commas that may be misread, even if the file was accepted with them.</summary>
     public IEnumerable<string> CommaNotes =>
         from scenario in Chosen.Select(planned => planned.Scenario).Distinct()
         from note in scenario.CommaNotes
         select $"{scenario.Name}: note: {note}";
 
-    /// <summary>Whether this call is about a scenario of the file or of the baseline.</summary>
+    /// <summary>Whether the command line selects a scenario of the file or the baseline.</summary>
     public bool IsMeant(string scenario) => run.Selection.Scenario is not { } only
         || string.Equals(scenario, only, StringComparison.Ordinal)
         || string.Equals(OtherWorlds.Parts(scenario).Scenario, only, StringComparison.Ordinal);
 
-    /// <summary>One of the runs.</summary>
     public PlannedRun Planned(RunKey key) => asked.First(planned => planned.Key == key);
 
-    /// <summary>Makes the runs that are not on record.</summary>
-    /// <returns>One of <see cref="ExitCode"/>; what is wrong with single runs is no part of it.</returns>
+    /// <summary>Simulates the runs that are not cached.</summary>
+    /// <returns>An <see cref="ExitCode"/>, which ignores halts and missed expectations of individual runs.</returns>
     public int Make(CancellationToken cancel)
     {
         RunLine[] broken = [.. baseline.Runs.Where(one => one.Is(WrongRun.Broken))];
@@ -109,13 +105,13 @@ internal sealed class Tonight(
         return code;
     }
 
-    /// <summary>Holds what was made against what was accepted. Runs that were lost are no part of it.</summary>
+    /// <summary>Compares the current results with a baseline. Runs without a result are omitted.</summary>
     public Check Compared(DateOnly night, Baseline accepted)
     {
         Baseline tonight = AsBaseline;
         IReadOnlyList<ComparedRun> runs =
             ComparedRun.Of(accepted, tonight, asked.Select(planned => planned.Key).ToHashSet(), IsMeant);
-        // The same runs of the same file can only turn a verdict if FlowSim judges otherwise than it did.
+        // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
         ILookup<bool, string> turnedNow = turned
             .Where(one => !accepted.Turned.Contains(one.Key, StringComparer.Ordinal)).Select(one => one.Line)
             .ToLookup(line => string.Equals(accepted.Files, tonight.Files, StringComparison.Ordinal)
@@ -143,11 +139,12 @@ internal sealed class Tonight(
         return check;
     }
 
-    /// <summary>Whether a line tells of a scenario, in its own world or in another.</summary>
+    /// <summary>Whether a line is about a scenario or any of its model variants.</summary>
     private static bool IsOf(string line, string scenario) =>
         line.StartsWith($"{scenario.Split('@')[0]}: ", StringComparison.Ordinal);
 
-    /// <summary>Keeps the night for those to come. One of a part of the file would pass for one of the whole.</summary>
+    /// <summary>Saves the results for later checks. Partial results are not saved, since they would look complete.
+    /// </summary>
     public void Keep(DateOnly night)
     {
         if (made.Count == asked.Count && run.Selection.Scenario is null) nights?.Keep(night, AsBaseline);
@@ -166,8 +163,8 @@ internal sealed class Tonight(
         return Build.ShortOf(Convert.ToHexStringLower(hash.GetHashAndReset()));
     }
 
-    /// <remarks>The hash tells an edit of the scenario from a build that plans it differently. Comments and other
-    /// scenarios do not count.</remarks>
+    /// <remarks>The hash distinguishes an edit of the scenario from a build that plans it differently. It ignores
+    /// comments and other scenarios.</remarks>
     private IReadOnlyList<string> PlanOf(PlannedRun planned)
     {
         string name = planned.Scenario.NameInFile;
@@ -199,16 +196,14 @@ internal sealed class Tonight(
     }
 }
 
-/// <summary>What each night's runs came to, as baselines in the results folder: they say since when a run goes as it
-/// does.</summary>
-/// <remarks>A night that went like the one before it leaves no file.</remarks>
-/// <param name="folder">Where they are.</param>
+/// <summary>Snapshots of past checks, stored as baselines in the results folder. They date each run's last change.
+/// </summary>
+/// <remarks>No file is written if the results equal the previous snapshot.</remarks>
 public sealed class Nights(string folder)
 {
     private const string DateFormat = "yyyy-MM-dd";
     private const string Ending = ".baseline";
 
-    /// <summary>Keeps a night.</summary>
     public void Keep(DateOnly night, Baseline tonight)
     {
         using StringWriter text = new();
@@ -221,9 +216,8 @@ public sealed class Nights(string folder)
         NewFile.Replace(PathOf(night), stream => stream.Write(Encoding.UTF8.GetBytes(written)));
     }
 
-    /// <summary>For each run the first night since which it went as tonight.</summary>
-    /// <param name="runs">Tonight's runs.</param>
-    /// <param name="tonight">The night.</param>
+    /// <summary>For each run, the date since which it has had its current digest.</summary>
+    /// <param name="tonight">The date of the current check.</param>
     public IReadOnlyDictionary<RunKey, DateOnly> Since(IEnumerable<RunLine> runs, DateOnly tonight)
     {
         Dictionary<RunKey, RunLine> open = runs.ToDictionary(run => run.Key);
@@ -233,7 +227,7 @@ public sealed class Nights(string folder)
             if (open.Count == 0) break;
             foreach (RunLine then in RunsOf(path))
             {
-                // A night on which the run was not asked for says nothing.
+                // Skip snapshots that lack the run.
                 if (!open.TryGetValue(then.Key, out RunLine? now)) continue;
                 if (string.Equals(then.Digest, now.Digest, StringComparison.Ordinal)) since[then.Key] = night;
                 else open.Remove(then.Key);
@@ -243,8 +237,8 @@ public sealed class Nights(string folder)
         return since;
     }
 
-    /// <summary>What runs came to on a night; nothing if its file is damaged, or of an older format: it only dates what
-    /// is told anyway.</summary>
+    /// <summary>The runs of a snapshot; empty if the file is damaged or in an older format. Snapshots only date changes
+    /// that are reported anyway.</summary>
     public static IReadOnlyList<RunLine> RunsOf(string path)
     {
         try
