@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>What the runbook's recoveries came to in the runs of one arm.</summary>
+/// <summary>The outcome of runbook recoveries in the runs of one arm.</summary>
 /// <param name="Outages">For each run with an outage that needed a recovery, its total length in seconds.</param>
 /// <param name="Downtime">For each run, the seconds without a new seal, planned pauses included.</param>
 /// <param name="RepairedNodes">Execution nodes that were rolled back, over all runs.</param>
@@ -14,7 +14,6 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record ArmRecovery(
     IReadOnlyList<Bounded> Outages, IReadOnlyList<Bounded> Downtime, int RepairedNodes, int Sporks, int CalledOff)
 {
-    /// <summary>The mean of <see cref="Outages"/>; null without any.</summary>
     public Bounded? MeanOutage => Outages.Count == 0 ? null : Mean(Outages);
 
     public Bounded MeanDowntime => Mean(Downtime);

@@ -5,41 +5,38 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>How many of the intervals that studies of one size print hold the truth.</summary>
-/// <param name="Seeds">Seeds of a study.</param>
-/// <param name="Printed">Kinds of interval: metrics of a set, and differences of a set to the baseline.</param>
-/// <param name="Mean">Share that holds the truth, over all kinds.</param>
-/// <param name="Least">The same of the kind that does worst.</param>
-/// <param name="Worst">Which one that is.</param>
+/// <summary>The empirical coverage of the confidence intervals in studies of one size.</summary>
+/// <param name="Seeds">Seeds per study.</param>
+/// <param name="Printed">The number of interval kinds: metrics of a set, and differences from the baseline.</param>
+/// <param name="Mean">The mean coverage over all kinds.</param>
+/// <param name="Least">The lowest coverage of any kind.</param>
+/// <param name="Worst">The kind with the lowest coverage.</param>
 public sealed record Coverage(int Seeds, int Printed, double Mean, double Least, string Worst);
 
-/// <summary>How often studies are wrong, if they are looked at after every seed.</summary>
-/// <param name="Studies">Studies with at least one such claim.</param>
-/// <param name="Example">The claim that is wrong most often; null without any.</param>
+/// <summary>The false verdicts of studies that are evaluated after every seed.</summary>
+/// <param name="Studies">Studies with at least one false verdict.</param>
+/// <param name="Example">The most frequent false verdict; null without any.</param>
 public sealed record FalseClaims(int Studies, string? Example);
 
-/// <summary>How far figures and verdicts hold in one world: small studies are drawn from many runs, and held against
-/// all of them.</summary>
-/// <param name="Scenario">The world.</param>
+/// <summary>Measures interval coverage and false verdicts in one scenario, by comparing subsamples with the full
+/// sample.</summary>
 /// <param name="Runs">Runs of each set.</param>
-/// <param name="Studies">Studies drawn.</param>
-/// <param name="MostSeeds">Seeds of a study when it is looked at last.</param>
-/// <param name="Coverages">Of studies of some sizes.</param>
-/// <param name="FalseDifferences">A set is called better, worse or different, and all runs show less than the margin
-/// to that side; or it is called so in most runs, and less than half of them are.</param>
-/// <param name="FalseEquivalences">A set is called equivalent, and all runs show more than the margin.</param>
+/// <param name="Studies">Subsamples drawn.</param>
+/// <param name="MostSeeds">The final size of each subsample.</param>
+/// <param name="Coverages">The coverage at each of <see cref="Sizes"/>.</param>
+/// <param name="FalseDifferences">Verdicts of better, worse or different where the full sample differs by less than the
+/// margin in that direction; or verdicts on "most runs" that hold in less than half of all runs.</param>
+/// <param name="FalseEquivalences">Verdicts of equivalence where the full sample differs by more than the margin.
+/// </param>
 public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds, IReadOnlyList<Coverage> Coverages,
     FalseClaims FalseDifferences, FalseClaims FalseEquivalences)
 {
-    /// <summary>Sizes of studies whose intervals are looked at.</summary>
+    /// <summary>The subsample sizes at which coverage is measured.</summary>
     public static readonly IReadOnlyList<int> Sizes = [5, 10, 20];
 
-    /// <summary>Draws studies from the runs of a scenario and judges each after every seed.</summary>
-    /// <param name="runs">As many as there are.</param>
-    /// <param name="criteria">What the scenario says.</param>
-    /// <param name="studies">How many to draw.</param>
-    /// <param name="mostSeeds">How long each goes on.</param>
-    /// <param name="cancel">Gives up.</param>
+    /// <summary>Draws subsamples from a scenario's runs and evaluates each after every seed.</summary>
+    /// <param name="runs">The full sample.</param>
+    /// <param name="mostSeeds">The final size of each subsample.</param>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public static Audit Of(IReadOnlyList<Measurement> runs, Criteria criteria, int studies, int mostSeeds,
         CancellationToken cancel = default)
@@ -67,7 +64,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         (string Kind, double Share)[] kinds = [.. found.SelectMany(of => of.Intervals)
             .Where(interval => interval.Seeds == size)
             .GroupBy(interval => interval.Kind, StringComparer.Ordinal)
-            // A kind that is seldom printed says little about its share.
+            // A rarely printed kind has too few samples to estimate its coverage.
             .Where(kind => kind.Count() * 2 > found.Length)
             .Select(kind => (kind.Key, kind.Average(interval => interval.Holds ? 1.0 : 0.0)))];
         if (kinds.Length == 0) return new Coverage(size, 0, double.NaN, double.NaN, "");
@@ -80,7 +77,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         found.SelectMany(of).GroupBy(claim => claim, StringComparer.Ordinal)
             .MaxBy(claims => claims.Count())?.Key);
 
-    /// <summary>What one study printed and claimed.</summary>
+    /// <summary>The intervals and false verdicts of one subsample.</summary>
     private sealed class Findings(IReadOnlyDictionary<string, JudgedMetric> truth)
     {
         private readonly HashSet<string> differences = new(StringComparer.Ordinal);
@@ -120,7 +117,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         private void Hold(Estimate? printed, Estimate? all, int seeds, string kind)
         {
             if (printed is not { HasInterval: true } || all is null) return;
-            // Of runs that ended first the truth may lie anywhere beyond; only what is certain counts as an error.
+            // If the reference value is censored, only a certain miss counts as an error.
             Bounded truth = new(all.Value, all.Bound);
             Intervals.Add((seeds, kind, printed.Low <= truth.High && truth.Low <= printed.High));
         }
@@ -128,7 +125,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         private void Judge(Judged judged, Judged truth, double? margin, string kind)
         {
             if (truth.Sample is not { } all) return;
-            // Two standard errors: what all runs leave open is nobody's mistake.
+            // Allow two standard errors for the full sample's own uncertainty.
             double error = 2 * all.Deviation / Math.Sqrt(all.N);
             Bounded mean = new(all.Mean, all.Bound);
             if (judged.Claim is Claim.Better or Claim.Worse or Claim.Differs)

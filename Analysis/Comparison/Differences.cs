@@ -3,22 +3,20 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A set less the baseline by one metric, pair by pair.</summary>
-/// <remarks>
-/// Under one seed both met the same network, so what is common to a pair cancels (common random numbers); the
-/// differences of pairs are independent of each other.
-/// </remarks>
-/// <param name="Typical">By how much a pair typically differs; null without pairs.</param>
-/// <param name="Sample">What a test needs to know; null without pairs.</param>
-/// <param name="Unpaired">Common seeds that were measured in one of the two only, or in neither.</param>
-/// <param name="Margin">What counts as equal, in the metric's unit; null for nothing.</param>
-/// <param name="Course">Differences and margin in units of the first difference that is not 0. Two metrics or sets with
-/// the same course tell the same, so that both together are one claim.</param>
+/// <summary>The paired differences, set minus baseline, in one metric.</summary>
+/// <remarks>Both runs of a pair share a seed, so common noise cancels (common random numbers). Different pairs are
+/// independent.</remarks>
+/// <param name="Typical">The median or mean difference; null without pairs.</param>
+/// <param name="Sample">The input of the sequential test; null without pairs.</param>
+/// <param name="Unpaired">Common seeds for which one set or both lack the metric.</param>
+/// <param name="Margin">The equivalence margin in the metric's unit; null for none.</param>
+/// <param name="Course">A fingerprint: the differences and the margin, divided by the first non-zero difference.
+/// Comparisons with equal fingerprints count as one hypothesis.</param>
 public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
 {
     /// <summary>p-value of a difference beyond the margin.</summary>
-    /// <remarks>In a window metric the evidence is the average of the usual one and <see cref="Bet"/>, and the
-    /// confidence interval must be beyond the margin too: it allows for rare runs that the sample has missed.</remarks>
+    /// <remarks>For a window metric, the e-value is the mean of the sequential test's and <see cref="Bet"/>. The
+    /// confidence interval must also be beyond the margin, as it allows for rare runs that the sample missed.</remarks>
     public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
         : IsBeyondMargin
             ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(Margin ?? 0, Tested!.Mean))))
@@ -27,30 +25,26 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     /// <summary>Whether the whole confidence interval is beyond the margin.</summary>
     internal bool IsBeyondMargin => Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0);
 
-    /// <summary>What the test is given. If halts cut runs short, the set that is ahead has those values at their worst,
-    /// and the other set has them as observed.</summary>
+    /// <summary>The sample that is tested. With runs censored by halts, the leading set gets worst-case values, and the
+    /// other set its observed ones.</summary>
     internal PairedSample? Tested { get => field ?? Sample; private init; }
 
-    /// <summary>The differences with the censored values of both sets at their worst; null without such values.
-    /// </summary>
+    /// <summary>The differences with worst-case values for both sets' censored runs; null without censoring.</summary>
     internal Differences? AtWorst { get; private init; }
 
-    /// <summary>Whether halts leave both a difference and equivalence open, however many seeds are added. Up to two
-    /// halts among other runs may still turn out to be rare.</summary>
+    /// <summary>Whether censoring by halts prevents any verdict, however many seeds are added. Up to two halts among
+    /// other runs may still turn out to be rare.</summary>
     internal bool IsCensoredForGood => Typical is { Span: var (least, most), Unfinished: var censored, N: var pairs }
         && (censored > 2 || censored == pairs) && least <= Margin && most >= -Margin
         && (least <= -Margin || most >= Margin);
 
-    /// <summary>The distribution-free evidence of a mean beyond the margin.</summary>
+    /// <summary>The distribution-free e-value for a mean beyond the margin.</summary>
     private double Bet { get; init; }
 
     internal bool IsOfWindow { get; private init; }
 
-    /// <param name="set">The set.</param>
-    /// <param name="baseline">The baseline.</param>
-    /// <param name="common">Seeds that both have.</param>
-    /// <param name="metric">The metric.</param>
-    /// <param name="margin">What counts as equal.</param>
+    /// <param name="common">The number of seeds that both sets have.</param>
+    /// <param name="margin">The equivalence margin.</param>
     public static Differences Of(
         SetOfRuns set, SetOfRuns baseline, int common, MetricDefinition metric, double? margin)
     {
@@ -68,7 +62,8 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             : plain with { Typical = TypicalOf(metric, differences) };
     }
 
-    /// <summary>The median, or the mean of counted cases, whose median says nothing.</summary>
+    /// <summary>The median difference; the mean for window metrics and for failure counts, whose median is mostly 0.
+    /// </summary>
     public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
     {
         if (!metric.IsOfWindow)
@@ -84,11 +79,9 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         };
     }
 
-    /// <summary>The same with the interval and the evidence of a window metric.</summary>
-    /// <param name="pairs">The pairs.</param>
+    /// <summary>Adds the confidence interval and the e-value of a window metric.</summary>
     /// <param name="least">The smallest difference that a pair can have.</param>
-    /// <param name="most">The largest.</param>
-    /// <param name="unit">Their unit.</param>
+    /// <param name="most">The largest possible difference.</param>
     private Differences InWindow(IReadOnlyList<Pair> pairs, double least, double most, string unit)
     {
         int censored = pairs.Count(pair => (pair.This.Bound, pair.Other.Bound) is not (Bound.None, Bound.None));
@@ -129,7 +122,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         char[] course = new char[2 * numbers.Length];
         for (int i = 0; i < numbers.Length; i++)
         {
-            // Seven digits are enough to tell two courses apart, and rounding does not.
+            // Seven digits distinguish fingerprints and hide rounding errors.
             uint bits = BitConverter.SingleToUInt32Bits(unit == 0 ? 0 : (float)(numbers[i] / unit));
             (course[2 * i], course[2 * i + 1]) = ((char)(bits >> 16), (char)(bits & 0xffff));
         }

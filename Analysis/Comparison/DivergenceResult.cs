@@ -7,14 +7,13 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>How often nodes diverged in a scenario with an upgrade. Every output format renders this.</summary>
-/// <param name="Scenario">The scenario's name.</param>
 /// <param name="Window">The period that is counted.</param>
 /// <param name="Nodes">The size of the network.</param>
 /// <param name="Arms">What is compared: strategies, cells or parameter sets. At least one.</param>
 public sealed record DivergenceResult(
     string Scenario, DivergenceWindow Window, int Nodes, IReadOnlyList<DivergenceArm> Arms)
 {
-    /// <summary>The role whose rates lead the answer.</summary>
+    /// <summary>The role whose rates are reported first.</summary>
     public Role MainRole { get; init; } = Role.Execution;
 
     /// <summary>Whether the arms differ in their upgrade strategy alone.</summary>
@@ -31,9 +30,6 @@ public sealed record DivergenceResult(
     public TimeCompression? Compression { get; init; }
 
     /// <summary>Evaluates the runs of a scenario.</summary>
-    /// <param name="scenario">Its name.</param>
-    /// <param name="window">The period to count.</param>
-    /// <param name="nodes">The network.</param>
     /// <param name="arms">Each with at least one run that has a <see cref="Measurement.Divergence"/>.</param>
     public static DivergenceResult Of(
         string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
@@ -49,16 +45,16 @@ public sealed record DivergenceResult(
 }
 
 /// <summary>The runs of one strategy, cell or parameter set.</summary>
-/// <param name="Name">What reports call it.</param>
-/// <param name="Runs">Its runs that have a result.</param>
-/// <param name="Planned">How many runs it has in the plan.</param>
-/// <param name="Drawback">What speaks against it whatever its runs show; null for nothing.</param>
+/// <param name="Name">The arm's name in reports.</param>
+/// <param name="Runs">The runs that have a result.</param>
+/// <param name="Planned">The number of planned runs.</param>
+/// <param name="Drawback">A known disadvantage, independent of the runs; null for none.</param>
 public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
 {
-    /// <summary>Its network, if a condition changes the scenario's.</summary>
+    /// <summary>The arm's nodes, if a condition overrides the scenario's.</summary>
     public IReadOnlyList<NodeSpec>? Nodes { get; init; }
 
-    /// <summary>The inputs of its runs. Without them, no zero is said to hold by construction.</summary>
+    /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
     public IReadOnlyList<RunSpec> Plans { get; init; } = [];
 }
 
@@ -67,13 +63,13 @@ public sealed record DivergenceArm
 {
     public required string Name { get; init; }
 
-    /// <summary>Its scenario in commands and CSV files, with the condition if it has one.</summary>
+    /// <summary>The scenario's name in commands and CSV files, including any condition.</summary>
     public required string Scenario { get; init; }
 
-    /// <summary>That condition; null for the base case.</summary>
+    /// <summary>The arm's condition; null for the base case.</summary>
     internal string? Condition => Scenario.Split('@', 2) is [_, var name] ? name : null;
 
-    /// <summary>Its set there.</summary>
+    /// <summary>The set's name in commands and CSV files.</summary>
     public required string Set { get; init; }
 
     /// <summary>Runs that are counted: all with a result, except those whose chain forked.</summary>
@@ -108,25 +104,25 @@ public sealed record DivergenceArm
     [JsonIgnore]
     public Bounded? MeanOutage => Recovery?.MeanOutage;
 
-    /// <summary>Whether verification nodes stop at the height of an HCU, which those of flow-go cannot.</summary>
+    /// <summary>Whether verification nodes stop at the height of an HCU, which flow-go's cannot.</summary>
     internal bool HasStoppingVerifiers { get; init; }
 
     /// <summary>Runs that had entered epoch fallback mode when the window closed.</summary>
     public required Frequency RunsInFallback { get; init; }
 
-    /// <summary>Runs that entered it later.</summary>
+    /// <summary>Runs that entered epoch fallback mode after the window.</summary>
     public required int LateFallbacks { get; init; }
 
     /// <summary>Runs that had sealed an incorrect result when the window closed.</summary>
     public required Frequency RunsWithWrongSeal { get; init; }
 
-    /// <summary>Runs that sealed their first one later.</summary>
+    /// <summary>Runs that sealed their first incorrect result after the window.</summary>
     public required int LateWrongSeals { get; init; }
 
-    /// <summary>For each run whose sealed chain adopted new rules at a height that nobody chose, that height.</summary>
+    /// <summary>For each run whose sealed chain adopted new rules at an unplanned height, that height.</summary>
     internal IReadOnlyList<ulong> UnplannedChanges { get; init; } = [];
 
-    /// <summary>Those runs as a rate.</summary>
+    /// <summary>The share of runs with <see cref="UnplannedChanges"/>.</summary>
     internal Frequency RunsWithUnplannedChange =>
         Frequency.OfRuns(Enumerable.Range(0, Runs).Select(run => run < UnplannedChanges.Count));
 
@@ -151,23 +147,22 @@ public sealed record DivergenceArm
     /// <summary>Planned operator actions that were not carried out, over all runs.</summary>
     public required int SkippedActions { get; init; }
 
-    /// <summary>The runs with such an action.</summary>
     internal IReadOnlyList<RunKey> RunsWithSkippedAction { get; init; } = [];
 
-    /// <summary>What the release cost; null unless an image has costs of its own and the window outlasts its rollout.
-    /// </summary>
+    /// <summary>The release's performance impact; null unless an image has its own processing times and the window
+    /// outlasts its rollout.</summary>
     public RolloutImpact? Impact { get; init; }
 
     /// <summary>Nodes that diverged only before or after the window, over all runs.</summary>
     public int NodesOutsideWindow => OutsideWindow.Count();
 
-    /// <summary>Whether those nodes could change a conclusion: they are the only ones that diverged, or they would
-    /// raise a role's rate by more than the equivalence margin. Where an old image never stops, any window misses some.
-    /// </summary>
+    /// <summary>Whether nodes that diverged outside the window could change a conclusion: no others diverged, or they
+    /// would raise a role's rate by more than the equivalence margin. If an old image never stops, any window misses
+    /// some.</summary>
     internal bool WindowMisleads => OutsideWindow.CountBy(one => one.Case.Role).Any(role =>
         RunsWithDivergence.Events == 0 || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
 
-    /// <summary>A case of each of those nodes.</summary>
+    /// <summary>One case for each node that diverged only outside the window.</summary>
     internal IEnumerable<WindowedCase> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
         .GroupBy(one => (one.Run, one.Case.Node)).Where(node => !node.Any(one => one.DivergedInWindow))
         .Select(node => node.First());
@@ -176,7 +171,7 @@ public sealed record DivergenceArm
     /// </summary>
     internal int StuckNodes => Cases.Where(one => one.Case.IsStuck).DistinctBy(one => (one.Run, one.Case.Node)).Count();
 
-    /// <summary>A role's part; null if the network lacks the role.</summary>
+    /// <summary>A role's rates; null if the network lacks the role.</summary>
     public RoleDivergence? Of(Role role) => Roles.FirstOrDefault(one => one.Role == role);
 
     internal static DivergenceArm Of(
@@ -233,10 +228,8 @@ public sealed record DivergenceArm
     }
 }
 
-/// <summary>So many events in so many cases, nodes or runs.</summary>
-/// <param name="Events">The numerator.</param>
-/// <param name="Total">The denominator.</param>
-/// <param name="Rate">Their ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
+/// <summary>A rate of events among cases, nodes or runs.</summary>
+/// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
 public sealed record Frequency(int Events, int Total, Estimate? Rate)
 {
     /// <summary>Nodes or runs without an event whose run halted. With any, the rate is a lower bound.</summary>
@@ -258,9 +251,8 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
 }
 
 /// <summary>How often the nodes of one role diverged.</summary>
-/// <param name="Role">The role.</param>
 /// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
-/// <param name="Exposed">The same for nodes that used the wrong rules in the window, with or without effect.</param>
+/// <param name="Exposed">Likewise, nodes that used the wrong rules in the window, with or without effect.</param>
 /// <param name="Kinds">The kinds that occurred in the window.</param>
 /// <param name="TimesToDetection">Seconds for each divergence in the window, censored where it went undetected.</param>
 public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
@@ -269,7 +261,7 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
     internal Frequency? Stuck { get; init; }
 
-    /// <summary>Why none of its nodes could diverge; null if the plan does not rule it out.</summary>
+    /// <summary>Why no node of this role could diverge; null if the plan does not rule it out.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>

@@ -3,15 +3,13 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The period of a run in which divergence is counted. It does not depend on the run's duration.</summary>
-/// <param name="From">When it opens.</param>
-/// <param name="Until">When it closes.</param>
 public sealed record DivergenceWindow(SimTime From, SimTime Until)
 {
-    /// <summary>How long a case is followed at least: time to catch up on a few minutes of blocks.</summary>
+    /// <summary>The minimum follow-up of a case: enough to catch up on a few minutes of blocks.</summary>
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 
-    /// <summary>The last block of the period. With it, a divergence counts by its block, whenever the node executes
-    /// that, and the follow-up comes after the window. Without it, a divergence counts by its time.</summary>
+    /// <summary>The window's last block. If set, a divergence counts by its block height, whenever the node executes
+    /// it, and the follow-up comes after the window. Otherwise a divergence counts by its time.</summary>
     public ulong? LastHeight { get; init; }
 
     /// <summary>The latest time at which a counted restart, restore or copy begins.</summary>

@@ -3,19 +3,18 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>All differences that a comparison tests, which share its chance of a false claim.</summary>
-/// <remarks>
-/// It covers every metric in every set, shown or not: what a reader chooses to look at changes no verdict. What tells
-/// the same counts once. Metrics that decide take four fifths of the chance, and pass it on when they are decided.
-/// </remarks>
+/// <summary>The family of hypotheses in a comparison, which share one family-wise error rate.</summary>
+/// <remarks>It covers every metric of every set, displayed or not, so the choice of output changes no verdict.
+/// Duplicate hypotheses count once. Primary metrics get 80 % of the error rate, and pass it on once they are
+/// significant.</remarks>
 public sealed class Family
 {
     private const double ShareOfDecisive = 0.8;
 
     private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = new(StringComparer.Ordinal);
 
-    /// <param name="differences">By metric, those that decide first, then by set.</param>
-    /// <param name="decisive">How many metrics decide.</param>
+    /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
+    /// <param name="decisive">The number of primary metrics.</param>
     public Family(IReadOnlyList<IReadOnlyList<Differences>> differences, int decisive)
     {
         Differences[] first = Distinct(differences.Take(decisive));
@@ -33,21 +32,22 @@ public sealed class Family
             claims.Add(weighted[i].Of.Course, (weighted[i].Weight, adjusted[i]));
     }
 
-    /// <summary>How many claims there are.</summary>
+    /// <summary>The number of distinct hypotheses.</summary>
     public int Claims => claims.Count;
 
-    /// <summary>Evidence that the claim with the largest share needs.</summary>
+    /// <summary>The e-value that the hypothesis with the largest weight needs for significance.</summary>
     public double LeastEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
 
-    /// <summary>The p-value after Holm's adjustment; not a number if there is nothing to test.</summary>
+    /// <summary>The Holm-adjusted p-value; NaN if there is nothing to test.</summary>
     public double AdjustedP(Differences differences) =>
         IsTested(differences) ? claims[differences.Course].AdjustedP : double.NaN;
 
-    /// <summary>Evidence that a difference needs while no other is shown.</summary>
+    /// <summary>The e-value that a difference needs while no other is significant.</summary>
     public double EvidenceFor(Differences differences) =>
         IsTested(differences) ? EvidenceFor(claims[differences.Course].Weight) : double.PositiveInfinity;
 
-    /// <summary>The claim about measured pairs, and if it is undecided, the seeds that would likely decide.</summary>
+    /// <summary>The verdict on paired differences and, if it is undecided, the seeds that would likely decide it.
+    /// </summary>
     public (Claim Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
     {
         (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
@@ -60,14 +60,14 @@ public sealed class Family
             : BoundedMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs)));
     }
 
-    /// <summary>Which set is ahead if the values that halts cut short are at their worst in both.</summary>
+    /// <summary>Which set leads if both sets' censored runs get worst-case values.</summary>
     internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
         ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value), worst.P * FiniteEvidenceFor(pairs) <= 1)
         : default;
 
     private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
 
-    /// <summary>The few window metrics are the price of an upgrade, so they outweigh the many metrics of its runs.
+    /// <summary>The few window metrics measure an upgrade's impact, so they outweigh the many per-run metrics.
     /// </summary>
     private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
 
@@ -83,8 +83,8 @@ public sealed class Family
 }
 
 /// <summary>How a set compares with another in a window metric, with all censored values at their worst.</summary>
-/// <param name="Sign">1 if the whole confidence interval favours it beyond the margin, -1 if it favours the other set,
-/// and otherwise 0.</param>
+/// <param name="Sign">1 if the whole confidence interval favours the set beyond the margin, -1 if it favours the other
+/// set, otherwise 0.</param>
 /// <param name="IsSignificant">Whether the sequential test confirms that, at the pair's share of the error rate.
 /// </param>
 internal readonly record struct WorstCaseLead(int Sign, bool IsSignificant);

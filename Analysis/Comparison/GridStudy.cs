@@ -5,18 +5,16 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A row of a grid: what happens, and which starts are counted.</summary>
-/// <param name="Name">Its name.</param>
+/// <summary>A row of a grid: an event, and the process starts that are counted.</summary>
 /// <param name="Class">The class of starts; null for all but first ones.</param>
-/// <param name="Nodes">The nodes that it is about; null for all.</param>
+/// <param name="Nodes">The nodes whose starts count; null for all.</param>
 public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
-/// <summary>Strategies of upgrades against cases, at several sensitivities.</summary>
-/// <param name="Scenario">The scenario.</param>
+/// <summary>A grid of upgrade strategies by cases, at several sensitivities (fractions of chunks affected).</summary>
 /// <param name="Strategies">The columns.</param>
-/// <param name="Cases">The rows; what others lose is held against the first.</param>
-/// <param name="Sensitivities">Falling.</param>
-/// <param name="Role">Whose starts count; null for everybody's.</param>
+/// <param name="Cases">The rows; the first is the reference for losses.</param>
+/// <param name="Sensitivities">In descending order.</param>
+/// <param name="Role">The role whose starts count; null for all.</param>
 /// <param name="Seeds">Runs planned per cell.</param>
 /// <param name="Cells">By strategy, then case, then sensitivity.</param>
 /// <param name="Scoreboard">By criterion, then strategy.</param>
@@ -25,14 +23,13 @@ public sealed record GridStudy(
     IReadOnlyList<double> Sensitivities, Role? Role, int Seeds, IReadOnlyList<GridCell> Cells,
     IReadOnlyList<GridScore> Scoreboard)
 {
-    /// <summary>The sensitivity of a grid whose behaviours keep their own, which differ: no single number.</summary>
+    /// <summary>Marks a grid in which each behaviour keeps its own sensitivity, and these differ.</summary>
     public const double AsWritten = double.NaN;
 
-    /// <summary>A sensitivity in names of cells and titles of tables.</summary>
+    /// <summary>Formats a sensitivity for cell names and table titles.</summary>
     public static string LabelOf(double sensitivity) =>
         double.IsNaN(sensitivity) ? "as-written" : FormattableString.Invariant($"{sensitivity:0.#########}");
 
-    /// <summary>The cell of a strategy and a case at a sensitivity.</summary>
     public GridCell Cell(string strategy, GridCase one, double sensitivity)
     {
         foreach (GridCell cell in Cells)
@@ -46,30 +43,21 @@ public sealed record GridStudy(
 }
 
 /// <summary>A condition that the runs of a case must meet.</summary>
-/// <param name="Case">The name of the case.</param>
-/// <param name="Outcome">The condition.</param>
 public sealed record GridCondition(string Case, Limit Outcome);
 
-/// <summary>What a strategy comes to by one criterion.</summary>
-/// <param name="Criterion">The criterion.</param>
-/// <param name="Conditions">All must hold under a seed.</param>
-/// <param name="Strategy">The strategy.</param>
-/// <param name="Met">Seeds under which it is met.</param>
-/// <param name="Seeds">Seeds under which all its cases are on record.</param>
-/// <param name="Planned">Seeds in all.</param>
+/// <summary>A strategy's result for one scoreboard criterion.</summary>
+/// <param name="Conditions">A seed meets the criterion if all of these hold.</param>
+/// <param name="Met">Seeds that meet the criterion.</param>
+/// <param name="Seeds">Seeds with a result for every case.</param>
+/// <param name="Planned">Planned seeds.</param>
 public sealed record GridScore(
     string Criterion, IReadOnlyList<GridCondition> Conditions, string Strategy, int Met, int Seeds, int Planned)
 {
-    /// <summary>Seeds under which nothing speaks against it only because a case had no start of the kind that it asks
-    /// about.</summary>
+    /// <summary>Seeds that pass only vacuously, because a case had no start of the required class.</summary>
     public int Idle { get; init; }
 
-    /// <summary>Judges a strategy.</summary>
-    /// <param name="criterion">Its name.</param>
-    /// <param name="conditions">What it asks.</param>
-    /// <param name="strategy">The strategy.</param>
-    /// <param name="seeds">The seeds planned.</param>
-    /// <param name="runOf">The run of a case under a seed; null when it is not on record or short of its plan.</param>
+    /// <summary>Scores a strategy.</summary>
+    /// <param name="runOf">The run for a case and seed; null if it is missing or ended early.</param>
     public static GridScore Of(string criterion, IReadOnlyList<GridCondition> conditions, string strategy,
         IReadOnlyList<ulong> seeds, Func<string, ulong, Measurement?> runOf)
     {
@@ -93,7 +81,7 @@ public sealed record GridScore(
         return new GridScore(criterion, conditions, strategy, met, known, seeds.Count) { Idle = idle };
     }
 
-    /// <summary>Met only where every seed is; a strategy that meets it sometimes does not meet it.</summary>
+    /// <summary>"met" requires every seed to meet the criterion.</summary>
     public string Verdict =>
         Seeds < Planned ? "incomplete"
         : Met == Seeds ? "met"
@@ -101,48 +89,45 @@ public sealed record GridScore(
         : Met == 0 ? "not met" : "not always";
 }
 
-/// <summary>What the runs of a strategy and a case came to at a sensitivity.</summary>
-/// <param name="Strategy">The strategy.</param>
-/// <param name="Case">The case.</param>
-/// <param name="Sensitivity">Chance that a chunk comes out otherwise under another behaviour.</param>
-/// <param name="Runs">Runs on record.</param>
-/// <param name="Starts">Starts that count.</param>
-/// <param name="Exposed">Share of them that ran another behaviour than the specified one.</param>
-/// <param name="Manifest">Share that came to a wrong result, counted.</param>
-/// <param name="AfterAnHour">The chance to come to another end within an hour of exposure: see <see cref="InAnHour"/>.
+/// <summary>The results of one strategy and case at one sensitivity.</summary>
+/// <param name="Sensitivity">The probability that a chunk's result differs under another behaviour.</param>
+/// <param name="Runs">Runs with a result.</param>
+/// <param name="Starts">Counted process starts.</param>
+/// <param name="Exposed">The share of starts that ran a behaviour other than the specified one.</param>
+/// <param name="Manifest">The observed share of starts that diverged.</param>
+/// <param name="AfterAnHour">The probability of diverging within an hour of exposure: see <see cref="InAnHour"/>.
 /// </param>
-/// <param name="Undetected">Share of the manifest ones that nothing found.</param>
-/// <param name="Found">Seconds from a run's first manifest one until somebody found it; endless if nobody did.</param>
-/// <param name="Lost">What the network lost, by <see cref="Losses"/>.</param>
+/// <param name="Undetected">The share of diverged starts that went undetected.</param>
+/// <param name="Found">Seconds from a run's first divergence to its detection; infinite if undetected.</param>
+/// <param name="Lost">The values of <see cref="Losses"/>.</param>
 public sealed record GridCell(
     string Strategy, GridCase Case, double Sensitivity, int Runs, int Starts, Estimate? Exposed, Estimate? Manifest,
     Estimate? AfterAnHour, Estimate? Undetected, Estimate? Found, IReadOnlyList<GridLoss> Lost)
 {
     private const double SecondsInAnHour = 3_600;
 
-    /// <summary>What an upgrade costs, in seconds.</summary>
+    /// <summary>The metrics of time lost to an upgrade, in seconds.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Losses =
         [DivergenceMetrics.ExecutionLost, DivergenceMetrics.NormalAfter, DivergenceMetrics.FinalityLost];
 
-    /// <summary>Its runs.</summary>
     public IReadOnlyList<Measurement> Measured { get; init; } = [];
 
-    /// <summary>The runs of the first case of its strategy; null for that case itself.</summary>
+    /// <summary>The runs of the same strategy's first case; null for that case itself.</summary>
     public IReadOnlyList<Measurement>? First { get; init; }
 
-    /// <summary>The runs of its strategy and case at the lowest sensitivity.</summary>
+    /// <summary>The runs of the same strategy and case at the lowest sensitivity.</summary>
     public IReadOnlyList<Measurement> Exposures { get; init; } = [];
 
-    /// <summary>How long its undetected starts were observed; null if there are none.</summary>
+    /// <summary>How long undetected divergences were observed; null without any.</summary>
     internal FollowUp? FollowUp { get; init; }
 
-    /// <summary>What the network lost of one thing; null without runs.</summary>
+    /// <summary>The loss in one metric; null without runs.</summary>
     public GridLoss? LossOf(MetricDefinition metric) => LossOf(metric, Measured, First);
 
-    /// <summary>The share of starts that come to another end, predicted from the chunks that they were exposed on in
-    /// <see cref="Exposures"/>: the mean over starts of 1 − (1 − s)^k.</summary>
-    /// <param name="role">Whose starts count; null for everybody's.</param>
-    /// <param name="theirs">The sensitivity of those runs.</param>
+    /// <summary>The predicted share of diverging starts: the mean over starts of 1 − (1 − s)^k, with sensitivity s and
+    /// the k exposed chunks in <see cref="Exposures"/>.</summary>
+    /// <param name="role">The role whose starts count; null for all.</param>
+    /// <param name="theirs">The sensitivity of <see cref="Exposures"/>.</param>
     public Estimate? GivenExposure(Role? role, double theirs) => ClusteredProportion.OfChances(
     [
         .. Exposures.Select(run => run.Starts.Where(start => Counts(start, Case, role)).ToArray()).Select(starts =>
@@ -150,14 +135,10 @@ public sealed record GridCell(
                 starts.Length)),
     ]);
 
-    /// <summary>Counts the runs of a cell.</summary>
-    /// <param name="strategy">The strategy.</param>
-    /// <param name="one">The case.</param>
-    /// <param name="sensitivity">The sensitivity.</param>
-    /// <param name="role">Whose starts count; null for everybody's.</param>
-    /// <param name="runs">Its runs.</param>
+    /// <summary>Aggregates the runs of a cell.</summary>
+    /// <param name="role">The role whose starts count; null for all.</param>
     /// <param name="baseline">The runs of the first case; null for that case itself.</param>
-    /// <param name="afterAnHour">What an hour of exposure comes to.</param>
+    /// <param name="afterAnHour">The result of <see cref="InAnHour"/>.</param>
     public static GridCell Of(string strategy, GridCase one, double sensitivity, Role? role,
         IReadOnlyList<Measurement> runs, IReadOnlyList<Measurement>? baseline, Estimate? afterAnHour)
     {
@@ -185,16 +166,14 @@ public sealed record GridCell(
         };
     }
 
-    /// <summary>The chance that a start comes to another end within an hour: the mean over starts of 1 − (1 − s)^k,
-    /// where k is the chunks of an hour's blocks if the start was exposed, and else 0.</summary>
-    /// <remarks>How early or late a node is in an example decides how many blocks it is exposed on. An hour is an hour.
-    /// Of use are runs at a sensitivity so low that hardly a node ends over being wrong, which would cut its exposure
-    /// short. A chunk on which two behaviours differ from each other counts twice in k.</remarks>
-    /// <param name="one">The case.</param>
-    /// <param name="role">Whose starts count; null for everybody's.</param>
-    /// <param name="exposures">The runs.</param>
-    /// <param name="theirs">Their sensitivity.</param>
-    /// <param name="sensitivity">The sensitivity that is asked about.</param>
+    /// <summary>The probability that a start diverges within an hour: the mean over starts of 1 − (1 − s)^k, where k is
+    /// the number of chunks in an hour if the start was exposed, otherwise 0.</summary>
+    /// <remarks>A fixed hour removes the dependence on how early or late the scenario upgrades a node. Use runs with a
+    /// sensitivity so low that divergence rarely stops a node, which would shorten its exposure. A chunk on which two
+    /// behaviours differ from each other counts twice in k.</remarks>
+    /// <param name="role">The role whose starts count; null for all.</param>
+    /// <param name="theirs">The sensitivity of <paramref name="exposures"/>.</param>
+    /// <param name="sensitivity">The sensitivity s to predict for.</param>
     public static Estimate? InAnHour(
         GridCase one, Role? role, IReadOnlyList<Measurement> exposures, double theirs, double sensitivity)
     {
@@ -219,7 +198,7 @@ public sealed record GridCell(
         return ClusteredProportion.OfChances(runs);
     }
 
-    /// <summary>How long the first start that came to another end went unnoticed; null if none did.</summary>
+    /// <summary>Seconds until the first divergence was detected; null without a divergence.</summary>
     private static Bounded? FoundAfter(Measurement run, GridCase one, Role? role) =>
         run.Starts.Where(start => Counts(start, one, role) && start.IsManifest)
             .OrderBy(start => start.ManifestAtSeconds).FirstOrDefault() is not { } first ? null
@@ -242,8 +221,7 @@ public sealed record GridCell(
     }
 }
 
-/// <summary>What a network lost of one thing.</summary>
-/// <param name="Metric">Of what.</param>
-/// <param name="Mean">Over runs.</param>
-/// <param name="More">Beyond the first case of the same strategy, paired by seed; null for that case.</param>
+/// <summary>The network's loss in one metric.</summary>
+/// <param name="Mean">The mean over runs.</param>
+/// <param name="More">The excess over the same strategy's first case, paired by seed; null for that case.</param>
 public sealed record GridLoss(MetricDefinition Metric, Estimate? Mean, Estimate? More);

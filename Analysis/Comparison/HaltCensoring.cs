@@ -5,16 +5,16 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Which values of an upgrade run a halt cut short, and how large they could have become.</summary>
-/// <remarks>It is derived from a run's metrics, so it also applies to baseline files, which store plain values.
+/// <summary>Finds the values of an upgrade run that a halt censored, and their worst case.</summary>
+/// <remarks>Censoring is derived from a run's metrics, so it also applies to baseline files, which store plain values.
 /// </remarks>
 internal static class HaltCensoring
 {
     private static readonly Dictionary<string, MetricDefinition> OfWindow = WindowMetrics.All
         .Where(metric => metric != WindowMetrics.Halted).ToDictionary(metric => metric.Name, StringComparer.Ordinal);
 
-    /// <summary>The other metrics with a preferred direction, each with its bound. Counts would have grown, and a
-    /// latency leaves out all that never finished.</summary>
+    /// <summary>The censoring of each non-window metric with a preferred direction. Counts would have grown, and
+    /// latencies omit whatever never finished.</summary>
     private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
         .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);
@@ -23,7 +23,7 @@ internal static class HaltCensoring
     public static bool IsHalted(Measurement run) =>
         run[WindowMetrics.Halted.Name] > 0 && !RecoveryMetrics.HasRecovered(run);
 
-    /// <summary>A run's values, with those that its halt cut short as bounds.</summary>
+    /// <summary>A run's values, with those that a halt censored marked as bounds.</summary>
     public static IEnumerable<MetricValue> ValuesOf(Measurement run)
     {
         if (!IsHalted(run)) return run.Values;
@@ -36,8 +36,8 @@ internal static class HaltCensoring
                 || (metric.Unit is "share" && value.Value >= 1) ? Bound.None : Bound.AtLeast;
     }
 
-    /// <summary>A window metric at its worst: every node is affected, or execution pauses for the whole window.
-    /// A halt that nobody repairs has no longest downtime.</summary>
+    /// <summary>A window metric's worst case: every node is affected, or execution pauses for the whole window. The
+    /// downtime of an unrepaired halt is unbounded.</summary>
     public static double AtWorst(Measurement run, string metric, Bounded value) =>
         value.Bound is Bound.None || !OfWindow.TryGetValue(metric, out MetricDefinition? known) ? value.Value
         : known.Unit is "share" ? 1

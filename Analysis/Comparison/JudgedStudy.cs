@@ -4,9 +4,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>What a scenario says about how its sets are judged.</summary>
-/// <param name="Decides">The metrics that answer its question, named beforehand; none if it names none.</param>
-/// <param name="Margins">Margins that take the place of the usual ones, by metric.</param>
+/// <summary>A scenario's criteria for comparing its parameter sets.</summary>
+/// <param name="Decides">The primary metrics, named in advance; may be empty.</param>
+/// <param name="Margins">Equivalence margins that override the defaults, by metric.</param>
 public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
 {
     public static readonly Criteria Usual = new([], new Dictionary<string, Margin>(StringComparer.Ordinal));
@@ -20,41 +20,38 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     private int? SizeOf(string set) =>
         Committees.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal))?.ConsensusNodes;
 
-    /// <summary>The same, where something has to: the median wait for finality if none is named.</summary>
+    /// <summary>These criteria, with median finality latency as the primary metric if none is named.</summary>
     public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
 
-    /// <summary>How a metric is judged here.</summary>
+    /// <summary>A metric's criterion, with the scenario's margin if it sets one.</summary>
     public Criterion Of(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
         ? metric.Criterion with { Margin = own, Why = "set by the scenario" }
         : metric.Criterion;
 
-    /// <summary>What counts as equal in a metric, in its unit; null for nothing.</summary>
+    /// <summary>A metric's equivalence margin in its unit; null for none.</summary>
     public double? MarginOf(MetricComparison metric) =>
         metric.Sets[0].Estimate is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
 }
 
 /// <summary>The committee size of a parameter set.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="ConsensusNodes">Its number of consensus nodes.</param>
-/// <param name="Settings">A name for what else it overrides; empty for nothing.</param>
+/// <param name="Settings">A label for the set's other overrides; empty for none.</param>
 public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings);
 
-/// <summary>One set against another, mostly the baseline, by one metric.</summary>
-/// <param name="Figure">The set's own figure.</param>
-/// <param name="Difference">By how much a pair of runs typically differs; null without pairs.</param>
-/// <param name="Sample">Differences of compared figures on the seeds both have; null for none.</param>
-/// <param name="Unpaired">Common seeds that were measured in one of the two only, or in neither.</param>
-/// <param name="AdjustedP">p-value of the difference after Holm's adjustment.</param>
-/// <param name="Claim">What follows.</param>
-/// <param name="SeedsNeeded">Seeds in all that would likely decide; null if decided, or too many.</param>
+/// <summary>The verdict on one set versus another, usually the baseline, in one metric.</summary>
+/// <param name="Figure">The set's own estimate.</param>
+/// <param name="Difference">The median or mean paired difference; null without pairs.</param>
+/// <param name="Sample">The paired differences on common seeds; null for none.</param>
+/// <param name="Unpaired">Common seeds for which one set or both lack the metric.</param>
+/// <param name="AdjustedP">The Holm-adjusted p-value.</param>
+/// <param name="SeedsNeeded">Total seeds that would likely give a verdict; null if decided, or too many.</param>
 public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample? Sample, int Unpaired,
     double AdjustedP, Claim Claim, int? SeedsNeeded)
 {
-    /// <summary>The mean difference, where something rare leads it further from the median than what counts as equal;
-    /// otherwise null.</summary>
+    /// <summary>The mean difference, if outliers move it from the median by more than the equivalence margin; otherwise
+    /// null.</summary>
     public Bounded? MeanBeside { get; init; }
 
-    /// <summary>Whether the difference is one in most runs only: what is rare may outweigh it.</summary>
+    /// <summary>Whether the verdict holds only for most runs: rare outcomes may outweigh it.</summary>
     public bool IsOfMost => !IsOfWindow && Judgement.IsOfMost(Claim, Sample?.N ?? 0);
 
     internal bool IsOfWindow { get; init; }
@@ -66,44 +63,39 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     internal WorstCaseLead AtWorst { get; init; }
 }
 
-/// <summary>The sets of a scenario in another world.</summary>
-/// <param name="Condition">The condition; calm for none.</param>
-/// <param name="Judged">The sets there.</param>
+/// <summary>The verdicts on a scenario's sets under one condition and model variant.</summary>
+/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 public sealed record JudgedThere(string Condition, JudgedStudy Judged)
 {
-    /// <summary>What holds there in place of what is assumed; empty for nothing.</summary>
+    /// <summary>The model variant; empty for the assumed model.</summary>
     public string Instead { get; init; } = "";
 
-    /// <summary>Sets that break a limit there.</summary>
+    /// <summary>Sets that break a limit in this case.</summary>
     public IReadOnlyList<string> Out { get; init; } = [];
 
-    /// <summary>In how much it differs from the world that is calm and as assumed.</summary>
+    /// <summary>The number of departures from the base case with the assumed model: 0, 1 or 2.</summary>
     public int Changes => (Condition is JudgedThere.Calm ? 0 : 1) + (Instead.Length > 0 ? 1 : 0);
 
-    /// <summary>What a sentence calls it, for instance <c>bad-day with jitter=triple</c>.</summary>
+    /// <summary>The name in reports, such as <c>bad-day with jitter=triple</c>.</summary>
     public string Name => Instead.Length == 0 ? Condition
         : Condition is JudgedThere.Calm ? Instead
         : $"{Condition} with {Instead}";
 
-    /// <summary>What the world without a condition is called.</summary>
+    /// <summary>The name of the base case.</summary>
     public const string Calm = "calm";
 }
 
-/// <summary>One metric over all sets.</summary>
-/// <param name="Metric">The metric.</param>
-/// <param name="Criterion">How it judges.</param>
-/// <param name="Margin">What counts as equal, in the metric's unit; null for nothing.</param>
-/// <param name="Baseline">The baseline's figure.</param>
-/// <param name="Against">By set: those after it, each against it. A metric that does not decide has those against the
-/// baseline only.</param>
+/// <summary>The verdicts on all sets in one metric.</summary>
+/// <param name="Margin">The equivalence margin in the metric's unit; null for none.</param>
+/// <param name="Against">Entry i compares each later set with set i. Non-primary metrics have only entry 0, the
+/// baseline's.</param>
 public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, double? Margin, SetFigure Baseline,
     IReadOnlyList<IReadOnlyList<Judged>> Against)
 {
     /// <summary>The other sets against the baseline.</summary>
     public IReadOnlyList<Judged> Others => Against[0];
 
-    /// <summary>1 if a set is shown to be better than another, -1 if it is shown to be worse, and 0 if neither is.
-    /// </summary>
+    /// <summary>1 if a set is significantly better than another, -1 if significantly worse, otherwise 0.</summary>
     internal int Lead(int set, int other) => set == other ? 0
         : set > other ? -Lead(other, set)
         : ClaimOf(set, other) switch
@@ -115,25 +107,24 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
             var claim => throw new InvalidOperationException($"{claim} has no order"),
         };
 
-    /// <summary>The verdict on a later set against an earlier one. A metric that does not decide is tested against the
-    /// baseline only, so its other pairs are undecided.</summary>
+    /// <summary>The verdict on a later set versus an earlier one. Non-primary metrics are tested against the baseline
+    /// only, so their other pairs are undecided.</summary>
     internal Claim ClaimOf(int set, int later) =>
         set < Against.Count ? Against[set][later - set - 1].Claim : Claim.Undecided;
 }
 
-/// <summary>A study whose differences are judged; the first set is the baseline.</summary>
-/// <param name="Study">The figures.</param>
-/// <param name="Metrics">Every metric of the catalogue, those that decide first.</param>
-/// <param name="Decisive">How many of them decide.</param>
-/// <param name="Claims">Differences that are tested.</param>
-/// <param name="FewestSeeds">Fewer seeds cannot show a difference in what decides, or else in anything.</param>
-/// <param name="Broken">In how many runs of each set the chain did not go on.</param>
+/// <summary>A study with verdicts on its differences; the first set is the baseline.</summary>
+/// <param name="Metrics">Every metric of the catalogue, primary metrics first.</param>
+/// <param name="Decisive">The number of primary metrics.</param>
+/// <param name="Claims">The number of tested hypotheses.</param>
+/// <param name="FewestSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
+/// metric.</param>
+/// <param name="Broken">For each set, the runs that forked, halted or stalled.</param>
 public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric> Metrics, int Decisive, int Claims,
     int FewestSeeds, IReadOnlyList<BrokenRuns> Broken)
 {
-    /// <summary>Judges the sets of one scenario.</summary>
-    /// <param name="runs">Its runs, the baseline's first.</param>
-    /// <param name="criteria">What the scenario says.</param>
+    /// <summary>Compares the sets of one scenario.</summary>
+    /// <param name="runs">The scenario's runs, the baseline's first.</param>
     public static JudgedStudy Of(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
         var study = Study.Of(runs);
@@ -158,16 +149,16 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
 
-    /// <summary>Whether its runs have window metrics, so that a halt is a metric like any other.</summary>
+    /// <summary>Whether the runs have window metrics, so that a halt is a metric like any other.</summary>
     internal bool IsOfUpgrade => Runs.Any(run => run.RuledOut is not null);
 
-    /// <summary>Whether answers show a metric that does not decide.</summary>
+    /// <summary>Whether reports show a non-primary metric.</summary>
     internal bool IsShown(MetricDefinition metric) => IsOfUpgrade ? metric.IsOfWindow : metric.IsHeadline;
 
-    /// <summary>The same runs by set.</summary>
+    /// <summary>The runs, grouped by set.</summary>
     internal SetOfRuns[] Groups { get; private init; } = [];
 
-    /// <summary>The committees of its sets; empty unless their sizes differ.</summary>
+    /// <summary>The committee of each set; empty unless their sizes differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees =>
         Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
         [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one, StringComparer.Ordinal)];
@@ -182,7 +173,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     /// <summary>These runs, then those under each condition.</summary>
     public IReadOnlyList<JudgedThere> Worlds => [new JudgedThere(Condition, this), .. Conditions];
 
-    /// <summary>The same with the default primary metric if the scenario names none.</summary>
+    /// <summary>This study, with the default primary metric if the scenario names none.</summary>
     public JudgedStudy WithDefaultMetric() => Decisive > 0 ? this : Of(Runs, Criteria.Deciding) with
     {
         Condition = Condition,
@@ -193,7 +184,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         Assumed = Assumed,
     };
 
-    /// <summary>Some of the sets, judged by themselves with the first as the baseline.</summary>
+    /// <summary>Compares only the given sets, with the first as the baseline.</summary>
     internal JudgedStudy Among(IEnumerable<string> sets) =>
         Of([.. sets.Select(IndexOf).Where(at => at >= 0).SelectMany(at => Groups[at].Runs)], Criteria);
 
@@ -201,7 +192,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal int IndexOf(string set) =>
         Array.FindIndex(Groups, group => group.Name.Equals(set, StringComparison.Ordinal));
 
-    /// <summary>A set's figure; null if it has no runs here.</summary>
+    /// <summary>A set's estimate; null if it has no runs here.</summary>
     internal SetFigure? FigureOf(JudgedMetric metric, string set) =>
         IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
 
@@ -210,17 +201,17 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     /// <summary>The same sets under each condition.</summary>
     public IReadOnlyList<JudgedThere> Conditions { get; init; } = [];
 
-    /// <summary>The sets that keep to the limits; null without limits.</summary>
+    /// <summary>The sets that meet the limits; null without limits.</summary>
     public Shortlist? Shortlist { get; init; }
 
-    /// <summary>What decides in the worlds that challenge the answer.</summary>
+    /// <summary>The primary metrics under the model variants in <c>challenge</c>.</summary>
     public IReadOnlyList<VariedAnswer> Challenged { get; init; } = [];
 
-    /// <summary>What is assumed of the world, by name.</summary>
+    /// <summary>The names of the model assumptions.</summary>
     public IReadOnlyList<string> Assumed { get; init; } = [];
 
-    /// <summary>What more seeds may still decide of that which decides.</summary>
-    /// <remarks>Rare halts do not count while another metric decides too: they would take hundreds of seeds.</remarks>
+    /// <summary>The comparisons in primary metrics that more seeds may still decide.</summary>
+    /// <remarks>Rare halts are ignored if there is another primary metric: they would take hundreds of seeds.</remarks>
     public IReadOnlyList<Judged> Open =>
     [
         .. from metric in Metrics.Take(Decisive)
@@ -233,7 +224,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
            select set,
     ];
 
-    /// <summary>The pairs of the set that is best in the first metric, other than that with the baseline.</summary>
+    /// <summary>The comparisons of the leading set in the first metric with all sets but the baseline.</summary>
     private IEnumerable<Judged> OfLeader(JudgedMetric metric)
     {
         Criterion criterion = Metrics[0].Criterion;
@@ -250,24 +241,26 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     /// <summary>Whether at most two pairs differ, or at most 10% of them.</summary>
     internal static bool IsRare(int differing, int pairs) => differing <= Math.Max(2, pairs / 10);
 
-    /// <summary>Whether no number of seeds would decide, as some runs did not finish or measure it.</summary>
+    /// <summary>Whether more seeds cannot give a verdict, because some runs censored or lack a primary metric.
+    /// </summary>
     public bool IsHopeless => Decisions.Any(set => set.Claim is Claim.Incomplete or Claim.NotMeasured);
 
     private IEnumerable<Judged> Decisions => Metrics.Take(Decisive).SelectMany(metric => metric.Others);
 
-    /// <summary>With how many seeds to go on; null if it is decided, cannot be, or there are enough.</summary>
-    /// <param name="most">How many are enough.</param>
+    /// <summary>The total seeds for the next round; null if nothing more can be decided or the maximum is reached.
+    /// </summary>
+    /// <param name="most">The maximum number of seeds.</param>
     public int? NextSeeds(int most)
     {
         IReadOnlyList<Judged> open = Open;
         if (open.Count == 0 || Study.Seeds >= most) return null;
-        // Early estimates are rough: never more than twice as many at once.
+        // Early estimates are rough, so each round at most doubles the seeds.
         int likely = open.Max(set => set.IsOfMost || set.Claim is Claim.Identical ? SequentialTest.FewestForMean
             : set.SeedsNeeded ?? SeedsNeeded.Most);
         return Math.Clamp(likely, Study.Seeds + 1, Math.Min(most, Math.Max(FewestSeeds, 2 * Study.Seeds)));
     }
 
-    /// <summary>Each of the first sets with all after it.</summary>
+    /// <summary>Pairs each of the first <paramref name="first"/> sets with all later sets.</summary>
     private static Differences[][] Between(SetOfRuns[] sets, MetricComparison metric, Criteria criteria, int first) =>
     [
         .. sets.Take(first).Select((against, i) => sets.Skip(i + 1).Select(set =>
@@ -322,17 +315,14 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 /// <summary>One metric over all sets, the baseline first.</summary>
 public sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetFigure> Sets);
 
-/// <summary>
-/// What the runs of one scenario say about its parameter sets; the first set is the baseline.
-/// </summary>
-/// <param name="Scenario">The scenario.</param>
+/// <summary>The estimates for the parameter sets of one scenario; the first set is the baseline.</summary>
 /// <param name="Sets">Names of the sets in the order given.</param>
 /// <param name="Seeds">Distinct seeds.</param>
 /// <param name="Metrics">Every metric of the catalogue, measured or not.</param>
 public sealed record Study(
     string Scenario, IReadOnlyList<string> Sets, int Seeds, IReadOnlyList<MetricComparison> Metrics)
 {
-    /// <summary>Puts the figures of the sets of one scenario side by side.</summary>
+    /// <summary>Estimates every metric for each set of one scenario.</summary>
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
     public static Study Of(IReadOnlyList<Measurement> runs)
     {

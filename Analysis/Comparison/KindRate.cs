@@ -4,35 +4,32 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>How often cases of one kind diverged.</summary>
-/// <param name="Kind">The kind.</param>
-/// <param name="Diverged">Diverged cases of all counted ones.</param>
+/// <param name="Diverged">Diverged cases among the counted ones.</param>
 /// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
 /// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
 /// block.</param>
 public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
 {
-    /// <summary>Cases whose node is stuck. The rate leaves them out too.</summary>
+    /// <summary>Cases whose node is stuck, which the rate also excludes.</summary>
     internal int Stuck { get; init; }
 
     /// <summary>Why none of the cases could diverge; null if the plan does not rule it out.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
-    /// <summary>The group that it is restricted to; null for all cases of the kind.</summary>
+    /// <summary>The group that this rate is restricted to; null for all cases of the kind.</summary>
     internal CaseGroup? Group { get; init; }
 
     /// <summary>The same cases by image and state. Empty unless they are restarts, restores, copies or joins, and for
     /// records of 0.2.0.</summary>
     internal IReadOnlyList<KindRate> Groups { get; init; } = [];
 
-    /// <summary>Whether they are old-version cases that only led to upgrades, so that both rates count the same swaps.
+    /// <summary>Whether these are old-version cases that only led to upgrades, so that both rates count the same swaps.
     /// </summary>
     internal bool RepeatsUpgrades { get; init; }
 
     internal bool HasCases => Diverged.Total + Uncounted + Stuck > 0;
 
     /// <summary>The rate of a kind, with its groups.</summary>
-    /// <param name="role">The role.</param>
-    /// <param name="kind">The kind.</param>
     /// <param name="ofRole">All cases of the role, each run's in the order in which they began.</param>
     /// <param name="plans">The inputs of the runs.</param>
     internal static KindRate Of(Role role, CaseKind kind, WindowedCase[] ofRole, IReadOnlyList<RunSpec> plans)
@@ -57,7 +54,7 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
         };
     }
 
-    /// <summary>The rate of any cases.</summary>
+    /// <summary>The pooled rate of the given cases.</summary>
     internal static KindRate Pooled(CaseKind kind, IReadOnlyList<WindowedCase> cases) => new(kind,
         Frequency.Of([.. cases.Where(one => one.IsCounted).GroupBy(one => one.Run)
             .Select(run => (run.Count(one => one.Outcome == CaseOutcome.Diverged), run.Count()))]),

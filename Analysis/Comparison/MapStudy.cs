@@ -3,31 +3,28 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>What the runs of one pair of levels came to.</summary>
+/// <summary>The results of one map cell: a pair of factor levels.</summary>
 /// <param name="X">Level of the first factor.</param>
 /// <param name="Y">Level of the second.</param>
-/// <param name="Runs">Runs that count.</param>
-/// <param name="Met">Those that met the outcome.</param>
-/// <param name="Unmeasured">Those without the metric; they count as not met.</param>
-/// <param name="LeftOut">Runs on record that tell nothing of the cell, and so do not count.</param>
-/// <param name="Probability">Share that met it, with its interval; null without runs.</param>
-/// <param name="Median">Median over the runs that have the metric, of its distance from 0 if the outcome is one: early
-/// and late runs do not cancel.</param>
+/// <param name="Runs">Counted runs.</param>
+/// <param name="Met">Runs that met the outcome.</param>
+/// <param name="Unmeasured">Runs without the metric; they count as not met.</param>
+/// <param name="LeftOut">Runs that are excluded as uninformative about the cell.</param>
+/// <param name="Probability">The share of runs that met the outcome; null without runs.</param>
+/// <param name="Median">The median over runs with the metric. It uses absolute values if the outcome does, so early and
+/// late runs do not cancel.</param>
 public sealed record MapCell(
     string X, string Y, int Runs, int Met, int Unmeasured, int LeftOut, Estimate? Probability, Estimate? Median)
 {
-    /// <summary>Runs that count though finalization or sealing halted.</summary>
+    /// <summary>Counted runs in which finalization or sealing halted.</summary>
     public int Stopped { get; init; }
 
-    /// <summary>Those of them that met the outcome.</summary>
+    /// <summary>Halted runs that met the outcome.</summary>
     public int MetOfStopped { get; init; }
 
-    /// <summary>Counts the runs of a cell.</summary>
-    /// <param name="x">Level of the first factor.</param>
-    /// <param name="y">Level of the second.</param>
-    /// <param name="outcome">The condition.</param>
-    /// <param name="runs">The runs that count.</param>
-    /// <param name="leftOut">How many others there are.</param>
+    /// <summary>Aggregates the runs of a cell.</summary>
+    /// <param name="runs">The counted runs.</param>
+    /// <param name="leftOut">The number of excluded runs.</param>
     public static MapCell Of(string x, string y, Limit outcome, IReadOnlyList<Measurement> runs, int leftOut = 0)
     {
         (int met, int unmeasured) = (0, 0);
@@ -53,13 +50,11 @@ public sealed record MapCell(
     }
 }
 
-/// <summary>Two factors against the probability of an outcome.</summary>
-/// <param name="Scenario">The scenario.</param>
+/// <summary>The probability of an outcome as a function of two factors.</summary>
 /// <param name="XName">The first factor, with its unit.</param>
-/// <param name="YName">The second.</param>
+/// <param name="YName">The second factor, with its unit.</param>
 /// <param name="Xs">Levels of the first.</param>
 /// <param name="Ys">Levels of the second.</param>
-/// <param name="Outcome">The condition.</param>
 /// <param name="Cells">All pairs: by level of the second factor, then of the first.</param>
 public sealed record MapStudy(
     string Scenario, string XName, string YName, IReadOnlyList<string> Xs, IReadOnlyList<string> Ys,

@@ -4,12 +4,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>How long an outage lasts that no run has shown. The intervals of expected downtime allow for one.</summary>
-/// <remarks>The longest outage seen would do for a bound, but one slow diagnosis would then hide every difference.
-/// </remarks>
+/// <summary>The assumed length of an outage that no run has shown. Confidence intervals of expected downtime allow for
+/// one.</summary>
+/// <remarks>The longest observed outage is not used, as one slow diagnosis would then hide every difference.</remarks>
 internal static class OutageLength
 {
-    /// <summary>The mean outage that some runs showed, or else that of their plans, in seconds.</summary>
+    /// <summary>The mean observed outage in seconds or, without any, the planned one.</summary>
     public static double Unseen(IReadOnlyList<Measurement> runs) =>
         Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
 
@@ -18,8 +18,8 @@ internal static class OutageLength
         runs.SelectMany(WeightedDowntime.TermsOf, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)
             .Average(run => run[RecoveryMetrics.OutageTime.Name]);
 
-    /// <summary>The downtime of a run that a sample has missed: such an outage or the longest run, on top of the mean.
-    /// </summary>
+    /// <summary>The assumed downtime of a run that the sample missed: the mean, plus the larger of an unseen outage and
+    /// the longest observed downtime.</summary>
     /// <remarks>Without the mean, an arm with frequent lognormal outages has a coverage of only 90% at 10 seeds.
     /// </remarks>
     /// <param name="downtimes">The sample of one arm.</param>
@@ -27,7 +27,8 @@ internal static class OutageLength
     public static double Ceiling(IReadOnlyList<double> downtimes, double unseen) =>
         downtimes.Append(unseen).Max() + downtimes.DefaultIfEmpty().Average();
 
-    /// <summary>The alert, one diagnosis and one step; without a runbook, by the default times.</summary>
+    /// <summary>The expected seconds for the alert, one diagnosis and one recovery step; defaults apply without a
+    /// runbook.</summary>
     public static double Planned(Runbook? runbook, OperatorSpec operators)
     {
         RecoveryPlan alert = (runbook ?? new Runbook(0)).Alert;

@@ -3,11 +3,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The two periods of a run that show what a release costs. They follow from the plan and the divergence
-/// window, not from the run's duration, and are whole slices of <see cref="PerformanceBin.Width"/>.</summary>
+/// <summary>The periods before and after a rollout that are compared. They follow from the plan and the divergence
+/// window, not from the run's duration, and are aligned to <see cref="PerformanceBin.Width"/>.</summary>
 public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimTime AfterFrom, SimTime AfterUntil)
 {
-    /// <summary>What a default window adds for a slower release to work off the backlog of its restarts.</summary>
+    /// <summary>Extra time in a default window, for a slower release to clear the backlog of its restarts.</summary>
     public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
 
     private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
@@ -28,14 +28,10 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 
 /// <summary>One measure before and after a rollout: medians over runs of each run's mean in the period.</summary>
 /// <param name="Name">One of the names in <see cref="RolloutImpact"/>.</param>
-/// <param name="Before">Before the rollout.</param>
-/// <param name="After">After it.</param>
 /// <param name="Change">After minus before, paired by run.</param>
 public sealed record MeasureImpact(string Name, Estimate Before, Estimate After, Estimate Change);
 
-/// <summary>How a release with its own costs changed finalization time and sealing lag, in the runs of one arm.
-/// </summary>
-/// <param name="Periods">What is compared.</param>
+/// <summary>How a release with its own processing times changed finalization time and sealing lag in one arm.</summary>
 /// <param name="Measures">Empty if no run can be compared. Without a pipeline there is no sealing lag.</param>
 public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureImpact> Measures)
 {
@@ -46,7 +42,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// <summary>Finality takes two block intervals, and cruise control shortens them after an outage.</summary>
     public const string BlockInterval = "block-interval";
 
-    /// <summary>A smaller trend of the lag, in blocks per minute, is noise between two half minutes.</summary>
+    /// <summary>Smaller trends in the sealing lag, in blocks per minute, are treated as noise.</summary>
     private const double LeastTrend = 3;
 
     /// <summary>Runs that are left out because they finalized no block in half of the period after the rollout.
@@ -66,7 +62,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// <summary>Compared runs in which the sealing lag still grew after the rollout.</summary>
     public int GrowingRuns { get; init; }
 
-    /// <summary>Compares the periods; null if the runs have no images with costs of their own.</summary>
+    /// <summary>Compares the periods; null if no image has its own processing times.</summary>
     public static RolloutImpact? Of(IReadOnlyList<Measurement> runs, ImpactPeriods periods)
     {
         Measurement[] all = [.. runs.Where(run => run is { ForkedSince: null, Divergence.Performance: not null })];
@@ -114,7 +110,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             Median.Of([.. runs.Select(run => new Bounded(run.After, run.Bound))], unit)!,
             Median.Of([.. runs.Select(run => new Bounded(run.After - run.Before, run.Bound))], unit)!);
 
-    /// <summary>The median, if it is large and its interval, or else every run, is on one side of zero.</summary>
+    /// <summary>The median trend, if it reaches <see cref="LeastTrend"/> and its interval (without one, the runs'
+    /// range) excludes zero.</summary>
     private static double? TrendOf(double[] runs)
     {
         if (Median.Of(runs, "") is not { } median || Math.Abs(median.Value) < LeastTrend) return null;
@@ -122,7 +119,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         return low > 0 || high < 0 ? median.Value : null;
     }
 
-    /// <summary>The slices of a period, added up.</summary>
+    /// <summary>The sums over a period's bins.</summary>
     /// <param name="Spanned">The timed blocks whose predecessor's time is known.</param>
     /// <param name="Span">The seconds from the predecessor of the first of them until the last.</param>
     private readonly record struct Sums(long Timed, long Microseconds, long Finalized, long Heights, long Spanned,

@@ -10,7 +10,7 @@ public enum HaltKind : byte
     /// <summary>Finalization, after consensus nodes found two conflicting sealable results.</summary>
     ExecutionFork,
 
-    /// <summary>Finalization, for another reason and for good.</summary>
+    /// <summary>Finalization, permanently and for another reason.</summary>
     Finalization,
 
     /// <summary>Finalization, which may resume after a timeout or a restart.</summary>
@@ -31,20 +31,17 @@ public enum HaltKind : byte
 
 /// <summary>A run whose finalization or sealing was stalled at its end, when the window closed, or until operators
 /// repaired it.</summary>
-/// <param name="Seed">The run's seed.</param>
-/// <param name="Kind">What was stalled.</param>
-/// <param name="Since">Since when.</param>
 public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 {
-    /// <summary>A shorter stall costs a case less than half of its follow-up, and is common after a few timeouts.
-    /// </summary>
+    /// <summary>The shortest stall that counts as a halt. Shorter ones cost a case less than half its follow-up, and
+    /// are common after a few timeouts.</summary>
     private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
 
-    /// <summary>Whether the halt was established when the window closed, or left its last block unsealed. Only those
-    /// count in the rate of halts, which so does not depend on the duration.</summary>
+    /// <summary>Whether the halt was established when the window closed, or left its last block unsealed. Only such
+    /// halts count, so the halt rate is independent of the run's duration.</summary>
     public bool IsInWindow { get; private init; }
 
-    /// <summary>Whether it ended the observation of the window. After a recovery the run goes on.</summary>
+    /// <summary>Whether the halt ended the observation of the window. A recovered halt does not.</summary>
     internal bool CutsWindowShort => IsInWindow && Kind is not HaltKind.Recovered;
 
     /// <summary>Messages that nodes dropped because they could not decode the format. It is 0 after an execution fork,
@@ -64,7 +61,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         RunHalt? atEnd = AtEnd(run);
         if (run[RecoveryMetrics.Outages.Name] is > 0 and { } outages)
         {
-            // The record does not say which stalls they were, only how long they lasted together.
+            // The record has only the outages' total length, so pick the stalls closest to their mean.
             double mean = run[RecoveryMetrics.OutageTime.Name]!.Value / outages;
             SimTime began = course.Layers.Single(layer => layer.Name is "sealing").Standstills
                 .OrderBy(stall => Math.Abs(((stall.Until ?? course.End) - stall.From).TotalSeconds - mean))
@@ -83,8 +80,8 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return (atEnd ?? new RunHalt(run.Key.Seed, kind, since)) with { IsInWindow = true };
     }
 
-    /// <summary>Since when finalization or execution is halted at a time, which cuts cases short; null if neither is.
-    /// </summary>
+    /// <summary>The start of a finalization or execution halt that is ongoing at a time, which censors cases; null
+    /// without one.</summary>
     internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
         StalledSince(course, at, "finality", "execution");
 
@@ -112,9 +109,9 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 }
 
 /// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>
-/// <param name="Name">Which: finality, execution or sealing.</param>
-/// <param name="Resumed">The longest stall of each run in which all of them ended; stalls that touch are one.</param>
-/// <param name="Unresolved">Runs that ended during one.</param>
+/// <param name="Name">The layer: finality, execution or sealing.</param>
+/// <param name="Resumed">The longest stall of each run whose stalls all ended; adjacent stalls are merged.</param>
+/// <param name="Unresolved">Runs that ended during a stall.</param>
 public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
 {
     internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
@@ -125,7 +122,7 @@ public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed
             stalled.Count(run => run[^1].Until is null));
     }
 
-    /// <summary>The stalls of one run that reach into a window.</summary>
+    /// <summary>The stalls of one run that overlap a window.</summary>
     internal static Outage[] In(LayerCourse run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
         .Where(stall => stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From))];
 }

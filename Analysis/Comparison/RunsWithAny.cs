@@ -4,13 +4,13 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>In how many runs a count of failures is above zero.</summary>
+/// <summary>The number of runs with at least one failure.</summary>
 /// <remarks>
 /// Failures are rare and come in bursts, so a t interval for their mean covers far less than its nominal level. The
 /// Clopper-Pearson interval for this share is valid for any distribution of the counts.
 /// </remarks>
 /// <param name="Affected">Runs with a count above zero.</param>
-/// <param name="Censored">Runs that ended early with a count of zero: they might have had one.</param>
+/// <param name="Censored">Runs that ended early with a count of zero, and might still have failed.</param>
 /// <param name="Runs">Runs that were measured.</param>
 internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs)
 {
@@ -25,8 +25,8 @@ internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs
         counts.Count(count => count.Value != 0), counts.Count(count => count is { Value: 0, High: > 0 }), counts.Count);
 }
 
-/// <summary>For how long diverged starts were observed without being detected: from the first wrong block to the end
-/// of the run. A longer run may detect them.</summary>
+/// <summary>How long diverged starts were observed without being detected: from the first incorrect block to the end of
+/// the run. A longer run may detect them.</summary>
 internal readonly record struct FollowUp(double ShortestSeconds, double LongestSeconds)
 {
     /// <summary>Whether a metric counts starts that were not detected by the end of the run.</summary>

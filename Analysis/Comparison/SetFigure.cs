@@ -4,27 +4,27 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>One metric of one set.</summary>
-/// <param name="Set">The set.</param>
+/// <summary>The summary statistics of one metric over one set's runs.</summary>
 /// <param name="Runs">Runs of the set; more than the estimate's n if some could not be measured.</param>
-/// <param name="Estimate">The median over runs, whose interval holds for any distribution, or the mean number of cases;
-/// null if none was measured.</param>
+/// <param name="Estimate">The median over runs with a distribution-free interval, or the mean for failure counts and
+/// window metrics; null if no run was measured.</param>
 public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
 {
-    /// <summary>The run that is worst by this metric; null if it has no good direction.</summary>
+    /// <summary>The worst run's value; null if the metric has no preferred direction.</summary>
     public Bounded? Worst { get; init; }
 
     /// <summary>The mean over runs; null if none was measured.</summary>
     public Bounded? Mean { get; init; }
 
-    /// <summary>The same where something rare leads it further from the median than what counts as equal; otherwise
-    /// null.</summary>
+    /// <summary>The mean, if outliers move it from the median by more than the equivalence margin; otherwise null.
+    /// </summary>
     public Bounded? MeanBeside { get; init; }
 
-    /// <summary>Runs with at least one case, for a metric that counts cases.</summary>
+    /// <summary>For a failure count, the runs with at least one failure.</summary>
     public int? RunsWithCase { get; init; }
 
-    /// <summary>The same as a share with its interval; null for other metrics, and if no run was measured.</summary>
+    /// <summary><see cref="RunsWithCase"/> as a share with its interval; null for other metrics, or if no run was
+    /// measured.</summary>
     internal RunsWithAny? Any { get; init; }
 
     /// <summary>For a count of undetected starts, how long they were observed; otherwise null.</summary>
@@ -62,11 +62,9 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
         };
     }
 
-    /// <summary>A mean that says something else than the median: it lies outside the median's interval, or half of the
-    /// runs are alike, and the others do not show.</summary>
-    /// <param name="median">The median.</param>
-    /// <param name="runs">What it is the median of.</param>
-    /// <param name="margin">What counts as equal; null for nothing.</param>
+    /// <summary>The mean, if it differs from the median by more than the margin and lies outside the median's interval,
+    /// or ties put the median at an end of that interval.</summary>
+    /// <param name="margin">The equivalence margin; null for none.</param>
     public static Bounded? Beside(Estimate median, PairedSample runs, double? margin) =>
         median.Bound == Bound.None && runs.Bound != Bound.InPart
             && Math.Abs(runs.Mean - median.Value) > Math.Max(margin ?? 0, Estimate.Rounding * Math.Abs(median.Value))
@@ -74,8 +72,8 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             ? new Bounded(runs.Mean, runs.Bound)
             : null;
 
-    /// <summary>A share has the interval of the divergence rates, unless the plan rules it out. If halts cut runs
-    /// short, the upper end is that of their values at their worst.</summary>
+    /// <summary>Estimates a window metric. A share uses the interval of divergence rates, unless it is zero by
+    /// construction. The upper end assumes the worst case for censored runs.</summary>
     private static Estimate? InWindow(SetOfRuns set, MetricDefinition metric)
     {
         IReadOnlyList<Bounded> runs = set.Values(metric.Name);
@@ -97,7 +95,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             : BoundedMean.Of(values, 0, values.Append(ceiling).Max(), metric.Unit);
     }
 
-    /// <summary>The mean number of cases, which are so rare that their median says nothing.</summary>
+    /// <summary>The mean failure count. Failures are so rare that the median is uninformative.</summary>
     /// <remarks>Its interval remains for the released CSV columns. Reports print <see cref="Any"/> instead.</remarks>
     private static Estimate? Cases(IReadOnlyList<Bounded> runs, string unit)
     {
@@ -107,7 +105,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             return share with { Unit = unit, IsRange = true };
         }
 
-        // Only a real interval is kept at 0 or above: an open end says what is not known.
+        // Clamp only a proper interval at 0: an open end signals missing information.
         return Estimate.OfMean(runs, unit) is { HasInterval: true, HasSpread: true, Bound: Bound.None } mean
             ? mean with { Low = Math.Max(0, mean.Low), IsRange = true }
             : Estimate.OfMean(runs, unit);
@@ -136,10 +134,10 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
 }
 
 /// <summary>One metric of two runs under one seed.</summary>
-/// <param name="This">Of the run in question.</param>
-/// <param name="Other">Of the run that it is held against.</param>
-/// <param name="IsSameRun">Whether both have one digest. They are one run then, so that what neither finished is the
-/// same too.</param>
+/// <param name="This">The value of the set under test.</param>
+/// <param name="Other">The value of the reference set.</param>
+/// <param name="IsSameRun">Whether both runs have the same digest, so that even their censored values are equal.
+/// </param>
 public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
 {
     /// <summary>For a window metric, both values at their worst.</summary>
@@ -157,7 +155,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         .SelectMany(HaltCensoring.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number), StringComparer.Ordinal);
 
-    /// <summary>Sorts the runs of one scenario into sets, in order of first appearance.</summary>
+    /// <summary>Groups the runs of one scenario by set, in order of first appearance.</summary>
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
     public static SetOfRuns[] Group(IReadOnlyList<Measurement> runs)
     {
@@ -188,15 +186,15 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         return [.. names.Zip(groups, (name, own) => new SetOfRuns(name, own) { UnseenOutage = outage })];
     }
 
-    /// <summary>The length of an outage that its runs may have missed, from all sets of its scenario.</summary>
+    /// <summary>The assumed length of an outage that these runs missed, estimated from all sets of the scenario.
+    /// </summary>
     internal double? UnseenOutage { get; private init; }
 
-    /// <summary>A metric of every run that was measured by it.</summary>
+    /// <summary>A metric's value in each run that measured it.</summary>
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
-    /// <summary>The largest value that a run can have in a window metric. A time or a count has no useful bound, so
-    /// the largest in these runs stands in for it, or the planned pause, or an unseen outage, and its intervals are
-    /// approximate.</summary>
+    /// <summary>An upper bound for a run's window metric. Times and counts have no useful bound, so the observed
+    /// maximum, the planned pause or an unseen outage substitutes, which makes their intervals approximate.</summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
         : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
@@ -204,7 +202,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         : Values(metric.Name).Select(one => one.Value).Append(
             metric == WindowMetrics.Paused ? Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds : 1).Max();
 
-    /// <summary>A window metric of every run, with the values that a halt cut short at their worst.</summary>
+    /// <summary>A window metric of every run, with worst-case values for censored runs.</summary>
     internal double[] AtWorst(string metric) =>
         [.. measured[metric].Select(one => HaltCensoring.AtWorst(one.Run, metric, one.Value))];
 
@@ -212,7 +210,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     public int CommonSeeds(SetOfRuns other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
 
-    /// <summary>A metric of this set and of another on the seeds where both were measured by it.</summary>
+    /// <summary>Pairs two sets' values by seed, where both measured the metric.</summary>
     public IReadOnlyList<Pair> Pairs(SetOfRuns other, string metric)
     {
         var bySeed = other.measured[metric].ToDictionary(one => one.Run.Key.Seed);
@@ -239,16 +237,14 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         CultureInfo.InvariantCulture, $"Set {key.Set} has two runs under seed {key.Seed}.");
 }
 
-/// <summary>In how many runs of a set the chain did not go on to the end.</summary>
-/// <param name="Forked">Two blocks of one height became final.</param>
-/// <param name="Stopped">It cannot go on by itself.</param>
-/// <param name="StoodStill">A longer run may have gone on.</param>
+/// <summary>The number of a set's runs that ended forked, halted or stalled.</summary>
+/// <param name="Forked">Two blocks of one height were finalized.</param>
+/// <param name="Stopped">Finalization halted and cannot resume by itself.</param>
+/// <param name="StoodStill">Finalization stalled, and might have resumed in a longer run.</param>
 public sealed record BrokenRuns(int Forked, int Stopped, int StoodStill)
 {
-    /// <summary>In how many runs any of it happened.</summary>
     public int All => Forked + Stopped + StoodStill;
 
-    /// <summary>Counts runs.</summary>
     public static BrokenRuns Of(IReadOnlyList<Measurement> runs)
     {
         Halt[] halts = [.. runs.Where(run => run.ForkedSince is null).Select(run => run.Halted).OfType<Halt>()];
@@ -264,22 +260,21 @@ public sealed record BrokenRuns(int Forked, int Stopped, int StoodStill)
         + FormattableString.Invariant($" of {runs} runs");
 }
 
-/// <summary>What a standstill does to verdicts.</summary>
-/// <remarks>
-/// Figures per view or block weigh a view of a minute like one of a second, and a controller that makes up for a
-/// standstill has many short ones. So of two sets the one that stood still for longer is not better by them.
-/// </remarks>
+/// <summary>Corrects verdicts for stalls.</summary>
+/// <remarks>Per-view and per-block metrics weight a one-minute view like a one-second view, and cruise control makes up
+/// for a stall with many short views. So the set that stalled longer is never called better in these metrics.</remarks>
 public static class Standstill
 {
-    /// <summary>The metric that tells who stood still.</summary>
+    /// <summary>The metric that detects stalls.</summary>
     public static MetricDefinition Tells => ArrivalObserver.LongWaits;
 
-    /// <summary>1 if a set stood still for longer than the other, -1 if for less long, 0 if neither matters.</summary>
-    /// <param name="waits">The two by <see cref="Tells"/>.</param>
+    /// <summary>1 if a set stalled longer than the other, -1 if shorter, 0 if within the margin.</summary>
+    /// <param name="waits">The differences in <see cref="Tells"/>.</param>
     public static int Longer(Differences waits) =>
         Math.Abs(waits.Sample?.Mean ?? 0) > waits.Margin ? Math.Sign(waits.Sample!.Mean) : 0;
 
-    /// <summary>A claim by some metric, as far as no standstill makes it false.</summary>
+    /// <summary>Downgrades a verdict to "differs" if it favours the set that stalled longer in a consensus metric.
+    /// </summary>
     public static Claim Reserved(Claim claim, MetricDefinition metric, int longer) =>
         (claim, longer) is (Claim.Better, 1) or (Claim.Worse, -1) && ConsensusObserver.Kind.Metrics.Contains(metric)
             ? Claim.Differs

@@ -4,16 +4,16 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A limit that rules out the sets which do not keep to it.</summary>
-/// <param name="Limit">The limit, on a figure or on a difference.</param>
-/// <param name="Than">The set whose figure is taken off first, seed by seed; null for the figure itself.</param>
-/// <param name="In">Under which conditions it holds; none for all of them and calm.</param>
+/// <summary>A constraint that rules out the sets that break it.</summary>
+/// <param name="Limit">The limit on a value or a difference.</param>
+/// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
+/// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
 public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
 {
-    /// <summary>The conditions whose values its metric already includes by their chances.</summary>
+    /// <summary>The conditions that the metric already includes as probability-weighted terms.</summary>
     public IReadOnlyList<string> NotIn { get; init; } = [];
 
-    /// <summary>Whether it holds under a condition, or under several at once that stand with commas.</summary>
+    /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition, StringComparer.Ordinal)
         && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one, StringComparer.Ordinal)));
 
@@ -29,14 +29,14 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         }
     }
 
-    /// <summary>What a set comes to by this limit.</summary>
-    /// <returns>Null if it keeps to the limit.</returns>
+    /// <summary>Checks a set against this limit.</summary>
+    /// <returns>Null if the set meets the limit.</returns>
     public Breach? Of(string set, RunsThere there)
     {
         if (string.Equals(set, Than, StringComparison.Ordinal)) return null;
         Estimate? figure = EstimateOf(set, there);
         if (figure is null) return new Breach(this, there.Condition, null, IsShown: false);
-        // A few seeds have no interval, and so can rule nothing in or out.
+        // With too few seeds there is no interval, so the limit is neither confirmed nor broken.
         if (!figure.HasInterval) return new Breach(this, there.Condition, figure, IsShown: false);
         return (!(figure.Low < Limit.Min) && !(figure.High > Limit.Max)) || IsUnbrokenZero(set, there) ? null
             : new Breach(this, there.Condition, figure,
@@ -87,7 +87,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
             : FiguresOf(set, there).Count() >= Median.Fewest
                 && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
 
-    /// <summary>What the limit is held against, run by run.</summary>
+    /// <summary>The per-run values that the limit applies to.</summary>
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)
     {
         string metric = Limit.Metric.Name;
@@ -102,13 +102,11 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
 }
 
 /// <summary>A limit that a set breaks, or may break.</summary>
-/// <param name="Limit">The limit.</param>
-/// <param name="Condition">Where.</param>
-/// <param name="Figure">The figure; null if it was not measured.</param>
+/// <param name="Figure">The estimate; null if it was not measured.</param>
 /// <param name="IsShown">Whether the whole interval lies beyond the limit.</param>
 public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, bool IsShown)
 {
-    /// <summary>Whether the mean is beyond the limit if the values that halts cut short are at their worst.</summary>
+    /// <summary>Whether the mean breaks the limit with worst-case values for censored runs.</summary>
     internal bool IsBeyondAtWorst =>
         Figure?.Span is var (least, most) ? most > Limit.Limit.Max || least < Limit.Limit.Min
         : (Figure?.Bound is Bound.AtLeast && Limit.Limit.Max is not null)
@@ -116,11 +114,9 @@ public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, 
 }
 
 /// <summary>Runs that break a limit.</summary>
-/// <param name="Limit">The limit.</param>
-/// <param name="Condition">Where.</param>
-/// <param name="Runs">How many break it.</param>
-/// <param name="Of">How many there are.</param>
-/// <param name="Worst">The worst of them.</param>
+/// <param name="Runs">The number of runs that break the limit.</param>
+/// <param name="Of">The number of measured runs.</param>
+/// <param name="Worst">The value furthest beyond the limit.</param>
 public sealed record RareBreach(SetLimit Limit, string Condition, int Runs, int Of, Bounded Worst)
 {
     /// <summary>For instance <c>|epoch-end-error| ≤ 5 s is broken in 10 of 40 runs, worst 15.6 s</c>.</summary>
@@ -133,28 +129,26 @@ public sealed record RareBreach(SetLimit Limit, string Condition, int Runs, int 
 /// <summary>A set with the limits that it breaks or may break.</summary>
 public sealed record SetStanding(string Set, IReadOnlyList<Breach> Breaches)
 {
-    /// <summary>Where single runs break a limit, those with the most first.</summary>
+    /// <summary>Limits that individual runs break, the most frequent first.</summary>
     public IReadOnlyList<RareBreach> Rare { get; init; } = [];
 
-    /// <summary>Whether it is shown to break one.</summary>
+    /// <summary>Whether the set significantly breaks a limit.</summary>
     public bool IsOut => Breaches.Any(breach => breach.IsShown);
 
-    /// <summary>Whether it is shown to keep to all.</summary>
+    /// <summary>Whether the set is confirmed to meet all limits.</summary>
     public bool IsIn => Breaches.Count == 0;
 }
 
-/// <summary>The sets that keep to all limits, in calm and under every condition.</summary>
-/// <param name="Limits">The limits.</param>
+/// <summary>The sets that meet all limits, in the base case and under every condition.</summary>
 /// <param name="Sets">All sets.</param>
-/// <param name="Metric">The metric that puts them in order.</param>
-/// <param name="Kept">Those within the limits, judged without the others; null if there is none.</param>
+/// <param name="Metric">The metric that ranks the sets.</param>
+/// <param name="Kept">The comparison of only the sets that meet the limits; null for none.</param>
 public sealed partial record Shortlist(
     IReadOnlyList<SetLimit> Limits, IReadOnlyList<SetStanding> Sets, MetricDefinition Metric, JudgedStudy? Kept)
 {
-    /// <summary>Rules out what breaks a limit, and puts the rest in order.</summary>
-    /// <param name="limits">The limits.</param>
-    /// <param name="worlds">The runs in calm, and under each condition.</param>
-    /// <param name="criteria">What decides; its first metric orders the sets.</param>
+    /// <summary>Rules out sets that break a limit, and ranks the rest.</summary>
+    /// <param name="worlds">The runs in the base case and under each condition.</param>
+    /// <param name="criteria">The first primary metric ranks the sets.</param>
     public static Shortlist Of(IReadOnlyList<SetLimit> limits, IReadOnlyList<RunsThere> worlds, Criteria criteria)
     {
         SetStanding[] sets =
@@ -188,19 +182,18 @@ public sealed partial record Shortlist(
 }
 
 /// <summary>A limit on a metric of a run.</summary>
-/// <param name="Metric">The metric.</param>
-/// <param name="Min">Smallest value that meets it, if bounded.</param>
-/// <param name="Max">Largest value that meets it, if bounded.</param>
+/// <param name="Min">The inclusive lower limit, if any.</param>
+/// <param name="Max">The inclusive upper limit, if any.</param>
 public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
 {
-    /// <summary>Whether a run meets it; one that could not be measured does not.</summary>
-    /// <remarks>Of a bound it must hold wherever the truth lies.</remarks>
+    /// <summary>Whether a value meets the limit; an unmeasured one does not.</summary>
+    /// <remarks>A censored value must meet it over its whole possible range.</remarks>
     public bool IsMet(Bounded? value) => value is { } measured && measured.IsWithin(Min, Max);
 
-    /// <summary>Whether it asks how far from 0 the metric is, on either side.</summary>
+    /// <summary>Whether the limit is on the metric's absolute value.</summary>
     public bool IsDistance => Min is { } min && min == -Max;
 
-    /// <summary>What is held against the bounds, for instance <c>|epoch-end-error|</c>.</summary>
+    /// <summary>The limited quantity, such as <c>|epoch-end-error|</c>.</summary>
     public string MeasuredText => IsDistance ? $"|{Metric.Name}|" : Metric.Name;
 
     /// <summary>For instance <c>|epoch-end-error| ≤ 1 s</c>.</summary>

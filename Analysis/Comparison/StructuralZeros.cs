@@ -5,7 +5,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Why no case of some sort can diverge, whatever the seed.</summary>
+/// <summary>Why a divergence rate is zero by construction, whatever the seed.</summary>
 public enum StructuralZero : byte
 {
     /// <summary>No image changes the result of any chunk.</summary>
@@ -45,7 +45,6 @@ internal sealed class StructuralZeros
 
     /// <summary>The reason that holds in all runs; null if there is none.</summary>
     /// <param name="runs">The plans.</param>
-    /// <param name="role">The role.</param>
     /// <param name="kind">The kind of case; null for all cases of the role.</param>
     /// <param name="group">The group; null for all cases of the kind.</param>
     public static StructuralZero? Of(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
@@ -56,7 +55,8 @@ internal sealed class StructuralZeros
 
     private Image Old => upgrade.Images[0];
 
-    /// <summary>Whether one image with new rules follows one without, and the strategy says when they apply.</summary>
+    /// <summary>Whether there are two images, only the second has new rules, and the strategy determines when they
+    /// apply.</summary>
     private bool IsOneStep => upgrade is { Images: [{ Behaviours.Count: 0 }, _], Specified.Count: 0 };
 
     private bool HasBothRules => IsOneStep && upgrade.Images[1].Behaviours.All(entry => upgrade.Strategy switch

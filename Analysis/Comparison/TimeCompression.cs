@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A figure of a divergence result that depends on protocol time, which is never compressed, or that
-/// differed between factors in Library/Studies/time-compression.yaml.</summary>
+/// <summary>A part of a divergence result that depends on protocol time, which is never compressed, or that differed
+/// between factors in Library/Studies/time-compression.yaml.</summary>
 public enum TimedFigure : byte
 {
     /// <summary>The time to detection, and how many divergences went undetected.</summary>
@@ -16,11 +16,12 @@ public enum TimedFigure : byte
     /// <summary>Runs that sealed an incorrect result.</summary>
     IncorrectSeals,
 
-    /// <summary>The rate of restores among verification nodes, which compressed runs blame more often.</summary>
+    /// <summary>The divergence rate of restored verification nodes. Compressed runs attribute more divergences to
+    /// restores.</summary>
     VerifierRestores,
 }
 
-/// <summary>How the runs of a scenario stand for a longer real time.</summary>
+/// <summary>How a scenario's simulated time maps to a longer real time.</summary>
 /// <param name="Factor">Real seconds of operator time per simulated second; more than 1.</param>
 public sealed record TimeCompression(int Factor)
 {
@@ -30,16 +31,16 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether the factor is larger than the study's rule allows, so that any rate may be biased.</summary>
     public bool ExceedsRule { get; init; }
 
-    /// <summary>Figures that are left out, because they say nothing about real time.</summary>
+    /// <summary>Values that are omitted, because they say nothing about real time.</summary>
     public IReadOnlyList<TimedFigure> Withheld => ShortensDowntimes ? [TimedFigure.Stalls] : [];
 
-    /// <summary>Figures that are reported as simulated, and may be biased.</summary>
+    /// <summary>Values that are reported as simulated, and may be biased.</summary>
     public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
 
     /// <summary>The real time that a simulated one stands for.</summary>
     public SimTime RealTime(SimTime simulated) => SimTime.Zero + (simulated - SimTime.Zero).Times(Factor);
 
-    /// <summary>A result of simulated times with every point in time on the real clock.</summary>
+    /// <summary>Converts every point in time in a result from simulated to real time.</summary>
     public DivergenceResult InRealTime(DivergenceResult result) => result with
     {
         Compression = this,
@@ -62,11 +63,11 @@ public sealed record TimeCompression(int Factor)
         ],
     };
 
-    /// <summary>To milliseconds, which restores a real time that was divided by the factor.</summary>
+    /// <summary>Rounds to milliseconds, which restores a real time that was divided by the factor.</summary>
     private static SimTime Rounded(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
         (real.Nanoseconds + SimDuration.NanosecondsPerMillisecond / 2) / SimDuration.NanosecondsPerMillisecond);
 
-    /// <remarks>Detection is the protocol's work, so it keeps its distance from the divergence.</remarks>
+    /// <remarks>Detection runs in uncompressed protocol time, so its delay is not scaled.</remarks>
     private WindowedCase InRealTime(WindowedCase one) => one with
     {
         Simulated = one,

@@ -3,23 +3,20 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>What is asked in every world: by how much a set differs from the baseline, or what a lone set comes to.
-/// </summary>
-/// <param name="Metric">The metric.</param>
-/// <param name="Set">The set.</param>
+/// <summary>The quantity that a sensitivity analysis tracks: a set's difference from the baseline, or a single set's
+/// value.</summary>
 /// <param name="Baseline">The baseline; null if there is one set only.</param>
 public sealed record VariedQuestion(MetricDefinition Metric, string Set, string? Baseline)
 {
-    /// <summary>What the question is about, as a column is headed.</summary>
+    /// <summary>The column heading.</summary>
     public string Text => Baseline is null ? Set : $"{Set} − {Baseline}";
 
-    /// <summary>Whether it asks for a set by a metric.</summary>
     public bool IsOf(MetricDefinition metric, string set) => Metric == metric && IsCalled(Set, set);
 
-    /// <summary>The answer in a world.</summary>
-    /// <param name="judged">The judged runs of that world.</param>
-    /// <param name="assumed">The runs in the world as it is assumed.</param>
-    /// <param name="there">The runs of that world, unless it is the assumed one.</param>
+    /// <summary>Evaluates the quantity under one model variant.</summary>
+    /// <param name="judged">The verdicts under the variant.</param>
+    /// <param name="assumed">The runs under the assumed model.</param>
+    /// <param name="there">The runs under the variant; null for the assumed model.</param>
     public AnswerThere In(JudgedStudy judged, IReadOnlyList<Measurement> assumed, OtherRuns? there)
     {
         JudgedMetric metric = judged.Metrics.First(one => one.Metric == Metric);
@@ -32,8 +29,7 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
         };
     }
 
-    /// <summary>By how much the answer moves, seed by seed: what a network has in common in both worlds cancels.
-    /// </summary>
+    /// <summary>The shift from the assumed model to a variant, paired by seed so that common noise cancels.</summary>
     private Estimate? Moved(IReadOnlyList<Measurement> assumed, IReadOnlyList<Measurement> there)
     {
         Dictionary<ulong, Bounded> before = BySeed(assumed);
@@ -58,36 +54,35 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
     private static bool IsCalled(string name, string wanted) => string.Equals(name, wanted, StringComparison.Ordinal);
 }
 
-/// <summary>An answer in one world.</summary>
-/// <param name="Assumption">What is otherwise there.</param>
-/// <param name="Instead">What it is.</param>
-/// <param name="Figure">The difference of two sets, or the figure of one; null if it was not measured.</param>
+/// <summary>The result under one model variant.</summary>
+/// <param name="Assumption">The assumption that is varied.</param>
+/// <param name="Instead">The alternative to that assumption.</param>
+/// <param name="Figure">The difference between two sets, or a single set's value; null if not measured.</param>
 /// <param name="Claim">The verdict on the difference; null for one set.</param>
-/// <param name="Moved">By how much the figure moves from the assumed world to this one, seed by seed.</param>
+/// <param name="Moved">The shift from the assumed model, paired by seed.</param>
 public sealed record AnswerThere(
     string Assumption, string Instead, Estimate? Figure, Claim? Claim, Estimate? Moved)
 {
-    /// <summary>The mean difference, on which the verdict rests; null for one set, and where runs lack the figure.
+    /// <summary>The mean difference, on which the verdict rests; null for one set, or if runs lack the metric.
     /// </summary>
     public Bounded? Mean { get; init; }
 
-    /// <summary>What the world is called.</summary>
+    /// <summary>The variant's name in reports.</summary>
     public string Name => Instead.Length == 0 ? Assumption
         : Assumption is VariedAnswer.Together ? $"{Assumption}, {Instead}"
         : $"{Assumption}={Instead}";
 
-    /// <summary>Whether the verdict speaks for most runs only.</summary>
+    /// <summary>Whether the verdict holds for most runs only.</summary>
     public bool IsOfMost => Claim is { } claim && Judgement.IsOfMost(claim, Figure?.N ?? 0);
 
-    /// <summary>Whether the answer moves by more than chance would explain. Few seeds have no interval, so that every
-    /// move counts.</summary>
+    /// <summary>Whether the shift's confidence interval excludes 0. With too few seeds for an interval, any shift
+    /// counts.</summary>
     public bool IsMoved => Moved is { Value: not 0 } moved && !(moved.Low <= 0 && moved.High >= 0);
 
-    /// <summary>Whether the verdict here is another one than there. What is undecided contradicts nothing.</summary>
+    /// <summary>Whether both results have verdicts, and these differ.</summary>
     public bool Contradicts(AnswerThere other) =>
         IsDecided && other.IsDecided && (Verdict != other.Verdict || Sign != other.Sign);
 
-    /// <summary>Whether there is a verdict.</summary>
     public bool IsDecided => Claim is not (null or Statistics.Claim.NotMeasured or Statistics.Claim.Incomplete
         or Statistics.Claim.Undecided);
 
@@ -95,11 +90,9 @@ public sealed record AnswerThere(
 
     private int Sign => Claim is Statistics.Claim.Differs ? Math.Sign(Figure!.Value) : 0;
 
-    /// <summary>Whether more seeds or longer runs may well give another verdict than that of the assumed world: so far
-    /// the difference is more than the margin on the other side of zero, typically or in the mean, or runs lack it.
-    /// </summary>
-    /// <param name="assumed">The answer in the assumed world.</param>
-    /// <param name="margin">What counts as equal.</param>
+    /// <summary>Whether more seeds or longer runs may reverse the assumed model's verdict: the typical or mean
+    /// difference points the other way by more than the margin, or runs lack the metric.</summary>
+    /// <param name="margin">The equivalence margin.</param>
     public bool MayContradict(AnswerThere assumed, double margin)
     {
         if (IsDecided || !assumed.IsDecided) return false;
@@ -111,35 +104,33 @@ public sealed record AnswerThere(
     }
 }
 
-/// <summary>An answer in the assumed world and in others.</summary>
-/// <param name="Question">What is asked.</param>
-/// <param name="Margin">What counts as equal, in the metric's unit.</param>
-/// <param name="Assumed">The answer in the world as it is assumed.</param>
-/// <param name="Others">The answers in other worlds.</param>
+/// <summary>A result under the assumed model and under each variant.</summary>
+/// <param name="Margin">The equivalence margin in the metric's unit.</param>
+/// <param name="Others">The results under the variants.</param>
 public sealed record VariedAnswer(
     VariedQuestion Question, double Margin, AnswerThere Assumed, IReadOnlyList<AnswerThere> Others)
 {
-    /// <summary>What worlds are called in which several assumptions are otherwise.</summary>
+    /// <summary>The name of variants that change several assumptions at once.</summary>
     public const string Together = "all together";
 
-    /// <summary>Worlds whose verdict is another one.</summary>
+    /// <summary>Variants that reverse the verdict.</summary>
     public IReadOnlyList<AnswerThere> Turned => [.. Others.Where(Assumed.Contradicts)];
 
-    /// <summary>Worlds without a verdict where it may well be another one.</summary>
+    /// <summary>Undecided variants that may reverse the verdict.</summary>
     public IReadOnlyList<AnswerThere> MayTurn => [.. Others.Where(world => world.MayContradict(Assumed, Margin))];
 
-    /// <summary>Worlds by assumption; the one that moves the answer furthest comes first, all together last.</summary>
+    /// <summary>Variants grouped by assumption, the most influential first and <see cref="Together"/> last.</summary>
     public IReadOnlyList<IGrouping<string, AnswerThere>> ByInfluence =>
     [
         .. Others.GroupBy(other => other.Assumption, StringComparer.Ordinal)
             .OrderBy(worlds => worlds.Key is Together ? 1 : 0).ThenByDescending(Influence),
     ];
 
-    /// <summary>Whether an assumption moves the answer by more than counts as equal.</summary>
+    /// <summary>Whether an assumption shifts the result by more than the equivalence margin.</summary>
     public bool Matters(IEnumerable<AnswerThere> worlds) => Influence(worlds) > Margin;
 
-    /// <summary>What to set otherwise at once for the lowest and the highest answer: of each assumption that world
-    /// which moves it furthest. Left out where one assumption alone does it.</summary>
+    /// <summary>The variants to combine for the lowest and the highest result: for each assumption, the one with the
+    /// largest shift. Combinations of a single variant are omitted.</summary>
     public IReadOnlyList<(string Name, IReadOnlyList<AnswerThere> Worlds)> Extremes =>
     [
         .. from end in ((int, string)[])[(-1, "lowest"), (1, "highest")]
@@ -156,34 +147,33 @@ public sealed record VariedAnswer(
            select (end.Item2, (IReadOnlyList<AnswerThere>)worlds),
     ];
 
-    /// <summary>The least and the largest figure in some worlds and the assumed one, which must have one.</summary>
+    /// <summary>The lowest and highest estimate among some variants and the assumed model, which must have one.
+    /// </summary>
     public (Estimate Low, Estimate High) RangeOf(IEnumerable<AnswerThere> worlds)
     {
         Estimate[] figures = [.. worlds.Append(Assumed).Select(world => world.Figure).OfType<Estimate>()];
         return (figures.MinBy(figure => figure.Value)!, figures.MaxBy(figure => figure.Value)!);
     }
 
-    /// <summary>How far an assumption moves the answer, as far as it is no chance.</summary>
+    /// <summary>An assumption's largest significant shift.</summary>
     private static double Influence(IEnumerable<AnswerThere> worlds) =>
         worlds.Max(world => world.IsMoved ? Math.Abs(world.Moved!.Value) : 0);
 }
 
-/// <summary>Runs of a scenario in a world where something that is assumed is otherwise.</summary>
-/// <param name="Assumption">What is assumed.</param>
-/// <param name="Instead">What it is there.</param>
+/// <summary>A scenario's runs under one model variant.</summary>
+/// <param name="Assumption">The assumption that is varied.</param>
+/// <param name="Instead">The alternative to that assumption.</param>
 /// <param name="Runs">The runs, those of the baseline first.</param>
 public sealed record OtherRuns(string Assumption, string Instead, IReadOnlyList<Measurement> Runs);
 
-/// <summary>How the answers of a scenario depend on what is assumed of its world.</summary>
-/// <param name="Scenario">The scenario.</param>
+/// <summary>How a scenario's results depend on its model assumptions.</summary>
 /// <param name="Seeds">Distinct seeds.</param>
-/// <param name="Answers">A metric that decides, for each set that is held against the baseline.</param>
+/// <param name="Answers">One for each primary metric and each set that is compared with the baseline.</param>
 public sealed record SensitivityStudy(string Scenario, int Seeds, IReadOnlyList<VariedAnswer> Answers)
 {
-    /// <summary>Holds the same sets under the same seeds beside each other, world by world.</summary>
-    /// <param name="runs">The runs in the world as it is assumed, those of the baseline first.</param>
-    /// <param name="others">The runs in other worlds.</param>
-    /// <param name="criteria">What the scenario says.</param>
+    /// <summary>Compares the same sets on the same seeds under each model variant.</summary>
+    /// <param name="runs">The runs under the assumed model, the baseline's first.</param>
+    /// <param name="others">The runs under the variants.</param>
     public static SensitivityStudy Of(
         IReadOnlyList<Measurement> runs, IReadOnlyList<OtherRuns> others, Criteria criteria)
     {

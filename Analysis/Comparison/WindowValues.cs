@@ -6,14 +6,12 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Measures a finished run by the <see cref="WindowMetrics"/>.</summary>
+/// <summary>Computes the <see cref="WindowMetrics"/> of a finished run.</summary>
 public static class WindowValues
 {
-    /// <summary>The run with those values. A run whose chain forked has none, as no rate counts it.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="plan">Its inputs.</param>
+    /// <summary>Adds the window metrics to a run. A forked run gets none, as no rate counts it.</summary>
     /// <param name="window">The period to count, in simulated time.</param>
-    /// <param name="compression">How it was compressed; null if it was not.</param>
+    /// <param name="compression">Null if the run was not compressed.</param>
     public static Measurement Of(Measurement run, RunSpec plan, DivergenceWindow window, TimeCompression? compression)
     {
         if (run is { Divergence: null } or { ForkedSince: not null }) return run with { RuledOut = [] };
@@ -62,7 +60,7 @@ public static class WindowValues
             cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
     }
 
-    /// <summary>A run that has its other window metrics, with its downtime too.</summary>
+    /// <summary>Adds the downtime to a run that has its other window metrics.</summary>
     public static Measurement WithDowntime(Measurement run, RunSpec plan) =>
         run.ForkedSince is not null || run.Find(DivergenceMetrics.SealingLost.Name) is not { } lost ? run : run with
         {
@@ -70,8 +68,8 @@ public static class WindowValues
             PlannedOutage = OutageLength.Planned(plan.Upgrade!.Runbook, plan.Upgrade.Operators),
         };
 
-    /// <summary>A run's value as an expectation or a map judges it. Events count as they were at a halt, but a pause
-    /// that the halt cut short is a lower bound.</summary>
+    /// <summary>A run's value for expectations and maps. Event counts are taken as observed at a halt, but a pause that
+    /// the halt cut short is a lower bound.</summary>
     public static Bounded? Find(Measurement run, string metric) =>
         metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && HaltCensoring.IsHalted(run)
             && run[metric] is { } pause

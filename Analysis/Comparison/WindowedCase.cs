@@ -3,48 +3,45 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>How a case stands when the window closes. The first three count in rates.</summary>
+/// <summary>A case's outcome when the window closes. The first three count in rates.</summary>
 public enum CaseOutcome : byte
 {
     /// <summary>The node diverged in the window.</summary>
     Diverged,
 
-    /// <summary>It did not.</summary>
+    /// <summary>The node did not diverge in the window.</summary>
     NotDiverged,
 
-    /// <summary>It had not yet when a halt, the end of the run or the end of the window cut the case short.</summary>
+    /// <summary>The node had not yet diverged when a halt, or the end of the run or window, cut the case short.
+    /// </summary>
     Censored,
 
-    /// <summary>A halt or the end of the run came before the node had processed a block, or it was stuck before.
-    /// </summary>
+    /// <summary>The run halted or ended before the node processed a block, or the node was already stuck.</summary>
     NotObserved,
 
     /// <summary>The node had diverged before.</summary>
     AlreadyDiverged,
 
-    /// <summary>It began outside the window, or is a restart, restore or copy too late to be followed.</summary>
+    /// <summary>The case began outside the window, or is a restart, restore or copy too late for a full follow-up.
+    /// </summary>
     OutsideWindow,
 
-    /// <summary>The node stopped working in the window and never worked again, although the network went on.</summary>
+    /// <summary>The node stopped working in the window and never resumed, although the network stayed live.</summary>
     Stuck,
 }
 
-/// <summary>A case as a window counts it.</summary>
-/// <param name="Run">Its run.</param>
-/// <param name="Case">The case.</param>
-/// <param name="Outcome">How it stands when the window closes.</param>
-/// <param name="DivergedInWindow">Whether it has a divergence in the window, whenever the case itself began.</param>
-/// <param name="RunEnd">When its run ended.</param>
+/// <summary>A divergence case with its outcome in a window.</summary>
+/// <param name="DivergedInWindow">Whether the node diverged in the window, whenever the case began.</param>
 public sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
 {
-    /// <summary>Whether it is in the denominator of a rate.</summary>
+    /// <summary>Whether the case is in a rate's denominator.</summary>
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
-    /// <summary>Whether its node was stuck when the window closed, whenever the case itself began.</summary>
+    /// <summary>Whether the node was stuck when the window closed, whenever the case began.</summary>
     internal bool StuckInWindow { get; init; }
 
-    /// <summary>The same on the simulated clock, if this one is on the real clock of a compressed scenario.</summary>
+    /// <summary>The original case in simulated time, if this one was converted to real time.</summary>
     internal WindowedCase? Simulated { get; init; }
 
     /// <summary>Simulated seconds from the divergence to its detection, censored at the repair or the end of the run;

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The course of a run: every view, or every k-th of a long run.</summary>
+/// <summary>A run's per-view time series: every view, or every k-th of a long run.</summary>
 /// <param name="Stride">k, a power of two: the views kept are the first one plus its multiples.</param>
 /// <param name="Rows">The views kept, ascending.</param>
 public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows)
@@ -11,7 +11,7 @@ public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows)
     public IReadOnlyList<ControllerSetting> Settings { get; init; } = [];
 }
 
-/// <summary>How the leaders' cruise control is set from a view on.</summary>
+/// <summary>The leaders' cruise control settings from a given view on.</summary>
 /// <param name="View">The first view with a block under this setting.</param>
 /// <param name="TargetSeconds">The epoch's target view time.</param>
 /// <param name="MinSeconds">cruise-ctl-min-view-duration.</param>
@@ -28,7 +28,7 @@ public sealed record ControllerSetting(ulong View, double TargetSeconds, double 
     public bool IsOwnRule { get; init; }
 }
 
-/// <summary>Collects rows in ascending order of views and thins them out when there are too many.</summary>
+/// <summary>Collects rows in ascending view order, and downsamples them when the capacity is reached.</summary>
 public sealed class ViewSeriesBuilder(int capacity = ViewSeriesBuilder.DefaultCapacity)
 {
     public const int DefaultCapacity = 20_000;
@@ -37,7 +37,7 @@ public sealed class ViewSeriesBuilder(int capacity = ViewSeriesBuilder.DefaultCa
     private int stride = 1;
     private long offered;
 
-    /// <summary>Offers the next view.</summary>
+    /// <summary>Adds the next view, unless downsampling skips it.</summary>
     public void Add(in ViewRow row)
     {
         bool isKept = offered++ % stride == 0;
@@ -51,7 +51,6 @@ public sealed class ViewSeriesBuilder(int capacity = ViewSeriesBuilder.DefaultCa
         rows.Add(row);
     }
 
-    /// <summary>What was kept.</summary>
     public ViewSeries Build() => new(stride, rows.ToArray());
 
     private void Thin()
@@ -63,19 +62,16 @@ public sealed class ViewSeriesBuilder(int capacity = ViewSeriesBuilder.DefaultCa
     }
 }
 
-/// <summary>
-/// One view as the network saw it. What was not observed is not a number.
-/// </summary>
-/// <param name="View">The view.</param>
-/// <param name="Leader">Name of the node that leads it, whether it published a block or not.</param>
+/// <summary>One view, aggregated over nodes. Unobserved values are NaN.</summary>
+/// <param name="Leader">The leader's name, whether or not it published a block.</param>
 /// <param name="PublishedSeconds">When the block was sent.</param>
 /// <param name="EnteredSeconds">Mean over nodes of when they entered the view.</param>
-/// <param name="DurationSeconds">Mean over nodes of how long they stayed, once all who entered have left.</param>
+/// <param name="DurationSeconds">Mean over nodes of the time spent in the view, once all have left it.</param>
 /// <param name="ErrorSeconds">Mean over nodes of the controller's error e; positive is behind
 /// schedule.</param>
 /// <param name="TargetSeconds">Mean over nodes of the controller's target view duration within its
 /// limits.</param>
-/// <param name="DelaySeconds">How long the ready proposal waited.</param>
+/// <param name="DelaySeconds">How long the leader delayed its finished proposal.</param>
 /// <param name="FinalitySeconds">Mean over nodes from publication to finality.</param>
 /// <param name="Finalized">Whether the view's block is on the finalized chain.</param>
 public readonly record struct ViewRow(
@@ -86,10 +82,10 @@ public readonly record struct ViewRow(
     /// subtracts the sum of its three terms from the target view time, and clamps the result.</summary>
     public double PTermSeconds { get; init; } = double.NaN;
 
-    /// <summary>The same of KI times the integral error.</summary>
+    /// <summary>Like <see cref="PTermSeconds"/>, for KI times the integral error.</summary>
     public double ITermSeconds { get; init; } = double.NaN;
 
-    /// <summary>The same of KD times the derivative error.</summary>
+    /// <summary>Like <see cref="PTermSeconds"/>, for KD times the derivative error.</summary>
     public double DTermSeconds { get; init; } = double.NaN;
 
     /// <summary>How many nodes timed out in the view; null in records of earlier releases.</summary>
@@ -98,21 +94,20 @@ public readonly record struct ViewRow(
     /// <summary>Whether some node left it by a timeout certificate; null in records of earlier releases.</summary>
     public bool? EndedByTc { get; init; }
 
-    /// <summary>The duration without nodes that left three or more views late; not a number if there were none.
-    /// </summary>
+    /// <summary>The duration without nodes that left three or more views late; NaN if there were none.</summary>
     public double PromptDurationSeconds { get; init; } = double.NaN;
 
-    /// <summary>How long the view took for the network: the downtime of a crashed node is not in it.</summary>
+    /// <summary>The view's duration for the network, excluding the downtime of crashed nodes.</summary>
     public double ViewTimeSeconds => double.IsNaN(PromptDurationSeconds) ? DurationSeconds : PromptDurationSeconds;
 
-    /// <summary>The most consensus nodes that were offline while it was the newest view; null in records of earlier
-    /// releases, and if no node entered it.</summary>
+    /// <summary>The most consensus nodes that were offline while this was the newest view; null in records of earlier
+    /// releases, or if no node entered it.</summary>
     public int? Offline { get; init; }
 
-    /// <summary>When the leader had made the block: the time that its header has.</summary>
+    /// <summary>When the leader built the block: its header timestamp.</summary>
     public double MadeSeconds => PublishedSeconds - DelaySeconds;
 
-    /// <summary>Seconds between the blocks of the finalized chain, as their headers have it.</summary>
+    /// <summary>Seconds between consecutive finalized blocks, by header timestamp.</summary>
     public static double[] BetweenBlocks(IEnumerable<ViewRow> views)
     {
         double[] made = [.. views.Where(view => view.Finalized).Select(view => view.MadeSeconds)];

@@ -6,12 +6,10 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures what a transaction waits that arrives at a random moment.</summary>
-/// <remarks>
-/// Figures per view or per block say little about a standstill, which is few views however long it lasts. Here it
-/// weighs as much as it lasts. A transaction waits for the first block of the finalized chain that is built after it
-/// arrived.
-/// </remarks>
+/// <summary>Measures the latency of a transaction that arrives at a uniformly random time.</summary>
+/// <remarks>Per-view and per-block metrics understate a stall, which spans few views however long it lasts. Here a
+/// stall is weighted by its duration. A transaction is included in the first finalized block that is built after its
+/// arrival.</remarks>
 public sealed class ArrivalObserver : IMeter
 {
     public static readonly MetricDefinition FinalP50 = Quantile("finality", 0.5, Final, 10,
@@ -71,7 +69,8 @@ public sealed class ArrivalObserver : IMeter
     private readonly Queue<Proposal> toExecute = new();
     private readonly Queue<Proposal> toSeal = new();
 
-    /// <summary>Executed blocks that are not final yet. Of a thousand a few never will be, and stay.</summary>
+    /// <summary>Executed blocks that are not yet finalized. A few per thousand are orphaned and never removed.
+    /// </summary>
     private readonly HashSet<BlockId> executed = [];
     private readonly RandomArrivals untilFinal = new(SimDuration.FromSeconds(10));
     private readonly RandomArrivals untilExecuted = new(SimDuration.FromSeconds(30));
@@ -168,27 +167,24 @@ public sealed class ArrivalObserver : IMeter
         + $"Covers arrivals after the warm-up and at least {patience} s before the end of the run.",
         criterion, Unfinished.UpToTheEnd, 3);
 
-    /// <summary>A block and when its leader built it; what came later is not in it.</summary>
+    /// <summary>A block and its build time; later arrivals are not in it.</summary>
     private sealed record Proposal(Block Block, SimTime Built);
 }
 
-/// <summary>Those who may arrive at any moment of a run, each of whom the next block to be built takes along.</summary>
-/// <remarks>
-/// Who arrived in the last moments would mostly still wait, whatever the run was like. So nobody counts who is younger
-/// than <paramref name="patience"/> when the run ends; who is older and still waits counts with the wait so far, as a
-/// bound.
-/// </remarks>
-/// <param name="patience">Longer than the wait is when all is well.</param>
+/// <summary>The latencies of uniformly random arrivals, each included in the next block built.</summary>
+/// <remarks>The last arrivals of any run are still pending, so those within <paramref name="patience"/> of its end are
+/// excluded. Older pending arrivals count as censored, with their latency so far.</remarks>
+/// <param name="patience">A duration above the normal latency.</param>
 public sealed class RandomArrivals(SimDuration patience)
 {
     private readonly WaitingTimes waits = new();
     private readonly Queue<Stretch> young = new();
     private SimTime since;
 
-    /// <summary>A block of the warm-up took along who was there.</summary>
+    /// <summary>Discards the arrivals included in a warm-up block.</summary>
     public void Dismiss(SimTime built) => since = SimTime.Max(since, built);
 
-    /// <summary>A block took along who was there when it was built, and now they have what they waited for.</summary>
+    /// <summary>Completes the arrivals included in a block built at <paramref name="built"/>.</summary>
     public void Serve(SimTime built, SimTime at)
     {
         if (built <= since) return;
@@ -197,7 +193,7 @@ public sealed class RandomArrivals(SimDuration patience)
         while (young.TryPeek(out Stretch oldest) && oldest.To + patience <= at) Count(young.Dequeue());
     }
 
-    /// <summary>The waits of a run that ends.</summary>
+    /// <summary>The latency distribution at the end of the run.</summary>
     public WaitingTimes End(SimTime at)
     {
         SimTime last = at - patience;
@@ -209,6 +205,6 @@ public sealed class RandomArrivals(SimDuration patience)
 
     private void Count(Stretch stretch) => waits.Add(stretch.Served - stretch.To, stretch.Served - stretch.From);
 
-    /// <summary>Arrivals that one block took along.</summary>
+    /// <summary>The arrival period that one block covers.</summary>
     private readonly record struct Stretch(SimTime From, SimTime To, SimTime Served);
 }

@@ -35,7 +35,7 @@ internal sealed class ControllerRecorder
 
     public IReadOnlyList<ControllerSetting> Settings => [.. settings];
 
-    /// <summary>A node's controller took an observation. Images may have gains of their own.</summary>
+    /// <summary>Adds the PID terms of a node's observation. Images may have their own gains.</summary>
     public void Observed(int node, ref ViewSlot slot, in ControllerObservation observation)
     {
         CruiseControlConfig config = configs[node];

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Every metric, in the order of reports.</summary>
 public static class MetricCatalogue
 {
-    /// <summary>All that measures: a new metric is a file of its own and a line here.</summary>
+    /// <summary>All meters. To add a metric, write its meter in a new file and list it here.</summary>
     public static readonly IReadOnlyList<MeterKind> Meters =
     [
         ArrivalObserver.Kind,
@@ -24,16 +24,16 @@ public static class MetricCatalogue
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
 
-    /// <summary>All that a scenario can name: those of a run, and the <see cref="WindowMetrics"/>.</summary>
+    /// <summary>The metrics that a scenario can name: per-run metrics and <see cref="WindowMetrics"/>.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Known = [.. All, .. WindowMetrics.All];
 
-    /// <summary>What a run lacks to be measured by a metric; null if its plan has everything.</summary>
+    /// <summary>A metric's requirement that a run does not meet; null if it meets all.</summary>
     public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
         [Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs])
         .FirstOrDefault(need => need?.IsMet(spec) == false);
 
     /// <summary>A metric by its name.</summary>
-    /// <exception cref="KeyNotFoundException">There is none.</exception>
+    /// <exception cref="KeyNotFoundException">No metric has this name.</exception>
     public static MetricDefinition Named(string name) =>
         Known.FirstOrDefault(metric => string.Equals(metric.Name, name, StringComparison.Ordinal))
             ?? throw new KeyNotFoundException(name);
@@ -56,7 +56,7 @@ public sealed class RunObserver : IProbe
     {
     }
 
-    /// <summary>The same; tests show that meters measure the same when they hear every notice.</summary>
+    /// <summary>Lets tests disable notice filtering, to show that it changes no value.</summary>
     internal RunObserver(RunKey key, RunSpec spec, ulong warmupViews, bool filters)
     {
         this.key = key;
@@ -89,9 +89,9 @@ public sealed class RunObserver : IProbe
         foreach (IMeter meter in meters) meter.End(at);
     }
 
-    /// <summary>What the run was measured to be.</summary>
+    /// <summary>Collects the run's results.</summary>
     /// <exception cref="InvalidOperationException">The run has not ended.</exception>
-    /// <param name="result">The run's counts of messages; null if nobody has them.</param>
+    /// <param name="result">The run's message counts; null if unavailable.</param>
     public Measurement Measure(RunResult? result = null)
     {
         SimTime end = endedAt ?? throw new InvalidOperationException("The run has not ended.");
@@ -120,8 +120,8 @@ public sealed class RunObserver : IProbe
     }
 }
 
-/// <summary>What the first release called metrics and classes of starts: codes. Files of format 1 have them, going in
-/// and coming out.</summary>
+/// <summary>The legacy codes for metrics and start classes from the first release. Files of format 1 are read and
+/// written with them.</summary>
 public static class FirstNames
 {
     private static readonly Dictionary<string, string> Metrics = new(StringComparer.Ordinal)
@@ -146,7 +146,7 @@ public static class FirstNames
         ["d18-ignorant-joiners"] = "outdated-joiners",
     };
 
-    /// <summary>Classes of starts; each has metrics of its own, as <c>rj2-exposed</c>.</summary>
+    /// <summary>Start classes; each has its own metrics, such as <c>rj2-exposed</c>.</summary>
     private static readonly Dictionary<string, string> Classes = new(StringComparer.Ordinal)
     {
         ["rj1"] = "restarted-unchanged",
@@ -164,7 +164,7 @@ public static class FirstNames
         ["rj-other"] = "unclassified",
     };
 
-    /// <summary>Today's name of a metric if this is an old one.</summary>
+    /// <summary>The current name for a legacy metric name; otherwise null.</summary>
     public static string? MetricNow(string old)
     {
         if (Metrics.TryGetValue(old, out string? now)) return now;
@@ -172,16 +172,16 @@ public static class FirstNames
         return figure > 0 && ClassNow(old[..figure]) is { } of ? of + old[figure..] : null;
     }
 
-    /// <summary>Today's name of a class of starts if this is an old one.</summary>
+    /// <summary>The current name for a legacy start class; otherwise null.</summary>
     public static string? ClassNow(string old) => Classes.GetValueOrDefault(old);
 
-    /// <summary>The old name of a metric; its own if it had no other.</summary>
+    /// <summary>A metric's legacy name, or its current one if never renamed.</summary>
     public static string MetricThen(string now) =>
         Metrics.FirstOrDefault(name => name.Value.Equals(now, StringComparison.Ordinal)).Key
             ?? Classes.Where(name => now.StartsWith(name.Value + '-', StringComparison.Ordinal))
                 .Select(name => name.Key + now[name.Value.Length..]).FirstOrDefault(now);
 
-    /// <summary>The old name of a class of starts; its own if it had no other.</summary>
+    /// <summary>A start class's legacy name, or its current one if never renamed.</summary>
     public static string ClassThen(RejoinClass of) => Classes.FirstOrDefault(name =>
         name.Value.Equals(ClassMetrics.NameOf(of), StringComparison.Ordinal)).Key ?? ClassMetrics.NameOf(of);
 }

@@ -122,7 +122,7 @@ public static class PipelineMetrics
     private static readonly IReadOnlyList<MetricDefinition> ByKind =
         Array.ConvertAll(Enum.GetValues<MessageKind>(), DefinitionOf);
 
-    /// <summary>All of them, in the order of reports.</summary>
+    /// <summary>All pipeline metrics, in report order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
         .. TimeToSubmission, .. TimeToFinality, .. TimeToExecution, .. TimeToSoftFinality, .. TimeToSeal,
@@ -133,7 +133,7 @@ public static class PipelineMetrics
         MessagesPerBlock, .. ByKind,
     ];
 
-    /// <summary>The probabilities of the quantiles of a time.</summary>
+    /// <summary>The quantile levels reported for each latency.</summary>
     public static IReadOnlyList<double> Probabilities => [0.10, 0.50, 0.90, 0.99];
 
     /// <summary>Messages of one kind per block.</summary>

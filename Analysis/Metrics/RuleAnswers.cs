@@ -6,8 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Keeps a short hash of each answer of a user's rules, so that a repeated run can name the first answer that
-/// differs.</summary>
+/// <summary>Hashes each result of a user's rules, so that a repeated run can locate the first non-deterministic one.
+/// </summary>
 public sealed class RuleAnswers : IMeter, IProbe
 {
     /// <summary>Two bytes each for the first 100,000 answers: about 1,000 views of 94 nodes.</summary>
@@ -41,9 +41,7 @@ public sealed class RuleAnswers : IMeter, IProbe
     internal string Text => Convert.ToBase64String([.. hashes]);
 
     /// <summary>Simulates a run again, and compares the answers of its rules with those of an earlier run.</summary>
-    /// <param name="spec">The run.</param>
-    /// <param name="earlier">Its <see cref="Measurement.RuleAnswers"/>.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <param name="earlier">The earlier run's <see cref="Measurement.RuleAnswers"/>.</param>
     /// <returns>Whether all answers were compared; a long run keeps only its first ones.</returns>
     /// <exception cref="RuleException">An answer differs.</exception>
     public static bool Repeat(RunSpec spec, string earlier, CancellationToken cancel)

@@ -5,12 +5,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Finds where the leader changes as one chance varies. Each arm's expected downtime is a line in that chance,
-/// so these are the corners of the lines' lower envelope.</summary>
-/// <param name="terms">The means.</param>
-/// <param name="sets">The runs of its arms.</param>
-/// <param name="contest">The arms that compete.</param>
-/// <param name="condition">The position of the chance that varies.</param>
+/// <summary>Finds where the best arm changes as one condition's probability varies. Each arm's expected downtime is
+/// linear in that probability, so these points are the corners of the lower envelope.</summary>
+/// <param name="terms">Each arm's mean downtime by condition.</param>
+/// <param name="sets">The runs of each arm.</param>
+/// <param name="condition">The index of the condition whose probability varies.</param>
 internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Contest contest, int condition)
 {
     /// <summary>An arm that never leads by more than the equivalence margin changes no decision.</summary>
@@ -19,7 +18,7 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Co
     private readonly double written = terms.Chances[condition].Chance;
     private readonly double most = terms.Chances[condition].Chance + terms.Chances[0].Chance;
 
-    /// <summary>The nearest change of the leader below the written chance, and the nearest above it.</summary>
+    /// <summary>The nearest break-even points below and above the scenario's probability.</summary>
     public IEnumerable<BreakEven> All()
     {
         int leader = contest.Arms.MinBy(arm => Mean(arm, written));
@@ -44,7 +43,7 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Co
     private double Weighted(Func<int, double> seconds, double chance) => terms.Chances.Select((one, i) =>
         (i == 0 ? most - chance : i == condition ? chance : one.Chance) * seconds(i)).Sum();
 
-    /// <summary>Whether the interval of the paired difference favours an arm at some chance.</summary>
+    /// <summary>Whether the paired difference's interval favours an arm at a given probability.</summary>
     private bool IsAhead(int arm, int other, double chance)
     {
         double Of(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);

@@ -3,11 +3,10 @@ using FlowSim.Analysis.Comparison;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>A parameter set in a scenario that varies the committee size. Sizes are not paired, so none wins.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="ConsensusNodes">Its committee size.</param>
-/// <param name="Settings">A name for what else it overrides; empty for nothing.</param>
-/// <param name="Exclusion">Why it is not eligible; null if it is.</param>
-/// <param name="MeetsLimits">Whether it is shown to meet all limits, without a halt; null without limits.</param>
+/// <param name="Settings">A label for the set's other overrides; empty for none.</param>
+/// <param name="Exclusion">Why the set is ineligible; null if eligible.</param>
+/// <param name="MeetsLimits">Whether the set is confirmed to meet all limits, without a halt; null without limits.
+/// </param>
 public sealed record CommitteeResult(
     string Set, int ConsensusNodes, string Settings, SetPlace? Exclusion, bool? MeetsLimits)
 {

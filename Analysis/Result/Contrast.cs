@@ -4,12 +4,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
-/// <param name="Metric">The metric's name.</param>
-/// <param name="Unit">Its unit.</param>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
-/// <param name="Set">The set.</param>
-/// <param name="Reference">The set that it is compared with.</param>
-/// <param name="Verdict">What the test shows about the set.</param>
+/// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
 {
     /// <summary>Whether a difference is shown for most runs only, because there are too few to compare means.</summary>
@@ -33,10 +29,10 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>Pairs in which the set's value is higher.</summary>
     public int Higher { get; init; }
 
-    /// <summary>Pairs in which it is lower.</summary>
+    /// <summary>Pairs in which the set's value is lower.</summary>
     public int Lower { get; init; }
 
-    /// <summary>The equivalence margin in the metric's unit; null for a share of a baseline of 0.</summary>
+    /// <summary>The equivalence margin in the metric's unit; null for a relative margin with a baseline of 0.</summary>
     public double? Margin { get; init; }
 
     /// <summary>Null if the metric has no preferred direction.</summary>
@@ -45,7 +41,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>The anytime-valid p-value after Holm's adjustment; null if nothing was tested.</summary>
     public double? AdjustedP { get; init; }
 
-    /// <summary>Seeds in all that give 80% power if the estimates hold; null if decided, or more than 500.</summary>
+    /// <summary>Total seeds that give 80% power if the estimates hold; null if decided, or more than 500.</summary>
     public int? SeedsNeeded { get; init; }
 
     /// <summary>The two estimates that the difference refers to: of absolute values where 0 is best.</summary>
@@ -53,7 +49,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal WorstCaseLead AtWorst { get; init; }
 
-    /// <summary>Whether the set is better, or is so with the values that halts cut short at their worst in both.
+    /// <summary>Whether the set is better, either as observed or with worst-case values for both sets' censored runs.
     /// </summary>
     internal bool Prevails => IsGain || AtWorst is { Sign: 1, IsSignificant: true };
 
@@ -70,12 +66,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
 
-    /// <summary>Whether the set is worse by more than the margin, and by the unadjusted interval, without a verdict.
-    /// The adjustment guards claims of a benefit; it must not make harm easier to overlook.</summary>
+    /// <summary>Whether the set looks worse without a verdict: by more than the margin, with an unadjusted interval
+    /// that excludes 0. The multiplicity adjustment must not hide harm.</summary>
     internal bool IsSuspect => Verdict is Claim.Undecided or Claim.Incomplete && -MedianGain > (Margin ?? 0)
         && (IsHigherBetter is true ? Difference!.High < 0 : Difference!.Low > 0);
 
-    /// <summary>Whether it is inconclusive although the interval of the difference excludes 0.</summary>
+    /// <summary>Whether the verdict is inconclusive although the difference's interval excludes 0.</summary>
     internal bool IsOpenOffZero => Verdict is Claim.Undecided && Difference is { Low: > 0 } or { High: < 0 };
 
     /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
@@ -115,7 +111,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Lower = Higher,
     };
 
-    /// <summary>Compares two sets; null if one lacks runs there, or the pair was not tested.</summary>
+    /// <summary>Compares two sets; null if one has no runs, or the pair was not tested.</summary>
     /// <remarks>Primary metrics are tested for all pairs, others only against the baseline.</remarks>
     internal static Contrast? Of(JudgedThere there, JudgedMetric metric, int set, int reference)
     {
@@ -146,7 +142,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         };
     }
 
-    /// <summary>Compares two sets in some metrics of every world.</summary>
+    /// <summary>Compares two sets in the selected metrics, under every condition or variant.</summary>
     internal static IEnumerable<Contrast> Between(IEnumerable<JudgedThere> worlds, string set, string reference,
         Func<JudgedStudy, IEnumerable<JudgedMetric>> metrics) =>
         from there in worlds

@@ -24,7 +24,7 @@ public enum DecisionOutcome
     Unranked,
 }
 
-/// <summary>Where a set stands in a decision, the best first.</summary>
+/// <summary>A set's rank class in a decision, the best first.</summary>
 public enum SetPlace
 {
     Winner,
@@ -32,39 +32,36 @@ public enum SetPlace
     /// <summary>Eligible, and beaten by no eligible set.</summary>
     Unbeaten,
 
-    /// <summary>Some of its runs are missing.</summary>
+    /// <summary>Some of the set's runs are missing.</summary>
     MissingRuns,
 
-    /// <summary>It is not shown to meet a limit, nor to break it.</summary>
+    /// <summary>A limit is neither confirmed nor significantly broken.</summary>
     LimitUnconfirmed,
 
     Beaten,
 
     BreaksLimit,
 
-    /// <summary>Its chain halted or forked in some run.</summary>
+    /// <summary>The chain halted or forked in some run.</summary>
     Halts,
 }
 
-/// <summary>A set in a decision.</summary>
-/// <param name="Set">Its name.</param>
-/// <param name="Place">Where it stands.</param>
-/// <param name="Beats">The sets than which it is better in a primary metric and worse in none.</param>
+/// <summary>A set's entry in the ranking.</summary>
+/// <param name="Beats">The sets that this one dominates: it is better in a primary metric and worse in none.</param>
 public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string> Beats)
 {
     internal bool IsEligible => Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten;
 }
 
 /// <summary>The recommendation or tie. All commands decide by this one rule.</summary>
-/// <param name="Outcome">The kind of answer.</param>
 /// <param name="Ranking">All sets, the best first.</param>
 public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> Ranking)
 {
     /// <summary>The winners; empty unless the outcome is <see cref="DecisionOutcome.Winner"/>.</summary>
     public IReadOnlyList<string> Winners => At(SetPlace.Winner);
 
-    /// <summary>Whether several winners or unbeaten sets are shown to be equivalent, and not merely not shown to
-    /// differ.</summary>
+    /// <summary>Whether equivalence was established for all winners or unbeaten sets; the mere lack of a significant
+    /// difference is not enough.</summary>
     public bool AreEquivalent { get; init; }
 
     /// <summary>The leader and the winners that are shown to be equivalent to it; empty without a winner.</summary>
@@ -73,8 +70,8 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>Unbeaten sets that are shown neither to be worse than the first, nor equivalent to it.</summary>
     public IReadOnlyList<string> NotRuledOut { get; init; } = [];
 
-    /// <summary>Seeds in all that would likely separate those sets from the first, at most 500; null if there are none
-    /// that seeds can separate.</summary>
+    /// <summary>Total seeds that would likely separate <see cref="NotRuledOut"/> from the first set, at most 500; null
+    /// if more seeds cannot help.</summary>
     public int? SeedsNeeded { get; init; }
 
     /// <summary>The set that the answer is about; null if no set is eligible.</summary>
@@ -86,17 +83,17 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>Primary metrics in which the leader is better than the reference, the largest effect first.</summary>
     public IReadOnlyList<Contrast> Gains { get; init; } = [];
 
-    /// <summary>Those in which it is worse.</summary>
+    /// <summary>Primary metrics in which the leader is worse than the reference.</summary>
     public IReadOnlyList<Contrast> Costs { get; init; } = [];
 
-    /// <summary>Those in which the two are neither better, worse nor equivalent.</summary>
+    /// <summary>Primary metrics without a gain, a loss or equivalence.</summary>
     public IReadOnlyList<Contrast> Open { get; init; } = [];
 
     /// <summary>Primary metrics that no run measured. With any there is no winner.</summary>
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
-    /// <summary>The unbeaten sets, without those that only look worse than the first: by more than the margin, and
-    /// with an interval that excludes 0.</summary>
+    /// <summary>The unbeaten sets, except those that look worse than the first without a verdict: by more than the
+    /// margin, with an interval that excludes 0.</summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 
     /// <summary>The sets that cannot lead in downtime, each with the failure that it has more often than another.
@@ -110,16 +107,14 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public static Decision Of(JudgedStudy judged) => Of(judged.Worlds, judged.Shortlist);
 
     /// <summary>Decides between sets across some conditions or model variants.</summary>
-    /// <param name="worlds">The sets in each; the first has all of them, the baseline first.</param>
-    /// <param name="limits">How they relate to the limits; null without limits.</param>
+    /// <param name="worlds">The verdicts under each; the first has all sets, the baseline first.</param>
+    /// <param name="limits">The results of the limit checks; null without limits.</param>
     public static Decision Of(IReadOnlyList<JudgedThere> worlds, Shortlist? limits = null) =>
         new DecisionRule(worlds, limits).Decide();
 
-    /// <summary>The sets at a place.</summary>
     public IReadOnlyList<string> At(SetPlace place) =>
         [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
 
-    /// <summary>A set's entry.</summary>
     public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set.Equals(set, StringComparison.Ordinal));
 
     /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>

@@ -6,8 +6,8 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>A set beats another if it is better in one primary metric and worse in none, across the conditions. The
 /// eligible sets that no other beats win, provided that each of them beats one.</summary>
-/// <remarks>A halt never helps a set. Values that it cut short count at their worst, in the order of the ranking and in
-/// who beats whom.</remarks>
+/// <remarks>A halt never helps a set: censored values count at their worst, both in the ranking and in pairwise
+/// comparisons.</remarks>
 internal sealed class DecisionRule
 {
     private readonly IReadOnlyList<JudgedThere> worlds;
@@ -21,7 +21,7 @@ internal sealed class DecisionRule
     private readonly HashSet<(string Set, string Other)> beats = [];
 
     /// <param name="worlds">The sets in each condition or model variant.</param>
-    /// <param name="limits">How they relate to the limits; null without limits.</param>
+    /// <param name="limits">The results of the limit checks; null without limits.</param>
     /// <param name="competes">Which sets take part; null for all. The verdicts on their pairs stay the same.</param>
     public DecisionRule(IReadOnlyList<JudgedThere> worlds, Shortlist? limits, Func<string, bool>? competes = null)
     {
@@ -129,7 +129,7 @@ internal sealed class DecisionRule
         : Trails(set.Set, eligible) ? SetPlace.Beaten
         : set.Place;
 
-    /// <summary>Whether halts cut the runs of a set short, and another set is ahead with those at their worst.
+    /// <summary>Whether a set has runs censored by halts, and trails another set with worst-case values for them.
     /// </summary>
     private bool Trails(string set, string[] eligible) => worlds.Any(there => IsCutShort(there, set))
         && eligible.Any(other => beats.Contains((other, set))
@@ -142,7 +142,8 @@ internal sealed class DecisionRule
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);
 
-    /// <summary>Null if no seeds can. Rare halts would take hundreds.</summary>
+    /// <summary>Total seeds that would likely separate two sets; null if more seeds cannot help. Rare halts are
+    /// ignored, as they would take hundreds.</summary>
     private int? SeedsToSeparate(string set, string first) => Aims(set, first)
         .Where(aim => aim.Verdict is Claim.Undecided
             && !(Same(aim.Metric, WindowMetrics.Halted.Name) && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
@@ -156,7 +157,7 @@ internal sealed class DecisionRule
 
     private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
 
-    /// <summary>Of two unbeaten sets: one is better in a metric, and may be worse in another.</summary>
+    /// <summary>Whether one of two unbeaten sets is better in a metric, although it may be worse in another.</summary>
     private static bool IsOneSided(Contrast[] aims) => aims.Any(aim => aim.IsGain || aim.IsCost);
 
     private static bool AreEqual(Contrast[] aims) => aims.Length > 0 && aims.All(aim => aim.IsEqual);
@@ -184,7 +185,7 @@ internal sealed class DecisionRule
     public SetPlace? Exclusion(string set)
     {
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
-        // Also if all sets halt: their metrics describe the time before it, and say nothing about the halts.
+        // This applies even if all sets halt: their metrics cover only the time before the halt.
         if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;
         if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set, StringComparer.Ordinal)))
             return SetPlace.BreaksLimit;
@@ -194,8 +195,8 @@ internal sealed class DecisionRule
         return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
     }
 
-    /// <summary>Whether any run of a set halted, forked or broke there. In an upgrade study a halt is a paired metric
-    /// instead, and eliminates no set.</summary>
+    /// <summary>Whether any run of a set halted, forked or violated an invariant. In an upgrade study a halt is a
+    /// paired metric instead, and eliminates no set.</summary>
     private static bool Halts(JudgedThere there, string set) =>
         there.Judged.Violated.Contains(set, StringComparer.Ordinal)
         || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken

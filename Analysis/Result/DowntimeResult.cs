@@ -5,21 +5,19 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The terms of the expected downtime, in a study whose conditions have chances.</summary>
-/// <param name="Chances">The base case first, then those conditions.</param>
+/// <summary>The terms of the expected downtime, in a study whose conditions have probabilities.</summary>
+/// <param name="Chances">The base case first, then the weighted conditions.</param>
 /// <param name="Arms">The arms that have an expected downtime.</param>
 /// <param name="UnseenOutageSeconds">The length of an outage that no run showed, for which the intervals allow.</param>
-/// <param name="BreakEvens">The chances at which the leading arm changes.</param>
+/// <param name="BreakEvens">The probabilities at which the best arm changes.</param>
 public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<ArmDowntime> Arms,
     double UnseenOutageSeconds, IReadOnlyList<BreakEven> BreakEvens)
 {
-    /// <summary>The groups of arms that compete for the lead: at each point of a sweep, those in flow-go and all.
+    /// <summary>The groups of competing arms. Each sweep point has one for flow-go's arms and one for all arms.
     /// </summary>
     internal IReadOnlyList<Contest> Contests { get; init; } = [];
 
-    /// <summary>Null without chances.</summary>
-    /// <param name="result">The study, with its arms and decisions.</param>
-    /// <param name="judged">Its runs.</param>
+    /// <summary>Null if no condition has a probability.</summary>
     internal static DowntimeResult? Of(ScenarioResult result, JudgedStudy judged)
     {
         SetOfRuns[] sets = [.. judged.Groups.Select(set =>
@@ -65,14 +63,13 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
 
 /// <summary>A condition with its weight in the expected downtime.</summary>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
-/// <param name="Chance">The share of upgrades that meet it.</param>
+/// <param name="Chance">The probability of the condition per upgrade.</param>
 public sealed record ConditionChance(string Condition, double Chance);
 
-/// <summary>An arm's mean downtime under each condition. Its expected downtime is their sum, weighted by the chances.
+/// <summary>An arm's mean downtime under each condition. The expected downtime is their probability-weighted sum.
 /// </summary>
-/// <param name="Set">The arm.</param>
-/// <param name="MeanSeconds">The means, in the order of the chances.</param>
-/// <param name="Censoring">Whether any is a lower bound, because a run ended during an outage.</param>
+/// <param name="MeanSeconds">The means, in the order of <see cref="DowntimeResult.Chances"/>.</param>
+/// <param name="Censoring">Whether any mean is a lower bound, because a run ended during an outage.</param>
 public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, Bound Censoring)
 {
     internal static ArmDowntime Of(SetOfRuns set) => new(set.Name,
@@ -82,14 +79,14 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
     internal static double SecondsOf(Measurement run, int condition) => run.Terms[condition].Downtime()!.Value.Value;
 }
 
-/// <summary>A chance at which two arms have the same expected downtime, if the other chances stay as they are.
-/// </summary>
-/// <param name="Condition">The condition whose chance varies. The base case takes the rest.</param>
+/// <summary>A condition's probability at which two arms have the same expected downtime, with the other probabilities
+/// fixed.</summary>
+/// <param name="Condition">The condition whose probability varies. The base case takes the remainder.</param>
 /// <param name="Chance">The break-even value, from the means.</param>
 /// <param name="Below">The arm that leads below it.</param>
 /// <param name="Above">The arm that leads above it.</param>
 /// <param name="IsAmongFlowGo">Whether only the arms that flow-go has compete, although there are others.</param>
-/// <param name="IsConfirmed">Whether the paired 95% intervals favour each arm at its end of the possible chances.
+/// <param name="IsConfirmed">Whether the paired 95% intervals favour each arm at its end of the probability range.
 /// </param>
 public sealed record BreakEven(
     string Condition, double Chance, string Below, string Above, bool IsAmongFlowGo, bool IsConfirmed);

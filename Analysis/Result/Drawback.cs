@@ -11,31 +11,29 @@ public enum DrawbackKind
     /// <summary>A metric is significantly worse.</summary>
     Worse,
 
-    /// <summary>It is worse on average by more than the margin, but not in the typical run.</summary>
+    /// <summary>The set is worse on average by more than the margin, but not in the typical run.</summary>
     RareHarm,
 
-    /// <summary>It is worse by more than the margin, without a significant verdict.</summary>
+    /// <summary>The set is worse by more than the margin, but not significantly.</summary>
     NotSignificant,
 
-    /// <summary>A metric without a preferred direction changes significantly by a quarter or more.</summary>
+    /// <summary>A metric without a preferred direction changes significantly by 25% or more.</summary>
     LargeChange,
 }
 
-/// <summary>What speaks against a set.</summary>
-/// <param name="Kind">How sure and of what kind it is.</param>
+/// <summary>A caveat about choosing a set.</summary>
 /// <param name="Contrast">The set compared with another, under the condition in which the effect is largest.</param>
 public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
     private const double LargeShare = 0.25;
 
-    /// <summary>A difference without a verdict is named from so many margins on, whatever its interval.</summary>
+    /// <summary>A non-significant difference above this many margins is reported, whatever its interval.</summary>
     private const double ManyMargins = 5;
 
     /// <summary>The drawbacks of a set, one for each metric, the gravest first.</summary>
     /// <param name="worlds">The sets in the base case and under each condition.</param>
-    /// <param name="set">The set.</param>
-    /// <param name="reference">The set that it would replace or be preferred to. Metrics that are not primary are
-    /// tested only if one of the two is the baseline.</param>
+    /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
+    /// baseline.</param>
     public static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
     [
         .. Contrast.Between(worlds, set, reference, judged =>
@@ -69,7 +67,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
                 : null;
         }
 
-        // A verdict that a stall turned into "differs" still is a price that the set pays.
+        // A verdict that a stall downgraded to "differs" still counts as a drawback.
         if (contrast.IsSignificant && contrast.MedianGain <= 0 && contrast.MeanGain < 0) return DrawbackKind.Worse;
         if (-contrast.MedianGain > margin)
         {

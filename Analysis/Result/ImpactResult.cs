@@ -4,8 +4,8 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>A <see cref="RolloutImpact"/> as a part of the typed result.</summary>
 /// <param name="BeforeSeconds">Start and end of the period before the rollout, in simulated time.</param>
-/// <param name="AfterSeconds">The same for the period after it.</param>
-/// <param name="Measures">Finalization time, sealing lag and block interval, as far as runs have them.</param>
+/// <param name="AfterSeconds">Start and end of the period after the rollout.</param>
+/// <param name="Measures">Finalization time, sealing lag and block interval, where measured.</param>
 /// <param name="HaltedRuns">Runs that are left out because the chain was halted after the rollout.</param>
 /// <param name="ShortRuns">Runs that are left out because they lack one of the periods.</param>
 /// <param name="DivergedRuns">Compared runs in which a node diverged.</param>
@@ -25,9 +25,6 @@ public sealed record ImpactResult(IReadOnlyList<double> BeforeSeconds, IReadOnly
 
 /// <summary>One measure before and after a rollout.</summary>
 /// <param name="Name"><c>finalization-time</c>, <c>sealing-lag</c> or <c>block-interval</c>.</param>
-/// <param name="Unit">Its unit.</param>
-/// <param name="Before">Before the rollout.</param>
-/// <param name="After">After it.</param>
 /// <param name="Change">After minus before, paired by run.</param>
 public sealed record ImpactEstimate(
     string Name, string Unit, IntervalEstimate Before, IntervalEstimate After, IntervalEstimate Change);

@@ -3,54 +3,51 @@ namespace FlowSim.Analysis.Result;
 /// <summary>Whether flow-go behaves like an arm.</summary>
 public enum FlowGoSupport { Yes, Formerly, No }
 
-/// <summary>The run that shows a result.</summary>
-/// <param name="Set">Its cell of the grid.</param>
-/// <param name="Seed">Its seed.</param>
+/// <summary>An example run that demonstrates a result.</summary>
+/// <param name="Set">The grid cell.</param>
 /// <param name="Node">The node to look at; null for the whole network.</param>
 public sealed record ShownBy(string Set, ulong Seed, string? Node);
 
-/// <summary>What an ordering led to under one arm: the gravest outcome of any seed.</summary>
-/// <param name="Ordering">The ordering.</param>
-/// <param name="Outcome">Its outcome.</param>
-/// <param name="Limitation">The limitation that it counts against; null unless it diverges.</param>
+/// <summary>An ordering's gravest outcome over all seeds, under one arm.</summary>
+/// <param name="Limitation">The number of the limitation that it demonstrates; null unless the node diverges.</param>
 /// <param name="Run">A run with that outcome.</param>
 public sealed record OrderingResult(Ordering Ordering, OrderingOutcome Outcome, int? Limitation, ShownBy Run);
 
 /// <summary>Whether an arm removes a limitation, or meets a goal.</summary>
-/// <param name="Number">The working group's number for it, from 1.</param>
-/// <param name="IsMet">Null if runs are missing, and none of the others speaks against it.</param>
-/// <param name="Run">A run that speaks against it, or else one that tests it; null if there is none.</param>
+/// <param name="Number">The criterion's number in the working group's list, from 1.</param>
+/// <param name="IsMet">Null if runs are missing and the others show no violation.</param>
+/// <param name="Run">A counterexample, or else a run that tests the criterion; null for none.</param>
 public sealed record CriterionResult(int Number, bool? IsMet, ShownBy? Run);
 
 /// <summary>One upgrade mechanism against the four limitations of height-coordinated upgrades and the three goals that
 /// Flow's Core Protocol Working Group listed in March 2024.</summary>
 public sealed record MechanismResult
 {
-    /// <summary>Its column: the set, the strategy, or both.</summary>
+    /// <summary>The column heading: the set, the strategy, or both.</summary>
     public required string Name { get; init; }
 
     public required string Strategy { get; init; }
 
     public required FlowGoSupport InFlowGo { get; init; }
 
-    /// <summary>What it assumes beyond flow-go, as clauses.</summary>
+    /// <summary>The mechanism's assumptions beyond flow-go, as clauses.</summary>
     public required IReadOnlyList<string> Assumes { get; init; }
 
-    /// <summary>Whether it covers all roles, needs no standby, reaches joining nodes and refuses too-new software.
-    /// </summary>
+    /// <summary>Whether the mechanism covers all roles, needs no standby, reaches joining nodes and refuses too-new
+    /// software.</summary>
     public required IReadOnlyList<CriterionResult> Limitations { get; init; }
 
-    /// <summary>Whether it upgrades all roles, needs no coordinated restarts, and leaves no doubt about which rules
-    /// applied to a block.</summary>
+    /// <summary>Whether the mechanism upgrades all roles, needs no coordinated restarts, and makes each block's rules
+    /// unambiguous.</summary>
     public required IReadOnlyList<CriterionResult> Goals { get; init; }
 
-    /// <summary>The longest that execution stalled in an upgrade that went as planned; null without a run.</summary>
+    /// <summary>The longest execution stall in an upgrade that went as planned; null without a run.</summary>
     public required double? ExecutionPausedSeconds { get; init; }
 
-    /// <summary>That run.</summary>
+    /// <summary>The run behind <see cref="ExecutionPausedSeconds"/>.</summary>
     public required ShownBy? PlannedRun { get; init; }
 
-    /// <summary>Those that have a run, in the order of <see cref="Ordering.All"/>.</summary>
+    /// <summary>The orderings that have a run, in the order of <see cref="Ordering.All"/>.</summary>
     public required IReadOnlyList<OrderingResult> Orderings { get; init; }
 
     internal OrderingResult[] With(OrderingOutcome outcome) => [.. Orderings.Where(one => one.Outcome == outcome)];
@@ -64,8 +61,8 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     /// <summary>The mechanism that the answer is about: the first that flow-go has, or else the first.</summary>
     public string Subject => Current.Name;
 
-    /// <summary>A mechanism under which no ordering diverges or gets stuck, if some of the subject's diverge. It keeps
-    /// the subject's strategy if one does, and then assumes least.</summary>
+    /// <summary>A mechanism under which no ordering diverges or gets stuck; null unless <see cref="Subject"/> diverges.
+    /// Prefers the subject's strategy, then the fewest assumptions.</summary>
     public string? SmallestRepair => Repair?.Name;
 
     internal MechanismResult Current =>

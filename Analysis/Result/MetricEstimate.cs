@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What summarizes the runs.</summary>
+/// <summary>The summary statistic over runs.</summary>
 public enum Statistic
 {
     Median,
@@ -18,8 +18,7 @@ public enum Statistic
 
 /// <summary>A statistic over runs with its confidence interval.</summary>
 /// <param name="Value">The point estimate.</param>
-/// <param name="Statistic">What it is.</param>
-/// <param name="Runs">The runs or pairs of runs behind it.</param>
+/// <param name="Runs">The sample size, in runs or pairs.</param>
 public sealed record IntervalEstimate(double Value, Statistic Statistic, int Runs)
 {
     /// <summary>The lower end of the interval; null if there is no interval or the end is open.</summary>
@@ -34,7 +33,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>Whether the value is only a bound, because runs ended first.</summary>
     public Bound Censoring { get; init; }
 
-    /// <summary>The runs that left only a bound, if that affects the value.</summary>
+    /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
 
     /// <summary>A metric's median, or the mean of a count of failures, which has no valid interval.</summary>
@@ -48,7 +47,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     public static IntervalEstimate? OfShare(Estimate? share) =>
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
-    /// <summary>What a limit is compared with. For a count of failures, that has a valid interval.</summary>
+    /// <summary>The estimate that a limit is checked against. Here a failure count has a valid interval too.</summary>
     internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
         estimate is not null && metric is { CountsCases: true, IsOfWindow: false }
             ? Of(estimate, Statistic.Mean, Estimate.Confidence)
@@ -73,18 +72,15 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
 }
 
 /// <summary>One metric of one set under one condition.</summary>
-/// <param name="Metric">The metric's name.</param>
-/// <param name="Unit">Its unit.</param>
-/// <param name="Set">The parameter set.</param>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
-/// <param name="Estimate">Its value; null if no run measured it.</param>
+/// <param name="Estimate">Null if no run measured the metric.</param>
 public sealed record MetricEstimate(
     string Metric, string Unit, string Set, string Condition, IntervalEstimate? Estimate)
 {
-    /// <summary>What must be said whenever the estimate is quoted.</summary>
+    /// <summary>The caveats that must accompany the estimate.</summary>
     public IReadOnlyList<Qualifier> Qualifiers => [.. Qualification.Of(Estimate?.Censoring, Condition), .. OfStudy];
 
-    /// <summary>The qualifiers that follow from its study instead of its runs.</summary>
+    /// <summary>The qualifiers that follow from the study, not from the runs.</summary>
     internal IReadOnlyList<Qualifier> OfStudy { get; init; } = [];
 
     /// <summary>The estimate that a difference between sets refers to: of absolute values where 0 is best.</summary>
@@ -125,13 +121,11 @@ public sealed record MetricEstimate(
         };
 }
 
-/// <summary>So many events in so many runs, nodes or cases.</summary>
-/// <param name="Events">The numerator.</param>
-/// <param name="Total">The denominator.</param>
-/// <param name="Share">Their ratio; null if the total is 0.</param>
+/// <summary>A rate of events among runs, nodes or cases.</summary>
+/// <param name="Share">Events divided by total; null if the total is 0.</param>
 public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
 {
-    /// <summary>Those without an event that might still have had one. With any, the share is a lower bound.</summary>
+    /// <summary>Censored observations without an event. With any, the share is a lower bound.</summary>
     public int Censored { get; init; }
 
     internal static RateResult Of(Frequency frequency) =>
@@ -155,8 +149,6 @@ public enum LimitState
 }
 
 /// <summary>A limit that a set breaks, may break, or breaks in some runs.</summary>
-/// <param name="Set">The parameter set.</param>
-/// <param name="Condition">The condition.</param>
 /// <param name="Metric">The limited metric.</param>
 /// <param name="Limit">The limit as text, for people.</param>
 /// <param name="State">What the median shows.</param>
@@ -174,7 +166,7 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>The run furthest beyond the limit.</summary>
     public double? Worst { get; init; }
 
-    /// <summary>Whether that value is only a bound, because its run halted or ended first.</summary>
+    /// <summary>Whether <see cref="Worst"/> is only a bound, because its run halted or ended first.</summary>
     public Bound WorstCensoring { get; init; }
 
     internal static IEnumerable<LimitResult> Of(SetStanding set) =>

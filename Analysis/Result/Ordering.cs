@@ -5,50 +5,49 @@ namespace FlowSim.Analysis.Result;
 /// <summary>What happens to the node of an ordering.</summary>
 public enum OrderingEvent
 {
-    /// <summary>Nothing: it runs the old image up to the activation.</summary>
+    /// <summary>Nothing: the node runs the old image until the activation.</summary>
     None,
 
-    /// <summary>Its operator restarts it with the other image.</summary>
+    /// <summary>The operator restarts the node with the other image.</summary>
     Upgrade,
 
-    /// <summary>It crashes, and starts with the image on its disk.</summary>
+    /// <summary>The node crashes, and restarts with the image on its disk.</summary>
     Restart,
 
-    /// <summary>It starts from a backup of its own disk.</summary>
+    /// <summary>The node starts from a backup of its own disk.</summary>
     Restore,
 
-    /// <summary>It starts from a copy of another node's disk.</summary>
+    /// <summary>The node starts from a copy of another node's disk.</summary>
     Copy,
 
-    /// <summary>It bootstraps from a snapshot.</summary>
+    /// <summary>The node bootstraps from a snapshot.</summary>
     Join,
 }
 
 /// <summary>The periods into which the announcement and the activation divide an upgrade.</summary>
 public enum UpgradePeriod { BeforeAnnouncement, BeforeActivation, AfterActivation }
 
-/// <summary>What becomes of the node of an ordering, the gravest last.</summary>
+/// <summary>The outcome for the node of an ordering, the gravest last.</summary>
 public enum OrderingOutcome
 {
-    /// <summary>It follows the specified rules, and never waits for an image.</summary>
+    /// <summary>The node follows the specified rules, and never waits for an image.</summary>
     Correct,
 
-    /// <summary>It stops until its operator installs another image, and is correct afterwards.</summary>
+    /// <summary>The node stops until its operator installs another image, and is correct afterwards.</summary>
     Stops,
 
-    /// <summary>It does not diverge, but does not work again.</summary>
+    /// <summary>The node does not diverge, but never resumes work.</summary>
     Stuck,
 
-    /// <summary>It computes an incorrect result or verdict. Only this outcome is unsafe.</summary>
+    /// <summary>The node computes an incorrect result or verdict. Only this outcome is unsafe.</summary>
     Diverges,
 }
 
 /// <summary>One event of one node, ordered against the announcement and the activation of an upgrade.</summary>
 /// <param name="Role">Execution or verification.</param>
-/// <param name="Event">The event.</param>
-/// <param name="Time">When the node starts after it.</param>
-/// <param name="IsImageNew">Whether the image on its disk is the new one.</param>
-/// <param name="State">When the state that it starts from was current.</param>
+/// <param name="Time">The period in which the node starts after the event.</param>
+/// <param name="IsImageNew">Whether the node's disk has the new image.</param>
+/// <param name="State">The period that the node's starting state dates from.</param>
 public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time, bool IsImageNew, UpgradePeriod State)
 {
     /// <summary>The roles whose results depend on the execution rules.</summary>
@@ -67,7 +66,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
            select one,
     ];
 
-    /// <summary>The name of its grid case, which both roles share if there is an event.</summary>
+    /// <summary>The name of the grid case, which both roles share if there is an event.</summary>
     public string Name => string.Join('-', ((string?[])
     [
         NameOf(Event), Event == OrderingEvent.None ? NameOf(Role) : NameOf(Time),
@@ -76,11 +75,9 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
 
     /// <summary>The member of <see cref="All"/> that an event belongs to.</summary>
     /// <param name="role">Execution or verification.</param>
-    /// <param name="what">The event.</param>
-    /// <param name="at">When the node starts after it.</param>
-    /// <param name="isImageNew">Whether the image on its disk is the new one.</param>
-    /// <param name="stateAt">When the state that it starts from was current: the time of the backup or the crash.
-    /// </param>
+    /// <param name="at">When the node starts after the event.</param>
+    /// <param name="isImageNew">Whether the node's disk has the new image.</param>
+    /// <param name="stateAt">The time of the node's starting state: that of the backup or crash.</param>
     /// <param name="announcement">When nodes learn of the upgrade.</param>
     /// <param name="activation">When the new rules take effect.</param>
     public static Ordering Of(Role role, OrderingEvent what, SimTime at, bool isImageNew, SimTime stateAt,
@@ -91,7 +88,6 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
             PeriodOf(stateAt, announcement, activation)).Canonical();
     }
 
-    /// <summary>The period that a time lies in.</summary>
     public static UpgradePeriod PeriodOf(SimTime time, SimTime announcement, SimTime activation) =>
         time >= activation ? UpgradePeriod.AfterActivation
         : time >= announcement ? UpgradePeriod.BeforeActivation
@@ -99,10 +95,11 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
 
     internal static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    /// <summary>The ordering that stands for this one. Each line is a reason why a combination is not listed.</summary>
+    /// <summary>The canonical equivalent of this ordering. Each rule explains why a combination is not listed.
+    /// </summary>
     private Ordering Canonical() => this switch
     {
-        // Without an event there is no time, and no start from a state.
+        // Without an event, time and state are irrelevant.
         { Event: OrderingEvent.None } =>
             this with { Time = UpgradePeriod.BeforeActivation, State = UpgradePeriod.BeforeActivation },
         // No state is newer than the start.
@@ -115,7 +112,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
         // Another verifier's disk holds that node's chunks, and a copy of an older state is a backup.
         { Event: OrderingEvent.Copy } when Role == Role.Verification || State < Time =>
             this with { Event = OrderingEvent.Restore },
-        // A joiner knows only its snapshot, so it joins when that was taken.
+        // A joiner knows only its snapshot, so only the snapshot's time matters.
         { Event: OrderingEvent.Join } => this with { Time = State },
         _ => this,
     };

@@ -3,9 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Between so many nodes of a role, both ends included.</summary>
-/// <param name="Min">The lower end.</param>
-/// <param name="Max">The upper end.</param>
+/// <summary>An inclusive range of node counts for one role.</summary>
 /// <param name="Of">All nodes of the role.</param>
 public sealed record NodeRange(int Min, int Max, int Of)
 {
@@ -17,29 +15,27 @@ public sealed record NodeRange(int Min, int Max, int Of)
 /// <summary>Why a strategy's orderings do not predict its outcomes.</summary>
 public enum NoGain
 {
-    /// <summary>It has no activation, so the chunks that nodes meet decide.</summary>
+    /// <summary>The strategy has no activation, so the outcome depends on the chunks that nodes process.</summary>
     NoActivation,
 
     /// <summary>The release has a bug, which strikes in any ordering.</summary>
     Bug,
 
-    /// <summary>Its schedules have no unsafe or stuck ordering, or too few for a stratum.</summary>
+    /// <summary>Too few schedules have an unsafe or stuck ordering to form a stratum.</summary>
     NoUnsafeOrdering,
 
-    /// <summary>Nearly all its schedules lose the same number of nodes.</summary>
+    /// <summary>Nearly all schedules lose the same number of nodes.</summary>
     SameLoss,
 }
 
 /// <summary>A strategy whose estimates are valid, but no more precise than those of plain seeds.</summary>
-/// <param name="Strategy">What reports call it.</param>
-/// <param name="Reason">Why.</param>
 public sealed record StrategyWithoutGain(string Strategy, NoGain Reason);
 
-/// <summary>The schedules that are predicted to lose so many execution nodes.</summary>
+/// <summary>A stratum: the schedules whose predicted loss of execution nodes is in one range.</summary>
 /// <param name="LostNodes">The nodes whose ordering diverges or gets stuck.</param>
-/// <param name="Schedules">How many of the screened schedules are in it.</param>
-/// <param name="Weight">Their share.</param>
-/// <param name="Low">The lower end of its 95% confidence interval.</param>
+/// <param name="Schedules">The screened schedules in this stratum.</param>
+/// <param name="Weight">Their share of all screened schedules.</param>
+/// <param name="Low">The lower end of the weight's 95% confidence interval.</param>
 /// <param name="High">The upper end.</param>
 public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double Weight, double Low, double High)
 {
@@ -49,8 +45,8 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
 
 /// <summary>Operator schedules, stratified by the number of execution nodes that they are predicted to lose.</summary>
 /// <param name="Strategy">The strategy under which the prediction is made; null if it helps none.</param>
-/// <param name="Schedules">How many were screened for the weights.</param>
-/// <param name="Strata">The one that loses most nodes first.</param>
+/// <param name="Schedules">The number of schedules screened to estimate the weights.</param>
+/// <param name="Strata">In descending order of lost nodes.</param>
 /// <param name="WithoutGain">The strategies for which screening gains nothing.</param>
 public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnlyList<ScreenedStratum> Strata,
     IReadOnlyList<StrategyWithoutGain> WithoutGain)

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A restriction on an estimate, which no format may drop.</summary>
+/// <summary>A caveat on an estimate, which no output format may drop.</summary>
 public enum Qualifier
 {
     /// <summary>The true value is not smaller: runs halted or ended first.</summary>
@@ -14,29 +14,28 @@ public enum Qualifier
     /// <summary>The true value is not larger.</summary>
     UpperBound,
 
-    /// <summary>It covers only the time before a halt.</summary>
+    /// <summary>The estimate covers only the time before a halt.</summary>
     UntilHalt,
 
-    /// <summary>It holds under a condition, not in the base case.</summary>
+    /// <summary>The estimate holds under a condition, not in the base case.</summary>
     Condition,
 
-    /// <summary>Time compression may bias it.</summary>
+    /// <summary>Time compression may bias the estimate.</summary>
     CompressionBias,
 
-    /// <summary>Its set uses a consensus rule, strategy or safeguard that flow-go does not have.</summary>
+    /// <summary>The set uses a consensus rule, strategy or safeguard that flow-go does not have.</summary>
     NotInFlowGo,
 }
 
 /// <summary>Derives the qualifiers of estimates.</summary>
 internal static class Qualification
 {
-    /// <summary>Those that follow from the runs and their condition.</summary>
+    /// <summary>The qualifiers that follow from censoring and the condition.</summary>
     public static Qualifier[] Of(Bound? censoring, string? condition = null) => Present(
         (Qualifier.LowerBound, censoring is Bound.AtLeast), (Qualifier.UpperBound, censoring is Bound.AtMost),
         (Qualifier.UntilHalt, censoring is Bound.InPart),
         (Qualifier.Condition, condition is not (null or JudgedThere.Calm)));
 
-    /// <summary>Those that follow from the study.</summary>
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
         Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
 

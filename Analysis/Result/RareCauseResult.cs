@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A part of all upgrades.</summary>
+/// <summary>A stratum of upgrades, or a union of strata.</summary>
 public enum Stratum
 {
     /// <summary>A rare event is due in the window.</summary>
@@ -23,7 +23,7 @@ public enum Stratum
     Total,
 }
 
-/// <summary>What a run can have by the end of the window.</summary>
+/// <summary>An outcome that a run can have by the end of the window.</summary>
 public enum RiskOutcome
 {
     /// <summary>Any node diverged, for whatever reason.</summary>
@@ -39,11 +39,10 @@ public enum RiskOutcome
 
 /// <summary>The risk per upgrade from one rare cause, from seeds that are stratified on it.</summary>
 /// <param name="Event">A restore or a restart. For unsafe orderings it is the upgrade, with probability 1.</param>
-/// <param name="Role">The role of the node that has it.</param>
-/// <param name="Probability">The probability that at least one is due in the period. It is calculated, not estimated.
-/// </param>
+/// <param name="Role">The role of the affected node.</param>
+/// <param name="Probability">The probability of at least one event in the period; calculated, not estimated.</param>
 /// <param name="FromSeconds">The start of the period.</param>
-/// <param name="UntilSeconds">Its end.</param>
+/// <param name="UntilSeconds">The end of the period.</param>
 /// <param name="Risks">By strategy, stratum and outcome. A stratum without a run has none.</param>
 public sealed record RareCauseResult(CaseKind Event, Role Role, double Probability, double FromSeconds,
     double UntilSeconds, IReadOnlyList<StratumRisk> Risks)
@@ -75,24 +74,19 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
             .FirstOrDefault(one => (one.Strategy, one.Stratum, one.Outcome) == (strategy, stratum, outcome));
 
     /// <summary>Weights the strata.</summary>
-    /// <param name="kind">The event.</param>
-    /// <param name="role">Its role.</param>
-    /// <param name="probability">Its probability.</param>
     /// <param name="samples">At least one.</param>
     public static RareCauseResult Of(
         CaseKind kind, Role role, double probability, IReadOnlyList<StratumSample> samples) =>
         Of(kind, role, probability, samples, null);
 
     /// <summary>Weights the strata of unsafe orderings, and adds them up.</summary>
-    /// <param name="screening">The strata.</param>
     /// <param name="samples">At least one.</param>
     public static RareCauseResult Of(OrderingScreening screening, IReadOnlyList<StratumSample> samples) =>
         Of(screening, samples, null);
 
-    /// <summary>The same for runs that may be allocated by weight.</summary>
-    /// <param name="screening">The strata.</param>
+    /// <summary>Weights and adds the strata of unsafe orderings, with runs that may be allocated by weight.</summary>
     /// <param name="samples">At least one.</param>
-    /// <param name="ordinary">Those of their runs whose seeds were not chosen by stratum; null if all were.</param>
+    /// <param name="ordinary">The runs whose seeds were not chosen by stratum; null if all were.</param>
     public static RareCauseResult Of(
         OrderingScreening screening, IReadOnlyList<StratumSample> samples, DivergenceResult? ordinary)
     {
@@ -131,7 +125,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         };
     }
 
-    /// <summary>A stratum without a run may have the outcome in every upgrade, so it counts in both.</summary>
+    /// <summary>A stratum without runs may have the outcome in every upgrade, so it counts in both totals.</summary>
     private static IEnumerable<StratumRisk> TotalsOf(
         OrderingScreening screening, StratumRisk[] risks, StratumCount? ordinary)
     {
@@ -163,8 +157,8 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         Level = Estimate.Confidence,
     };
 
-    /// <summary>The run that shows most of the cause: one that diverged by it, or else one that it exposed.
-    /// For unsafe orderings, one that halted comes first.</summary>
+    /// <summary>The best example of the cause: a run in which it led to divergence, or else to exposure. For unsafe
+    /// orderings, a halted run is preferred.</summary>
     public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.ByOrderings)
         .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Halts.Select(halt =>
             (RunKey?)new RunKey(arm.Scenario, arm.Set, halt.Seed))).FirstOrDefault()
@@ -191,8 +185,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         Screening is null && one.DivergedInWindow && one.Case.Kind == Event && one.Case.Role == Role;
 
     /// <remarks>Runs are independent within a stratum. An event's weight is known, so the Clopper-Pearson interval
-    /// times the weight is exact. The outcome of a forked run is unknown, and each end assumes the worst of it.
-    /// </remarks>
+    /// times the weight is exact. A forked run's outcome is unknown, so each end assumes its worst case.</remarks>
     private StratumRisk RiskOf(StratumSample sample, DivergenceArm arm, RiskOutcome outcome)
     {
         (int events, int runs, double weight) = (EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns, WeightOf(sample));
@@ -218,10 +211,8 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 }
 
 /// <summary>The probability that an upgrade is in a stratum and has an outcome.</summary>
-/// <param name="Strategy">What reports call the strategy.</param>
-/// <param name="Set">Its set in commands and CSV files.</param>
-/// <param name="Stratum">The stratum.</param>
-/// <param name="Outcome">The outcome.</param>
+/// <param name="Strategy">The strategy's name in reports.</param>
+/// <param name="Set">The set's name in commands and CSV files.</param>
 /// <param name="Events">Runs of the stratum that have the outcome.</param>
 /// <param name="Runs">Runs of the stratum.</param>
 /// <param name="Weight">The probability of the stratum.</param>
@@ -229,29 +220,28 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, RiskOutcome Outcome, int Events,
     int Runs, double Weight, IntervalEstimate Risk)
 {
-    /// <summary>Which stratum of unsafe orderings it is; null for any other.</summary>
+    /// <summary>Identifies a stratum of unsafe orderings; null for other strata.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
-    /// <summary>For a total of runs allocated by weight: those whose seeds were not chosen by stratum. They give the
+    /// <summary>For a total of runs allocated by weight: the runs whose seeds were not chosen by stratum. They give the
     /// upper limit.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OrdinaryRuns { get; init; }
 
-    /// <summary>Those of them that have the outcome.</summary>
+    /// <summary>The <see cref="OrdinaryRuns"/> that have the outcome.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OrdinaryEvents { get; init; }
 
     internal int ForkedRuns { get; init; }
 }
 
-/// <summary>The runs of one stratum. Their rates are conditional on it, and are not those of all upgrades.</summary>
+/// <summary>The runs of one stratum. Their rates are conditional on the stratum, not rates over all upgrades.</summary>
 /// <param name="Stratum">The stratum; null for seeds that were not screened.</param>
 /// <param name="Result">Their cases, halts and other failures.</param>
-/// <param name="Runs">The runs.</param>
 public sealed record StratumSample(
     Stratum? Stratum, [property: JsonIgnore] DivergenceResult Result, IReadOnlyList<RunKey> Runs)
 {
-    /// <summary>Which stratum of unsafe orderings it is; null for any other.</summary>
+    /// <summary>Identifies a stratum of unsafe orderings; null for other strata.</summary>
     public NodeRange? LostNodes { get; init; }
 }

@@ -6,34 +6,32 @@ namespace FlowSim.Analysis.Result;
 /// <summary>Where a report puts a finding, the gravest first.</summary>
 public enum FindingSeverity
 {
-    /// <summary>The result, or a part of it, must not be used. It precedes the answer.</summary>
+    /// <summary>All or part of the result must not be used. Shown before the answer.</summary>
     Error,
 
-    /// <summary>It always follows the answer directly.</summary>
+    /// <summary>Always shown directly after the answer.</summary>
     Critical,
 
-    /// <summary>It follows the answer if there is room, and is counted otherwise.</summary>
+    /// <summary>Shown after the answer if there is room, otherwise only counted.</summary>
     Warning,
 
-    /// <summary>It is listed with the details.</summary>
+    /// <summary>Listed with the details.</summary>
     Note,
 }
 
-/// <summary>Something that a reader must know besides the answer. Every format renders these.</summary>
-/// <param name="Code">Its kind. Codes are stable.</param>
-/// <param name="Severity">How grave it is.</param>
-/// <param name="Scope">The runs that it is about.</param>
-/// <param name="Evidence">What was observed.</param>
+/// <summary>An error, warning or note that accompanies the answer in every format.</summary>
+/// <param name="Code">A stable identifier of the kind of finding.</param>
+/// <param name="Scope">The affected runs.</param>
 public sealed record ResultFinding(string Code, FindingSeverity Severity, FindingScope Scope, FindingEvidence Evidence)
 {
-    /// <summary>Its effect on the exit code.</summary>
+    /// <summary>The finding's effect on the exit code.</summary>
     public ResultStatus Status { get; init; }
 
-    /// <summary>The same as a sentence, for people. Its wording may change.</summary>
+    /// <summary>A human-readable sentence, whose wording may change.</summary>
     public string Message { get; init; } = "";
 }
 
-/// <summary>Some of the runs of a scenario.</summary>
+/// <summary>Selects runs of a scenario by set and condition.</summary>
 /// <param name="Set">The parameter set or cell; null for all.</param>
 /// <param name="Condition">The condition or model variant; null for the base case.</param>
 public sealed record FindingScope(string? Set = null, string? Condition = null)
@@ -47,15 +45,15 @@ public sealed record FindingScope(string? Set = null, string? Condition = null)
     public NodeRange? LostNodes { get; init; }
 }
 
-/// <summary>The observations behind a finding. What does not apply to its code is null.</summary>
-/// <param name="Runs">Runs that have it.</param>
-/// <param name="OfRuns">Runs that could have it.</param>
+/// <summary>The observations behind a finding. Fields that do not apply are null.</summary>
+/// <param name="Runs">Affected runs.</param>
+/// <param name="OfRuns">Runs that could be affected.</param>
 public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 {
     /// <summary>The nodes, blocks or operator actions concerned, over all runs.</summary>
     public int? Count { get; init; }
 
-    /// <summary>Which of the code's cases it is, such as what stalled.</summary>
+    /// <summary>The subtype of the finding, such as which layer stalled.</summary>
     public string? Cause { get; init; }
 
     public string? Metric { get; init; }
@@ -63,10 +61,10 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
     /// <summary>The metric's value, or else a length in seconds or the compression factor.</summary>
     public double? Value { get; init; }
 
-    /// <summary>The earliest time at which it began.</summary>
+    /// <summary>The earliest onset over the affected runs.</summary>
     public double? FirstSeconds { get; init; }
 
-    /// <summary>The latest.</summary>
+    /// <summary>The latest onset over the affected runs.</summary>
     public double? LastSeconds { get; init; }
 }
 
@@ -76,8 +74,7 @@ public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> R
     private static readonly DurationHistogram NoFinality = new();
     private static readonly ViewSeries NoViews = new(1, []);
 
-    /// <summary>Groups runs by set. They lose their series of views, as a result outlives its records.</summary>
-    /// <param name="runs">The runs.</param>
+    /// <summary>Groups runs by set. Drops their view series, because a result outlives the run records.</summary>
     /// <param name="condition">Their condition; null for the base case.</param>
     public static IEnumerable<ScopedRuns> Of(IEnumerable<Measurement> runs, string? condition) =>
         runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal).Select(set => new ScopedRuns(

@@ -17,7 +17,7 @@ public enum ProblemKind
     /// <summary>Two blocks of one height were finalized.</summary>
     Fork,
 
-    /// <summary>Finalization stopped for good.</summary>
+    /// <summary>Finalization stopped permanently.</summary>
     Halt,
 
     /// <summary>Finalization was stalled at the end of the run and may resume.</summary>
@@ -54,9 +54,8 @@ public enum ProblemKind
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>
-/// <param name="Kind">The kind.</param>
-/// <param name="Runs">Runs that have it.</param>
-/// <param name="OfRuns">Runs that could have it.</param>
+/// <param name="Runs">Affected runs.</param>
+/// <param name="OfRuns">Runs that could be affected.</param>
 public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
 {
     /// <summary>The parameter set or cell; null if it concerns all.</summary>
@@ -65,21 +64,21 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>The condition or model variant; null for the base case.</summary>
     public string? Condition { get; init; }
 
-    /// <summary>The stratum that its runs are from; null if seeds are not screened for a rare cause.</summary>
+    /// <summary>The stratum of the affected runs; null if seeds are not screened for a rare cause.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Stratum? Stratum { get; init; }
 
-    /// <summary>Which stratum of unsafe orderings that is; null for any other.</summary>
+    /// <summary>Identifies a stratum of unsafe orderings; null for other strata.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
-    /// <summary>Its effect on the exit code. A halt that the scenario allows has none.</summary>
+    /// <summary>The problem's effect on the exit code. A halt that the scenario allows has none.</summary>
     public ResultStatus Status { get; init; }
 
-    /// <summary>The earliest simulated time at which it began.</summary>
+    /// <summary>The earliest onset over the affected runs, in simulated time.</summary>
     public double? FirstSeconds { get; init; }
 
-    /// <summary>The latest.</summary>
+    /// <summary>The latest onset over the affected runs.</summary>
     public double? LastSeconds { get; init; }
 
     /// <summary>The metric of an expectation or an overload.</summary>
@@ -113,10 +112,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
 
 /// <summary>An entry under <c>expect</c>. It is checked in the base case, in the runs that the command asked for.
 /// </summary>
-/// <param name="Metric">The metric's name.</param>
 /// <param name="Set">The set that it applies to; null for all.</param>
-/// <param name="Min">The lower limit.</param>
-/// <param name="Max">The upper limit.</param>
 /// <param name="Runs">The runs in which it was checked.</param>
-/// <param name="Missed">Those that miss it.</param>
+/// <param name="Missed">The runs that miss the expectation.</param>
 public sealed record ExpectationResult(string Metric, string? Set, double? Min, double? Max, int Runs, int Missed);

@@ -5,8 +5,7 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>Whether the best sets stay unbeaten when each case, a condition with a model variant, is decided alone.
 /// </summary>
-/// <param name="Tested">The sets whose robustness is the question: the winners, or without any the unbeaten sets.
-/// </param>
+/// <param name="Tested">The sets under test: the winners or, without any, the unbeaten sets.</param>
 /// <param name="Cases">The cases; the first is the base case with the assumed model.</param>
 /// <param name="WorstCases">The worst case of each set in each primary metric with a preferred direction.</param>
 public sealed record RobustnessResult(
@@ -18,7 +17,7 @@ public sealed record RobustnessResult(
     /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
-    /// <summary>The cases that a set loses, those first that differ least from the base case.</summary>
+    /// <summary>The cases that a set loses, those closest to the base case first.</summary>
     public IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
         from one in Cases
         from loss in one.Losses
@@ -35,9 +34,8 @@ public sealed record RobustnessResult(
         : decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten
         : [decision.Ranking[0].Set], worlds[0].Judged.Study.Sets);
 
-    /// <summary>Tests some sets.</summary>
+    /// <summary>Tests the robustness of the given sets.</summary>
     /// <param name="worlds">The sets in each case.</param>
-    /// <param name="tested">The sets to test.</param>
     /// <param name="among">The sets that compete, the tested ones included.</param>
     public static RobustnessResult Of(
         IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among) => new(tested,
@@ -52,11 +50,11 @@ public sealed record RobustnessResult(
 }
 
 /// <summary>The sets under one condition with one model variant.</summary>
-/// <param name="Name">What reports call the case.</param>
+/// <param name="Name">The case's name in reports.</param>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Variant">The model variant; null for the assumed model.</param>
 /// <param name="Outcome">The decision in this case alone.</param>
-/// <param name="Winners">Its winners.</param>
+/// <param name="Winners">The winners in this case.</param>
 /// <param name="Losses">The sets that are beaten, break a limit or halt.</param>
 /// <param name="Estimates">The primary metrics of each set.</param>
 public sealed record RobustnessCase(string Name, string Condition, string? Variant, DecisionOutcome Outcome,
@@ -73,7 +71,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                 .. from set in decision.Ranking
                    where set.Place is SetPlace.Beaten or SetPlace.BreaksLimit or SetPlace.Halts
                    select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
-                // A set whose every run broke the protocol has no place in the decision.
+                // A set whose runs all violated an invariant is missing from the ranking.
                 .. from set in among
                    where judged.IndexOf(set) < 0 && judged.Violated.Contains(set, StringComparer.Ordinal)
                    select new SetLoss(set, SetPlace.Halts, null),
@@ -94,13 +92,11 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
 }
 
 /// <summary>Why a set loses in a case.</summary>
-/// <param name="Set">The set.</param>
 /// <param name="Place">Whether it is beaten, breaks a limit or halts.</param>
 /// <param name="BeatenBy">The largest gain of the best set that beats it; null if it is not beaten.</param>
 public sealed record SetLoss(string Set, SetPlace Place, Contrast? BeatenBy);
 
 /// <summary>The case in which a set does worst. A halt is worse than any value.</summary>
-/// <param name="Set">The set.</param>
 /// <param name="Metric">The primary metric.</param>
 /// <param name="Case">The name of the case.</param>
 /// <param name="Estimate">The value there; null if it was not measured.</param>

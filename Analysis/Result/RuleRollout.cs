@@ -1,13 +1,11 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How one set fared whose images differ in their consensus rules, in the base case.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="IsNodeByNode">Whether a node follows new rules as soon as it has the image, and not from a protocol
-/// version on.</param>
+/// <summary>The base-case outcome of a set whose images differ in their consensus rules.</summary>
+/// <param name="IsNodeByNode">Whether each node applies the new rules as soon as it has the image, instead of at a
+/// protocol version.</param>
 /// <param name="ChangesLeaders">Whether the images differ in their leader rule.</param>
-/// <param name="Runs">Its runs.</param>
-/// <param name="RunsWithDispute">Those in which a node rejected a proposal because of its leader.</param>
-/// <param name="RunsWithHalt">Those in which finalization or sealing was halted at the end.</param>
+/// <param name="RunsWithDispute">Runs in which a node rejected a proposal because of its leader.</param>
+/// <param name="RunsWithHalt">Runs in which finalization or sealing was halted at the end.</param>
 public sealed record RuleRollout(
     string Set, bool IsNodeByNode, bool ChangesLeaders, int Runs, int RunsWithDispute, int RunsWithHalt)
 {

@@ -21,7 +21,6 @@ public sealed record FileResult(string File, string Program, IReadOnlyList<Scena
     [JsonPropertyOrder(-1)]
     public int ExitCode => ExitCodeOf(Status);
 
-    /// <summary>The exit code that stands for a status.</summary>
     public static int ExitCodeOf(ResultStatus status) => status switch
     {
         ResultStatus.Ok => 0,
@@ -98,8 +97,7 @@ public sealed record ScenarioResult
     /// <summary>Distinct seeds that have a result.</summary>
     public required int Seeds { get; init; }
 
-    /// <summary>Those in which a random outage began during a run of the base case; null without <c>outages</c>.
-    /// </summary>
+    /// <summary>Seeds whose base-case run had a random outage; null without <c>outages</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? SeedsWithOutage { get; init; }
 
@@ -122,7 +120,6 @@ public sealed record ScenarioResult
     /// <summary>The entries under <c>expect</c>.</summary>
     public IReadOnlyList<ExpectationResult> Expectations { get; init; } = [];
 
-    /// <summary>The metrics that decide.</summary>
     public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];
 
     /// <summary>Whether the scenario names no primary metric, so that the default ranks its sets.</summary>
@@ -147,12 +144,12 @@ public sealed record ScenarioResult
     /// <summary>The arms of an upgrade study, in the order of its sets; empty for other scenarios.</summary>
     public IReadOnlyList<StudyArm> Arms { get; init; } = [];
 
-    /// <summary>The terms of the expected downtime, and its break-even values; null unless conditions have chances.
-    /// </summary>
+    /// <summary>The terms of the expected downtime, and its break-even values; null unless conditions have
+    /// probabilities.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DowntimeResult? Downtime { get; init; }
 
-    /// <summary>What gets worse or changes much with the leading sets, the largest first.</summary>
+    /// <summary>The drawbacks and large side effects of the leading sets, the largest first.</summary>
     public IReadOnlyList<Drawback> Drawbacks { get; init; } = [];
 
     /// <summary>Limits that a set breaks, may break, or breaks in some runs.</summary>
@@ -169,7 +166,7 @@ public sealed record ScenarioResult
 
     public MapResult? Map { get; init; }
 
-    /// <summary>What a search found; null for other kinds.</summary>
+    /// <summary>The result of <c>tune</c>; null for other kinds.</summary>
     public TuneResult? Tune { get; init; }
 
     /// <summary>The effect of each model assumption; null for other kinds.</summary>
@@ -189,7 +186,7 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public DivergenceResult? Divergence { get; init; }
 
-    /// <summary>The same without the single cases.</summary>
+    /// <summary><see cref="Divergence"/> without the individual cases.</summary>
     public DivergenceRates? DivergenceRates => Divergence is null ? null : DivergenceRates.Of(Divergence);
 
     /// <summary>The estimates from the schedule, for the arms to which they apply; null if there is none.</summary>
@@ -208,7 +205,7 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<RuleRollout>? RuleRollouts { get; init; }
 
-    /// <summary>How its runs were compressed; null if they were not.</summary>
+    /// <summary>How the runs were compressed; null if they were not.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeCompression? TimeCompression { get; init; }
 
@@ -216,11 +213,11 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<NotStored>? NotStored { get; init; }
 
-    /// <summary>All that a reader must know besides the answer, the gravest first. Like <see cref="Answer"/>, it is
-    /// filled in once the result is complete.</summary>
+    /// <summary>The errors, warnings and notes, the gravest first. Like <see cref="Answer"/>, they are filled in once
+    /// the result is complete.</summary>
     public IReadOnlyList<ResultFinding> Findings { get; init; } = [];
 
-    /// <summary>Its runs, by condition and set.</summary>
+    /// <summary>The runs, by condition and set.</summary>
     [JsonIgnore]
     public IReadOnlyList<ScopedRuns> Samples { get; init; } = [];
 
@@ -235,8 +232,6 @@ public sealed record ScenarioResult
                 .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null);
 
     /// <summary>An estimate; null if the result lacks it.</summary>
-    /// <param name="metric">The metric's name.</param>
-    /// <param name="set">The parameter set.</param>
     /// <param name="condition">The condition; null for the base case.</param>
     public MetricEstimate? Find(string metric, string set, string? condition = null) => Estimates.FirstOrDefault(one =>
         (one.Metric, one.Set, one.Condition) == (metric, set, condition ?? Conditions[0]));

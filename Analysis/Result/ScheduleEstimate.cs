@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Result;
 /// simulating. It ignores halts, and is no part of any simulated rate or verdict.</summary>
 /// <param name="Set">The arm's parameter set.</param>
 /// <param name="Share">The estimate, from 0 to 1.</param>
-/// <param name="StandardError">Its error from sampling the schedules, which leaves out that of the method.</param>
+/// <param name="StandardError">The error from sampling schedules, excluding the method's bias.</param>
 /// <param name="Schedules">How many schedules were drawn.</param>
 /// <param name="Causes">The terms of <paramref name="Share"/> that are not zero, the largest first.</param>
 public sealed record ScheduleEstimate(
@@ -18,12 +18,11 @@ public sealed record ScheduleEstimate(
 }
 
 /// <summary>The estimate at other values of one input.</summary>
-/// <param name="Name">The input's name.</param>
-/// <param name="Called">What a sentence calls it.</param>
+/// <param name="Called">The input's name in prose.</param>
 /// <param name="Levels">The other values.</param>
 public sealed record InputEffect(string Name, string Called, IReadOnlyList<InputLevel> Levels)
 {
-    /// <summary>The highest estimate minus the lowest, among these and the one at the written value.</summary>
+    /// <summary>The range of the estimates, including the one at the scenario's own value.</summary>
     public double Span(double written) => Ends(written) is var (low, high) ? high.Share - low.Share : 0;
 
     internal (InputLevel Low, InputLevel High) Ends(double written)
@@ -35,8 +34,7 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
 
 /// <summary>The estimate at one value of an input.</summary>
 /// <param name="Name">The variant's name.</param>
-/// <param name="Called">What follows the estimate in a sentence.</param>
-/// <param name="Share">The estimate.</param>
+/// <param name="Called">The phrase that follows the estimate in a sentence.</param>
 public sealed record InputLevel(string Name, string Called, double Share);
 
 /// <summary>The share of execution nodes that first diverge after one kind of event.</summary>

@@ -18,45 +18,39 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     /// <summary>What each "all together" variant combines.</summary>
     public IReadOnlyList<CombinedVariant> Combined { get; init; } = [];
 
-    /// <summary>How the own inputs of an upgrade study were varied; null for other scenarios.</summary>
+    /// <summary>How an upgrade study's inputs were varied; null for other scenarios.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public VariedInputs? Inputs { get; init; }
 
-    /// <summary>The answers of a study.</summary>
     public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 }
 
 /// <summary>The variants of an upgrade study's own inputs. They do not affect the status.</summary>
-/// <param name="Simulated">Those that need runs.</param>
-/// <param name="Estimated">Those for which the estimate from the schedule gives every arm's divergence.</param>
-/// <param name="Reversals">The verdicts on divergence that the latter reverse.</param>
-/// <param name="Skipped">Those that cannot be planned.</param>
+/// <param name="Simulated">Variants that need simulation.</param>
+/// <param name="Estimated">Variants for which the schedule-based estimate gives every arm's divergence.</param>
+/// <param name="Reversals">The divergence verdicts that estimated variants reverse.</param>
+/// <param name="Skipped">Variants that cannot be planned.</param>
 public sealed record VariedInputs(IReadOnlyList<string> Simulated, IReadOnlyList<string> Estimated,
     IReadOnlyList<EstimatedReversal> Reversals, IReadOnlyList<SkippedVariant> Skipped);
 
 /// <summary>A difference in the estimated divergence that a variant moves across the equivalence margin.</summary>
-/// <param name="Variant">The variant.</param>
-/// <param name="Set">The set.</param>
 /// <param name="Reference">The baseline.</param>
-/// <param name="Assumed">The verdict with the written inputs.</param>
+/// <param name="Assumed">The verdict with the scenario's own inputs.</param>
 /// <param name="Verdict">The verdict under the variant.</param>
 public sealed record EstimatedReversal(string Variant, string Set, string Reference, Claim Assumed, Claim Verdict);
 
-/// <summary>A variant with the error that planning it gave.</summary>
+/// <summary>A variant that could not be planned, with the error.</summary>
 public sealed record SkippedVariant(string Variant, string Reason);
 
 /// <summary>The decision between the sets under one model variant.</summary>
 public sealed record VariantDecision(string Variant, DecisionOutcome Outcome, IReadOnlyList<string> Winners);
 
 /// <summary>A variant that changes several assumptions at once.</summary>
-/// <param name="Name">What it is called, such as <c>lowest</c>.</param>
+/// <param name="Name">The name, such as <c>lowest</c>.</param>
 /// <param name="Variants">The variants that it combines.</param>
 public sealed record CombinedVariant(string Name, IReadOnlyList<string> Variants);
 
 /// <summary>A difference between two sets, or the value of a single set, under each model variant.</summary>
-/// <param name="Metric">The metric's name.</param>
-/// <param name="Unit">Its unit.</param>
-/// <param name="Set">The set.</param>
 /// <param name="Reference">The baseline; null for a single set.</param>
 /// <param name="Margin">The equivalence margin.</param>
 /// <param name="Assumed">The result under the assumed model.</param>
@@ -89,7 +83,7 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
 }
 
 /// <summary>A result under one model variant.</summary>
-/// <param name="Name">What reports call the variant.</param>
+/// <param name="Name">The variant's name in reports.</param>
 /// <param name="Assumption">The assumption that it changes.</param>
 /// <param name="Alternative">What it assumes instead.</param>
 /// <param name="Estimate">Set minus baseline, or the value of a single set; null if it was not measured.</param>
@@ -103,10 +97,11 @@ public sealed record VariantEffect(
     /// <summary>The mean difference, on which the verdict rests.</summary>
     public double? MeanDifference { get; init; }
 
-    /// <summary>Whether its verdict contradicts that under the assumed model.</summary>
+    /// <summary>Whether the verdict contradicts that under the assumed model.</summary>
     public bool Reverses { get; init; }
 
-    /// <summary>Whether it has no verdict, but points the other way by more than the margin or lacks values.</summary>
+    /// <summary>Whether the variant has no verdict, but points the other way by more than the margin or lacks values.
+    /// </summary>
     public bool MayReverse { get; init; }
 
     internal bool IsDecided => Verdict is not (null or Claim.NotMeasured or Claim.Incomplete or Claim.Undecided);

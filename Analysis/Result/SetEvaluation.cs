@@ -5,10 +5,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>From the verdicts on parameter sets to estimates, a decision and drawbacks.</summary>
+/// <summary>Turns the verdicts on parameter sets into estimates, a decision and drawbacks.</summary>
 public static class SetEvaluation
 {
-    /// <summary>The result of a study by itself, without what only its scenario knows.</summary>
+    /// <summary>A study's result, without the fields that only the scenario file can supply.</summary>
     /// <param name="judged">The sets in the base case and under the conditions.</param>
     /// <param name="named">Metrics to include besides the primary and headline ones.</param>
     public static ScenarioResult Of(JudgedStudy judged, IEnumerable<string>? named = null)
@@ -51,7 +51,7 @@ public static class SetEvaluation
         };
     }
 
-    /// <summary>A result as that of an upgrade study: with its arms, and the best of those that flow-go has.</summary>
+    /// <summary>Adds an upgrade study's arms to a result, with the best arm that flow-go supports.</summary>
     public static ScenarioResult WithArms(ScenarioResult result, JudgedStudy judged, IReadOnlyList<StudyArm> arms)
     {
         string[] present = [.. arms.Where(arm => arm.IsInFlowGo).Select(arm => arm.Set)
@@ -62,7 +62,7 @@ public static class SetEvaluation
                 : null;
         string[] leaders = [.. ((Decision?[])[result.Decision, best]).OfType<Decision>()
             .Select(decision => decision.Ranking[0].Set)];
-        // A sweep also compares the ends of each line.
+        // A sweep also compares the first and last level of each series.
         IEnumerable<Contrast> ends = StudyArm.Lines(arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
             .SelectMany(line => Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
         result = result with
@@ -70,7 +70,7 @@ public static class SetEvaluation
             Kind = StudyKind.Divergence,
             Arms = arms,
             BestInFlowGo = best,
-            // The answer about downtime recommends that arm first.
+            // When downtime is primary, the answer recommends flow-go's best arm first.
             Drawbacks = best is null || Primary(judged).All(one => one.Metric != WindowMetrics.Downtime)
                 ? result.Drawbacks
                 : [.. DrawbacksOf(judged.Worlds, best), .. result.Drawbacks],

@@ -1,31 +1,29 @@
 namespace FlowSim.Analysis.Result;
 
 /// <summary>An arm of an upgrade study: one strategy, under one set, at one point of a sweep.</summary>
-/// <param name="Set">Its parameter set in commands and CSV files.</param>
-/// <param name="Label">What reports call it. <c>--set</c> accepts this too.</param>
-/// <param name="Strategy">Its upgrade strategy.</param>
+/// <param name="Set">The arm's parameter set in commands and CSV files.</param>
+/// <param name="Label">The arm's name in reports; <c>--set</c> accepts it too.</param>
 public sealed record StudyArm(string Set, string Label, string Strategy)
 {
     /// <summary>The label without the factors, which the arms of one line in a sweep's plot share.</summary>
     public string Series { get; init; } = Label;
 
-    /// <summary>Its level of each factor of the sweep, in the order of the file; empty without a sweep.</summary>
+    /// <summary>The arm's level of each sweep factor, in file order; empty without a sweep.</summary>
     public IReadOnlyList<FactorLevel> Factors { get; init; } = [];
 
-    /// <summary>Whether flow-go has its strategy and safeguards.</summary>
+    /// <summary>Whether flow-go has the arm's strategy and safeguards.</summary>
     public bool IsInFlowGo { get; init; } = true;
 
     /// <summary>The arms that differ only in the first factor, in the order given; none without a sweep.</summary>
     internal static IEnumerable<StudyArm[]> Lines(IEnumerable<StudyArm> arms) => arms
         .Where(arm => arm.Factors.Count > 0).GroupBy(arm => (arm.Series, arm.Panel)).Select(line => line.ToArray());
 
-    /// <summary>Its other factors, as in <c>chunks-affected 1%</c>; empty for none.</summary>
+    /// <summary>The levels of all factors but the first, as in <c>chunks-affected 1%</c>; empty for none.</summary>
     internal string Panel => string.Join(", ", Factors.Skip(1).Select(level => $"{level.Factor} {level.Text}"));
 }
 
 /// <summary>One value of a factor of a sweep.</summary>
 /// <param name="Factor">The key under <c>sweep</c>.</param>
 /// <param name="Text">The value as written, for instance <c>30s</c>.</param>
-/// <param name="Value">The same as a number: real seconds for a duration, and 0 to 1 for a share. Null if it is no
-/// number.</param>
+/// <param name="Value">The numeric value: real seconds for a duration, 0 to 1 for a share; null if not numeric.</param>
 public sealed record FactorLevel(string Factor, string Text, double? Value);

@@ -6,10 +6,8 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>How often an outcome holds, over two factors.</summary>
 /// <param name="Metric">The outcome's metric.</param>
-/// <param name="Min">Its lower limit.</param>
-/// <param name="Max">Its upper limit.</param>
-/// <param name="XName">The first factor.</param>
-/// <param name="YName">The second.</param>
+/// <param name="Min">The outcome's lower limit.</param>
+/// <param name="Max">The outcome's upper limit.</param>
 /// <param name="Cells">By level of the second factor, then of the first.</param>
 public sealed record MapResult(
     string Metric, double? Min, double? Max, string XName, string YName, IReadOnlyList<MapCellResult> Cells)
@@ -20,7 +18,6 @@ public sealed record MapResult(
     /// <summary>Whether the second factor is parameter sets.</summary>
     public bool IsYSets { get; init; }
 
-    /// <summary>The result of a map.</summary>
     public static MapResult Of(MapStudy map) => new(
         map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.Factors.X, map.Factors.Y,
         [
@@ -40,16 +37,14 @@ public sealed record MapResult(
 public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut);
 
 /// <summary>A criterion of a grid's scoreboard under one strategy.</summary>
-/// <param name="Criterion">Its name.</param>
-/// <param name="Strategy">The strategy.</param>
 /// <param name="Verdict">As in scoreboard.csv.</param>
-/// <param name="Met">Seeds that meet it.</param>
-/// <param name="Seeds">Seeds that have all its runs.</param>
+/// <param name="Met">Seeds that meet the criterion.</param>
+/// <param name="Seeds">Seeds with all required runs.</param>
 public sealed record ScoreResult(string Criterion, string Strategy, string Verdict, int Met, int Seeds);
 
 /// <summary>The rates of a <see cref="DivergenceResult"/>.</summary>
 /// <param name="FromSeconds">The start of the window.</param>
-/// <param name="UntilSeconds">Its end.</param>
+/// <param name="UntilSeconds">The end of the window.</param>
 /// <param name="Arms">The strategies, cells or parameter sets.</param>
 public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IReadOnlyList<ArmRates> Arms)
 {
@@ -80,13 +75,12 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
 }
 
 /// <summary>The rates of one strategy, cell or parameter set, within the window.</summary>
-/// <param name="Name">What reports call it.</param>
-/// <param name="Set">Its set in commands and CSV files.</param>
+/// <param name="Name">The arm's name in reports.</param>
+/// <param name="Set">The set's name in commands and CSV files.</param>
 /// <param name="RunsWithDivergence">Runs in which any node diverged.</param>
 /// <param name="RunsHalted">Runs that were halted when the window closed.</param>
 /// <param name="RunsInFallback">Runs that had entered epoch fallback mode.</param>
 /// <param name="RunsWithIncorrectSeal">Runs that had sealed an incorrect result.</param>
-/// <param name="Roles">The rates by role.</param>
 public sealed record ArmRates(string Name, string Set, RateResult RunsWithDivergence, RateResult RunsHalted,
     RateResult RunsInFallback, RateResult RunsWithIncorrectSeal, IReadOnlyList<RoleRates> Roles)
 {
@@ -108,25 +102,24 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// <summary>Nodes of all roles that were stuck at the end of a run, also if that began after the window.</summary>
     public int StuckNodes { get; init; }
 
-    /// <summary>What the release cost; null unless an image has processing costs or a start-up time of its own.
+    /// <summary>The release's performance impact; null unless an image has its own processing or start-up times.
     /// </summary>
     public ImpactResult? Impact { get; init; }
 
-    /// <summary>What speaks against it whatever its runs show, for people.</summary>
+    /// <summary>A known disadvantage, independent of the runs, as text.</summary>
     public string? Drawback { get; init; }
 
-    /// <summary>Runs whose sealed chain adopted new rules at a height that nobody chose.</summary>
+    /// <summary>Runs whose sealed chain adopted new rules at an unplanned height.</summary>
     public RateResult? RunsWithUnplannedChange { get; init; }
 
-    /// <summary>That height in each of them.</summary>
+    /// <summary>The height of each unplanned change.</summary>
     public IReadOnlyList<ulong> UnplannedChangeHeights { get; init; } = [];
 
-    /// <summary>What the runbook's recoveries came to; null without a runbook.</summary>
+    /// <summary>The outcome of runbook recoveries; null without a runbook.</summary>
     public RecoveryResult? Recovery { get; init; }
 }
 
 /// <summary>The rates of one role.</summary>
-/// <param name="Role">The role.</param>
 /// <param name="Diverged">Distinct nodes that diverged, summed over runs.</param>
 /// <param name="Exposed">Nodes that ran the wrong rules, with or without effect.</param>
 /// <param name="Cases">The rates by kind of case.</param>
@@ -138,7 +131,7 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
     /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
     public RateResult? Stuck { get; init; }
 
-    /// <summary>Why none of its nodes could diverge; null if the plan does not rule it out.</summary>
+    /// <summary>Why no node of this role could diverge; null if the plan does not rule it out.</summary>
     public StructuralZero? ByConstruction { get; init; }
 
     internal static RoleRates Of(RoleDivergence role) => new(

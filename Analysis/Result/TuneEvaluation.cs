@@ -3,12 +3,12 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>From the <see cref="Decision"/> between today's set and the proposals to the advice of a search.</summary>
+/// <summary>Turns the <see cref="Decision"/> between the current set and the proposals into tuning advice.</summary>
 public static class TuneEvaluation
 {
     /// <summary>Chooses among all proposals, and among those that change flags only.</summary>
-    /// <param name="judged">The sets, today's first, with at least one primary metric.</param>
-    /// <param name="proposals">All sets but today's.</param>
+    /// <param name="judged">The sets, the current one first, with at least one primary metric.</param>
+    /// <param name="proposals">All sets but the current one.</param>
     /// <param name="searchedFlags">Whether the ranges include a flag.</param>
     public static TuneResult Of(JudgedStudy judged, IReadOnlyList<ProposedSet> proposals, bool searchedFlags)
     {
@@ -30,7 +30,7 @@ public static class TuneEvaluation
                 : flagsOnly);
     }
 
-    /// <summary>Makes the result of a comparison that of a search, with the drawbacks of the chosen sets.</summary>
+    /// <summary>Adds the tuning result, and the chosen sets' drawbacks, to a comparison's result.</summary>
     public static ScenarioResult With(ScenarioResult result, JudgedStudy judged, TuneResult tune) => result with
     {
         Kind = StudyKind.Tune,
@@ -47,7 +47,7 @@ public static class TuneEvaluation
         Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
             set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
         bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
-        // Among equals: no run beyond a limit, no release, enough headroom, the fewest changes.
+        // Tie-breakers: no run breaks a limit, no release needed, enough timeout headroom, fewest changes.
         TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];
         if (decision.Unmeasured.Count > 0) return new TuneChoice(TuneAdvice.Inconclusive, null, decision);
         if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>What a parameter search found. All values come from seeds that the search did not use.</summary>
-/// <param name="Today">The set that the proposals would replace.</param>
+/// <param name="Today">The current set, which the proposals would replace.</param>
 /// <param name="Proposals">The other sets: those that the scenario lists, then those that the search found.</param>
 /// <param name="Overall">The choice among all sets, whether or not they need a release of flow-go.</param>
 /// <param name="FlagsOnly">The choice among the sets that change flags only; null if no flag was searched.</param>
@@ -18,66 +18,63 @@ public sealed record TuneResult(
     public IReadOnlyList<ProposedSet> Chosen => [.. ((string?[])[Overall.Set, FlagsOnly?.Set]).OfType<string>()
         .Distinct(StringComparer.Ordinal).Select(Find)];
 
-    /// <summary>The proposal of this name.</summary>
     public ProposedSet Find(string set) => Proposals.First(one => one.Set.Equals(set, StringComparison.Ordinal));
 }
 
 /// <summary>What a search advises.</summary>
 public enum TuneAdvice
 {
-    /// <summary>Change to the set: it wins, and it beats today's set or today's set is ruled out.</summary>
+    /// <summary>Adopt the proposal: it wins, and the current set is beaten or ruled out.</summary>
     Change,
 
-    /// <summary>No eligible set is ahead of today's.</summary>
+    /// <summary>No eligible set is ahead of the current one.</summary>
     Keep,
 
-    /// <summary>The set is preferable to today's, but it does not win against the other proposals.</summary>
+    /// <summary>The proposal is preferable to the current set, but does not beat the other proposals.</summary>
     NoSingleWinner,
 
-    /// <summary>The set is better than today's in one primary metric or condition, and worse in another. For
-    /// flags until a release, more failures or a missed schedule count as worse too.</summary>
+    /// <summary>The proposal is better than the current set in one primary metric or condition, and worse in another.
+    /// For a flags-only stopgap, more failures or a missed epoch schedule also count as worse.</summary>
     TradeOff,
 
     /// <summary>More seeds or longer runs are needed.</summary>
     Inconclusive,
 
-    /// <summary>Every set breaks a limit or halts, today's included.</summary>
+    /// <summary>Every set breaks a limit or halts, including the current one.</summary>
     NoneEligible,
 }
 
-/// <summary>The advice for one track of a search.</summary>
-/// <param name="Advice">What to do.</param>
+/// <summary>The advice for one track of a search: all parameters, or flags only.</summary>
 /// <param name="Set">The proposal that the advice is about; null for none. Only <see cref="TuneAdvice.Change"/>
 /// recommends it.</param>
 /// <param name="Decision">The decision between the sets of the track.</param>
 public sealed record TuneChoice(TuneAdvice Advice, string? Set, Decision Decision)
 {
-    /// <summary>The set compared with today's in each primary metric and condition, the largest effect first.</summary>
+    /// <summary>The proposal versus the current set in each primary metric and condition, the largest effect first.
+    /// </summary>
     public IReadOnlyList<Contrast> VersusToday { get; init; } = [];
 }
 
-/// <summary>A parameter with its proposed value and today's, as a node's configuration writes them.</summary>
+/// <summary>A parameter's proposed and current values, in the node's configuration syntax.</summary>
 /// <param name="Name">The flag or constant.</param>
-/// <param name="Value">The proposed value.</param>
-/// <param name="Today">Today's value.</param>
+/// <param name="Today">The current value.</param>
 /// <param name="NeedsRelease">Whether it is a constant in flow-go's code.</param>
 public sealed record ChangedParameter(string Name, string Value, string Today, bool NeedsRelease);
 
-/// <summary>A set that may replace today's.</summary>
-/// <param name="Set">Its name.</param>
-/// <param name="Changes">Its parameters that differ from today's.</param>
+/// <summary>A proposed replacement for the current set.</summary>
+/// <param name="Changes">The parameters that differ from the current set's.</param>
 public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Changes)
 {
-    /// <summary>Whether it also differs in its epoch, protocol or processing times, as a listed set may.</summary>
+    /// <summary>Whether the set also differs in its epoch, protocol or processing times, as a listed set may.</summary>
     public bool HasOtherChanges { get; init; }
 
     public bool NeedsRelease => Changes.Any(change => change.NeedsRelease);
 
-    /// <summary>Its flags as a command line; null unless they are all that it changes.</summary>
+    /// <summary>The changes as command-line flags; null unless only flags change.</summary>
     public string? Flags => NeedsRelease || HasOtherChanges || Changes.Count == 0 ? null
         : string.Join(' ', Changes.Select(change => $"--{change.Name}={change.Value}"));
 
-    /// <summary>Its timeout headroom if that is less than advised; otherwise null.</summary>
+    /// <summary>The timeout headroom if it is less than advised; otherwise null.</summary>
     public TimeoutHeadroom? LowHeadroom { get; init; }
 
     /// <summary>Changed parameters that are at an end of their range, so that better values may lie beyond it.
@@ -87,13 +84,14 @@ public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Cha
     /// <summary>The most harmful single step in one parameter; null if none was tried.</summary>
     public ParameterStep? WorstStep { get; init; }
 
-    /// <summary>The set and today's in the base case under each model variant; null if none was run.</summary>
+    /// <summary>The proposal and the current set in the base case under each model variant; null if none was run.
+    /// </summary>
     public RobustnessResult? Variants { get; init; }
 }
 
 /// <summary>The time between the longest view that cruise control asks for and the minimum timeout.</summary>
-/// <param name="Seconds">What a set leaves.</param>
-/// <param name="AdvisedSeconds">What flow-go's defaults leave for broadcast and validation.</param>
+/// <param name="Seconds">The set's headroom.</param>
+/// <param name="AdvisedSeconds">The headroom that flow-go's defaults leave for broadcast and validation.</param>
 public sealed record TimeoutHeadroom(double Seconds, double AdvisedSeconds);
 
 /// <summary>The effect of moving one parameter to a neighbouring value.</summary>

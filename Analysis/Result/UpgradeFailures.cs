@@ -4,10 +4,10 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How often each set calls the upgrade off, or seals an incorrect result. Neither costs downtime, and neither
-/// is a success, so where downtime decides, a set cannot beat one that fails less often.</summary>
-/// <remarks>Shares are weighted by the chances. Those within the equivalence margin count as equal: otherwise one run
-/// under a rare condition would overrule any difference in downtime.</remarks>
+/// <summary>How often each set cancels the upgrade or seals an incorrect result. These failures cause no downtime, so
+/// when downtime is a primary metric, a set cannot beat one that fails less often.</summary>
+/// <remarks>Shares are weighted by the conditions' probabilities. Those within the equivalence margin count as equal:
+/// otherwise one run under a rare condition would overrule any difference in downtime.</remarks>
 internal sealed class UpgradeFailures
 {
     private static readonly MetricDefinition[] Kinds = [RecoveryMetrics.CalledOff, WindowMetrics.IncorrectSeal];
@@ -20,7 +20,7 @@ internal sealed class UpgradeFailures
         if (first.Metrics.Take(first.Decisive).All(one => one.Metric != WindowMetrics.Downtime)) return;
         foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
         {
-            // The runs under a condition with a chance have no downtime here: they are terms of the base case.
+            // Runs under a weighted condition have no downtime here: they are terms of the base case.
             Measurement[] runs = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
             foreach (MetricDefinition kind in runs.Length == 0 ? [] : Kinds)
             {
@@ -30,7 +30,8 @@ internal sealed class UpgradeFailures
         }
     }
 
-    /// <summary>The failures that a set has more often than another; none unless downtime decides.</summary>
+    /// <summary>The failures that a set has more often than another; none unless downtime is a primary metric.
+    /// </summary>
     public IEnumerable<MetricDefinition> Of(string set, string other) => Kinds.Where(kind =>
         shares.TryGetValue((set, kind), out double own) && shares.TryGetValue((other, kind), out double theirs)
         && own - theirs > WindowMetrics.ShareMargin);

@@ -2,15 +2,12 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>A share k of n independent trials with its 95 % interval.</summary>
-/// <remarks>
-/// Wilson's score interval (Wilson 1927) in between, which stays within 0 … 1 and covers 95 % on average over shares.
-/// Where every trial or none succeeded it covers too little, so that Clopper and Pearson's exact interval (1934) stands
-/// there.
-/// </remarks>
+/// <summary>A binomial proportion, k of n independent trials, with its 95 % confidence interval.</summary>
+/// <remarks>Wilson's score interval (1927) stays within 0 … 1 and has 95 % coverage on average. It undercovers at k = 0
+/// and k = n, where the exact Clopper-Pearson interval (1934) is used.</remarks>
 public static class Proportion
 {
-    /// <summary>Wilson's interval, at k = 0 and k = n that of Clopper and Pearson.</summary>
+    /// <summary>Wilson's interval; Clopper-Pearson at k = 0 and k = n.</summary>
     public static Estimate Of(int successes, int trials)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(trials);
@@ -30,11 +27,11 @@ public static class Proportion
         return new Estimate(share, centre - half, centre + half, "share", trials);
     }
 
-    /// <summary>Clopper and Pearson's interval, which covers at least 95 % whatever the share: for what is rare.
+    /// <summary>The Clopper-Pearson interval, with at least 95 % coverage for any proportion. Use it for rare events.
     /// </summary>
     public static Estimate Exact(int successes, int trials) => Exact(successes, trials, (1 - Estimate.Confidence) / 2);
 
-    /// <summary>The same with another error rate for each end.</summary>
+    /// <summary>The Clopper-Pearson interval with a given error rate per tail.</summary>
     internal static Estimate Exact(int successes, int trials, double tail)
     {
         double low = successes == 0 ? 0 : Beta.InvCDF(successes, trials - successes + 1, tail);
@@ -49,8 +46,8 @@ public static class Proportion
     /// </remarks>
     /// <param name="successes">Trials with the outcome.</param>
     /// <param name="trials">Trials whose outcome is known; at least one.</param>
-    /// <param name="unknown">Further trials. Each end assumes the worst of them, so it does not matter why their
-    /// outcome is missing.</param>
+    /// <param name="unknown">Trials with an unknown outcome. Each end assumes their worst case, so it does not matter
+    /// why the outcome is missing.</param>
     public static Estimate Anytime(int successes, int trials, int unknown)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(trials);
@@ -81,15 +78,12 @@ public static class Proportion
     }
 }
 
-/// <summary>A share of trials that come in runs, with its 95 % interval: trials of one run are not independent.
-/// </summary>
-/// <remarks>
-/// The ratio of two totals with the linearised variance over runs and Student's t of one degree of freedom less than
-/// runs (Cochran 1977, 6.4). With one trial per run it is Wilson's interval. Where all trials or none succeeded runs
-/// stand for trials in Clopper and Pearson's interval, as if a run's trials always went the same way: that is cautious.
-/// Runs that come out alike by chance would give no width at all, so the interval is never narrower than Wilson's of
-/// all trials, as if they were independent.
-/// </remarks>
+/// <summary>A proportion of trials clustered by run, with its 95 % confidence interval. Trials within a run are not
+/// independent.</summary>
+/// <remarks>A ratio estimator with the linearised variance over runs, and Student's t with runs − 1 degrees of freedom
+/// (Cochran 1977, 6.4). With one trial per run it is Wilson's interval. If all trials or none succeeded, it is the
+/// Clopper-Pearson interval over runs, which conservatively assumes perfect correlation within a run. Runs that agree
+/// by chance would give zero width, so it is never narrower than Wilson's interval for independent trials.</remarks>
 public static class ClusteredProportion
 {
     /// <summary>The share; null without trials. Its n is the number of runs with trials.</summary>
@@ -119,8 +113,8 @@ public static class ClusteredProportion
         };
     }
 
-    /// <summary>The mean chance of trials of which each has one of its own; null without trials.</summary>
-    /// <param name="runs">Sum of the chances, and trials, of each run.</param>
+    /// <summary>The mean of per-trial probabilities; null without trials.</summary>
+    /// <param name="runs">Each run's sum of probabilities and number of trials.</param>
     public static Estimate? OfChances(IReadOnlyList<(double Sum, int Trials)> runs)
     {
         (double sum, int trials, int n) = (0, 0, 0);

@@ -1,9 +1,9 @@
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>What is known of one stratum.</summary>
-/// <param name="Schedules">How many of the screened schedules are in it, which estimates its weight.</param>
-/// <param name="Events">Its runs with the outcome.</param>
-/// <param name="Runs">Its runs, which are independent of the screened schedules.</param>
+/// <summary>The counts of one stratum.</summary>
+/// <param name="Schedules">The screened schedules in the stratum, which estimate its weight.</param>
+/// <param name="Events">Runs with the outcome.</param>
+/// <param name="Runs">All runs of the stratum, which are independent of the screened schedules.</param>
 internal sealed record StratumCount(int Schedules, int Events, int Runs)
 {
     /// <summary>Runs whose outcome is unknown. They count as events for the upper end only.</summary>
@@ -22,24 +22,23 @@ internal static class StratifiedShare
     private const double OfWeights = 0.05;
 
     /// <summary>The probability of being in one stratum and having the outcome.</summary>
-    /// <param name="stratum">The stratum.</param>
     /// <param name="schedules">The schedules of all strata.</param>
-    /// <param name="strata">Their number. The weight of a single one is exactly 1.</param>
+    /// <param name="strata">The number of strata. A single stratum has weight exactly 1.</param>
     public static Estimate Part(StratumCount stratum, int schedules, int strata) =>
         Part(stratum, schedules, strata, Tail, Tail);
 
-    /// <summary>The same for several strata together.</summary>
-    /// <remarks>The limits of all strata hold at once, so the parts may be chosen by their outcomes. The upper end's
-    /// error rate is split by weight, which gives the lowest bound if there is no event.</remarks>
+    /// <summary>The probability of being in any selected stratum and having the outcome.</summary>
+    /// <remarks>The limits of all strata hold simultaneously, so strata may be selected by their outcomes. The upper
+    /// end's error rate is split by weight, which gives the lowest bound if there is no event.</remarks>
     public static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart) =>
         Sum(strata, isPart, Tail);
 
-    /// <summary>The total of strata whose runs include an ordinary sample of all schedules.</summary>
-    /// <remarks>That sample falls into the strata by weight, and its events are binomial whatever the strata's risks
-    /// are. So the upper end is its Clopper-Pearson limit, with no price for the strata or their weights. The lower
-    /// end is the better of two at half the error rate each: only the strata can show a rare outcome.</remarks>
+    /// <summary>The total over strata whose runs include a simple random sample of all schedules.</summary>
+    /// <remarks>That sample's events are binomial whatever the strata's risks, so the upper end is its Clopper-Pearson
+    /// limit, without a penalty for strata or weights. The lower end is the higher of the stratified and the simple
+    /// limit, at half the error rate each: only stratification reveals rare outcomes.</remarks>
     /// <param name="strata">All runs.</param>
-    /// <param name="ordinary">Those whose seeds were not chosen by their stratum; at least one.</param>
+    /// <param name="ordinary">The runs whose seeds were not chosen by stratum; at least one.</param>
     public static Estimate Total(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
     {
         Estimate sum = Sum(strata, _ => true, Tail / 2);

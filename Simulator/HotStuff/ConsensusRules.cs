@@ -5,7 +5,7 @@ namespace FlowSim.HotStuff;
 /// <summary>Consensus rules of the main chain that flow-go does not have. Voting and locking never change.</summary>
 public sealed record ConsensusRules
 {
-    /// <summary>No change.</summary>
+    /// <summary>flow-go's unmodified rules.</summary>
     public static readonly ConsensusRules FlowGo = new();
 
     /// <summary>Whether votes also go to the block's proposer, who broadcasts the QC.</summary>
@@ -14,7 +14,7 @@ public sealed record ConsensusRules
     /// <summary>Whether a node applies the 2-chain rule to a QC without waiting for a block that carries it.</summary>
     public bool FinalizesOnQc { get; init; }
 
-    /// <summary>Leader reputation: for how many views a failed leader is skipped; 0 for none.</summary>
+    /// <summary>Leader reputation: the number of views for which a failed leader is skipped; 0 for none.</summary>
     public ulong LeaderPenalty { get; init; }
 
     /// <summary>An <see cref="ILeaderRule"/>, which takes precedence over reputation.</summary>
@@ -26,35 +26,33 @@ public sealed record ConsensusRules
     /// <summary>An <see cref="ITimeoutRule"/>.</summary>
     public UserRule? Timeouts { get; init; }
 
-    /// <summary>From when they apply; null for as soon as a node runs them.</summary>
+    /// <summary>When these rules take effect; null for as soon as a node runs them.</summary>
     public RuleActivation? Activation { get; init; }
 
-    /// <summary>Those that come from a user's program.</summary>
+    /// <summary>The user-defined rules.</summary>
     public IEnumerable<UserRule> Own => new[] { Controller, Timeouts, Leaders }.OfType<UserRule>();
 
-    /// <summary>Whether the software knows the message that carries a QC.</summary>
+    /// <summary>Whether the software can decode a QC broadcast.</summary>
     internal bool ReadsQcs => BroadcastsQc || FinalizesOnQc || Activation?.Before.ReadsQcs == true;
 
     internal bool ChoosesLeaders => Leaders is not null || LeaderPenalty > 0;
 
     internal bool HasUserRule => (Leaders ?? Controller ?? Timeouts) is not null;
 
-    /// <summary>The rules in force in a view, by the protocol state of its block or of an ancestor.</summary>
+    /// <summary>The rules in force in a view, according to the protocol state of its block or an ancestor.</summary>
     internal ConsensusRules In(View view, Block asOf) =>
         Activation is null || (asOf.State as KeyValueSnapshot)?.VersionAt(view) >= Activation.Version
             ? this
             : Activation.Before;
 }
 
-/// <summary>The protocol version from whose first view some rules apply.</summary>
-/// <param name="Version">The version.</param>
-/// <param name="Before">The rules until then.</param>
+/// <summary>Activates rules at the first view of a protocol version.</summary>
+/// <param name="Before">The rules before activation.</param>
 public sealed record RuleActivation(ulong Version, ConsensusRules Before);
 
-/// <summary>A rule from a user's program.</summary>
-/// <param name="Name">Its name in scenario files.</param>
-/// <param name="Code">A hash of its code, which stands for it in run IDs.</param>
-/// <param name="Create">Creates an instance.</param>
+/// <summary>A user-defined rule.</summary>
+/// <param name="Name">The name in scenario files.</param>
+/// <param name="Code">A hash of the rule's code, which represents it in run IDs.</param>
 public sealed record UserRule(string Name, string Code, Func<object> Create);
 
 /// <summary>A user's rule threw an exception, or returned a result that is invalid or not repeatable.</summary>

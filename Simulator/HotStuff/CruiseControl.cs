@@ -1,12 +1,12 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>By which rule the controller currently times proposals.</summary>
+/// <summary>How the controller currently times proposals.</summary>
 public enum ProposalTiming : byte
 {
     /// <summary>Nothing observed yet: publish as soon as the view is entered.</summary>
     PublishImmediately,
 
-    /// <summary>The controller decides.</summary>
+    /// <summary>The controller computes the publication time.</summary>
     HappyPath,
 
     /// <summary>The controller is off: a fixed delay after the view is entered.</summary>
@@ -15,12 +15,10 @@ public enum ProposalTiming : byte
 
 /// <summary>The block-time controller: steers the epoch's end to its planned time by delaying
 /// proposals.</summary>
-/// <remarks>
-/// A PID controller with leaky integral, flow-go cruisectl/block_time_controller.go. Its filters start at
-/// zero and survive epoch changes and periods of being switched off; each accepted block counts once, however
-/// many views it skips. Limits apply when a block is observed. Its clock is the arrival of blocks, which only
-/// a caller can lie about: flow-go stamps a block when it is queued.
-/// </remarks>
+/// <remarks>A PID controller with a leaky integral, as in flow-go's cruisectl/block_time_controller.go. Its filters
+/// start at zero and survive epoch changes and periods of being disabled. Each accepted block counts once, however many
+/// views it skips. Limits apply when a block is observed. Its only clock is the arrival time that the caller passes;
+/// flow-go stamps a block when it is queued.</remarks>
 public sealed class CruiseControl
 {
     private const double NanosecondsPerSecond = 1e9;
@@ -32,10 +30,9 @@ public sealed class CruiseControl
     private SimTime happyPathTarget;
     private SimDuration fallbackDelay;
 
-    /// <param name="config">Limits and gains.</param>
     /// <param name="initialView">The view at start; only later blocks count.</param>
     /// <param name="current">The epoch of that view.</param>
-    /// <param name="next">The epoch after it, if already committed.</param>
+    /// <param name="next">The next epoch, if already committed.</param>
     /// <exception cref="ArgumentException">flow-go would not start with this configuration.</exception>
     public CruiseControl(CruiseControlConfig config, View initialView, EpochTiming current, EpochTiming? next)
     {
@@ -54,8 +51,8 @@ public sealed class CruiseControl
         Timing = config.Enabled ? ProposalTiming.PublishImmediately : ProposalTiming.Fallback;
     }
 
-    /// <summary>The settings; the switch and the limits can change at run time, gains and windows
-    /// cannot.</summary>
+    /// <summary>The settings. The enabled flag, limits and fallback delay can change at run time; gains and filter
+    /// windows cannot.</summary>
     /// <exception cref="ArgumentException">A gain or a window differs.</exception>
     public CruiseControlConfig Config
     {
@@ -86,10 +83,10 @@ public sealed class CruiseControl
     /// <summary>The view of the last accepted block, at first the view at start.</summary>
     public View LastObservedView { get; private set; }
 
-    /// <summary>A block arrived. Null when it is not newer than the last one, or when the controller is
-    /// off.</summary>
-    /// <exception cref="InvariantViolation">Its view is beyond the known epochs; flow-go's node
-    /// stops.</exception>
+    /// <summary>Observes a block. Returns null if it is not newer than the last one, or the controller is disabled.
+    /// </summary>
+    /// <exception cref="InvariantViolation">The view is beyond the known epochs, which stops a flow-go node.
+    /// </exception>
     public ControllerObservation? Observe(View view, BlockId block, SimTime at)
     {
         if (view <= LastObservedView) return null;
@@ -109,19 +106,19 @@ public sealed class CruiseControl
         return observation;
     }
 
-    /// <summary>The next epoch is decided.</summary>
-    /// <exception cref="InvariantViolation">It does not follow the current one directly.</exception>
+    /// <summary>Records the committed next epoch.</summary>
+    /// <exception cref="InvariantViolation">The epoch does not directly follow the current one.</exception>
     public void EpochCommitted(EpochTiming next)
     {
-        // flow-go keeps what it then complains about.
+        // Like flow-go, store the epoch before validating it.
         NextEpoch = next;
         if (!next.FirstView.Follows(CurrentEpoch.FinalView))
             throw Violation("the next epoch leaves a gap or overlaps", next.FirstView);
     }
 
-    /// <summary>The current epoch goes on longer (epoch fallback mode).</summary>
+    /// <summary>Extends the current epoch (epoch fallback mode).</summary>
     /// <param name="current">The current epoch including the extension.</param>
-    /// <exception cref="InvariantViolation">It would become shorter.</exception>
+    /// <exception cref="InvariantViolation">The epoch would become shorter.</exception>
     public void EpochExtended(EpochTiming current)
     {
         if (current.FinalView < CurrentEpoch.FinalView)
@@ -129,10 +126,11 @@ public sealed class CruiseControl
         if (current.FinalView > CurrentEpoch.FinalView) CurrentEpoch = current;
     }
 
-    /// <summary>When a proposal should go out; it may already be past.</summary>
-    /// <param name="proposalView">The proposal's view; no rule of flow-go's looks at it.</param>
-    /// <param name="viewEntered">When the leader entered it.</param>
-    /// <param name="parent">The proposal's parent: delays build on the last observed block only.</param>
+    /// <summary>When a proposal should be published; the time may be in the past.</summary>
+    /// <param name="proposalView">Unused, as in flow-go.</param>
+    /// <param name="viewEntered">When the leader entered the view.</param>
+    /// <param name="parent">The proposal's parent. The controller's delay applies only if this is the last observed
+    /// block.</param>
     public SimTime TargetPublicationTime(View proposalView, SimTime viewEntered, BlockId parent) =>
         Timing switch
         {
@@ -185,10 +183,10 @@ public sealed class CruiseControl
         new(string.Create(CultureInfo.InvariantCulture, $"cruise control at view {view.Value}: {what}"));
 }
 
-/// <summary>When a leader's controller takes note of the leader's own block.</summary>
+/// <summary>When a leader's controller observes the leader's own block.</summary>
 public enum OwnBlockObservation : byte
 {
-    /// <summary>When it is published, as any other block when it arrives.</summary>
+    /// <summary>At publication, just as other blocks are observed on arrival.</summary>
     AtPublication,
 
     /// <summary>When it is built, before its publication time: flow-go before pull requests 6379 and 6392.</summary>
@@ -201,12 +199,12 @@ public enum OwnBlockObservation : byte
 /// <param name="MaxViewDuration">cruise-ctl-max-view-duration.</param>
 /// <param name="FallbackProposalDelay">cruise-ctl-fallback-proposal-duration.</param>
 /// <param name="Kp">Proportional gain; a constant in flow-go.</param>
-/// <param name="Ki">Integral gain; shipped as 0.6, flow-go's own regression test uses 0.06.</param>
+/// <param name="Ki">Integral gain; flow-go's default is 0.6, and its regression test uses 0.06.</param>
 /// <param name="Kd">Derivative gain; a constant in flow-go.</param>
 /// <param name="EwmaSamples">N_ewma: the error's average has weight 1/N for a new sample.</param>
 /// <param name="IntegratorSamples">N_itg: the integral leaks by 1/N per sample.</param>
-/// <param name="OwnBlock">When a leader observes its own block. At construction, the leader of consecutive views counts
-/// the second delay from too early, so that a small committee runs fast (cruisectl/README.md, devnet of August
+/// <param name="OwnBlock">When a leader observes its own block. If at construction, a leader of consecutive views
+/// starts the second delay too early, which raises a small committee's view rate (cruisectl/README.md, devnet of August
 /// 2024).</param>
 public sealed record CruiseControlConfig(
     bool Enabled, SimDuration MinViewDuration, SimDuration MaxViewDuration, SimDuration FallbackProposalDelay,
@@ -219,8 +217,8 @@ public sealed record CruiseControlConfig(
         SimDuration.FromMilliseconds(250), 2.0, 0.6, 3.0, 5, 50);
 }
 
-/// <summary>The block-time controller of a replica, kept informed of the epochs as they follow each other.</summary>
-/// <remarks>Its state does not survive a restart (consensus/participant.go): it starts anew.</remarks>
+/// <summary>Feeds a replica's block-time controller with blocks and epoch changes.</summary>
+/// <remarks>The controller's state is reset on restart (consensus/participant.go).</remarks>
 internal sealed class CruiseControlInputs
 {
     private readonly KnownEpochs epochs;
@@ -229,10 +227,9 @@ internal sealed class CruiseControlInputs
     private readonly IAgreedParameters? agreed;
     private int? inForce;
 
-    /// <param name="config">Limits and gains.</param>
     /// <param name="view">The view at start.</param>
-    /// <param name="epochs">What the node knows of epochs; the controller is told of one ahead.</param>
-    /// <param name="agreed">Knows the limits that hold for everybody; null where none ever do.</param>
+    /// <param name="epochs">The node's known epochs; the controller gets the current and the next one.</param>
+    /// <param name="agreed">The source of network-wide limits; null if there are none.</param>
     public CruiseControlInputs(
         CruiseControlConfig config, View view, KnownEpochs epochs, IAgreedParameters? agreed = null)
     {
@@ -244,11 +241,11 @@ internal sealed class CruiseControlInputs
         cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing);
     }
 
-    /// <summary>From now on a user's rule replaces the PID law, or none does.</summary>
+    /// <summary>Replaces the PID law with a user's rule; null restores it.</summary>
     public void Use(UserRule? rule, string node) =>
         cruise.Rule = rule is null ? null : new GuardedRule<IViewTimeRule>("controller", rule, node);
 
-    /// <summary>The node is in a view: from some view on, limits are those that hold for everybody.</summary>
+    /// <summary>Applies the network-wide limits for the entered view, if they changed.</summary>
     public void Enter(View view, Effects into)
     {
         if (agreed?.ParametersIn(view) is not { } now || now.Number == inForce) return;
@@ -262,14 +259,14 @@ internal sealed class CruiseControlInputs
         into.Report(new Notice.ParametersAgreed(now.Number));
     }
 
-    /// <summary>A block joined the tree; what the controller makes of it is reported.</summary>
+    /// <summary>Passes a newly incorporated block to the controller and reports the observation.</summary>
     public void Observe(Block block, SimTime at, Effects into)
     {
         if (cruise.Observe(block.View, block.Id, at) is { } observation)
             into.Report(new Notice.ControllerUpdated(observation));
     }
 
-    /// <summary>The node built a block of its own, which counts already if the controller is set so.</summary>
+    /// <summary>Observes the node's own block at construction, if so configured.</summary>
     public void ObserveBuilt(Block own, SimTime at, Effects into)
     {
         if (observesConstruction) Observe(own, at, into);
@@ -279,7 +276,7 @@ internal sealed class CruiseControlInputs
     public SimTime TargetPublicationTime(View view, SimTime viewEntered, Block parent) =>
         cruise.TargetPublicationTime(view, viewEntered, parent.Id);
 
-    /// <summary>Tells the controller what has become known: an extension, or the next epoch.</summary>
+    /// <summary>Forwards an epoch extension or a newly committed epoch to the controller.</summary>
     public void FollowEpochs()
     {
         if (epochs.Of(cruise.CurrentEpoch.FirstView) is { Timing: var current }
@@ -306,10 +303,9 @@ public sealed class Ewma
 
     public double Value { get; private set; }
 
-    /// <summary>Takes a sample.</summary>
     public void Add(double sample) => Value += alpha * (sample - Value);
 
-    /// <summary>Takes one sample k times, in closed form.</summary>
+    /// <summary>Adds a sample k times, in closed form.</summary>
     public void AddRepeated(double sample, ulong k)
     {
         double rest = GoMath.Pow(1 - alpha, checked((long)k));
@@ -333,10 +329,9 @@ public sealed class LeakyIntegrator
 
     public double Value { get; private set; }
 
-    /// <summary>Takes a sample.</summary>
     public void Add(double sample) => Value = sample + feedback * Value;
 
-    /// <summary>Takes one sample k times, in closed form.</summary>
+    /// <summary>Adds a sample k times, in closed form.</summary>
     public void AddRepeated(double sample, ulong k)
     {
         double rest = GoMath.Pow(feedback, checked((long)k));

@@ -3,7 +3,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <summary>The leaders of a run with a leader rule, as observers know them. It has its own instances of the rules.
+/// <summary>Tracks each view's leader for observers in a run with a leader rule, using its own instances of the rules.
 /// </summary>
 /// <remarks>A view's leader is the node that first builds a block in it. Without a block, it is the node that may
 /// extend the newest certified block when the view is first entered.</remarks>
@@ -26,7 +26,8 @@ internal sealed class LeaderLog
         (certified, first) = (root, root.View);
     }
 
-    /// <summary>Who leads a view, or will as things stand; null if its epoch is not known.</summary>
+    /// <summary>A view's leader, predicted from the newest certified block if necessary; null if its epoch is unknown.
+    /// </summary>
     public NodeId? Of(View view) =>
         (view >= first && view.Value - first.Value < (ulong)views.Count ? views[IndexOf(view)].Leader : null)
         ?? ChoiceOf(foremost).After(certified, view);
@@ -73,7 +74,8 @@ internal sealed class LeaderLog
     private int IndexOf(View view) => (int)(view.Value - first.Value);
 }
 
-/// <summary>Tells the cast what decides the leaders under a leader rule. It judges nothing.</summary>
+/// <summary>Forwards the events that determine leaders to the <see cref="LeaderLog"/>. It checks no invariant.
+/// </summary>
 internal sealed class LeaderRegister(Cast cast) : Watcher(cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =
