@@ -4,17 +4,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Notes on valid numbers whose author may mean another unit.</summary>
+/// <summary>Warns about unitless numbers that were probably meant in another unit.</summary>
 internal static class AmbiguousNumbers
 {
-    /// <summary>A bound of so many seconds on a latency was probably meant in milliseconds.</summary>
+    /// <summary>A latency bound of at least this many seconds was probably meant in milliseconds.</summary>
     private const double ImplausibleSeconds = 100;
 
-    /// <summary>A metric whose default margin is at most so many seconds is a latency, not the length of an outage.
+    /// <summary>
+    /// A metric whose default margin is at most this many seconds is a latency, not an outage duration.
     /// </summary>
     private const double LatencyMargin = 0.25;
 
-    /// <summary>The notes on a scenario that has been read without errors.</summary>
+    /// <summary>The warnings for a scenario that parsed without errors.</summary>
     public static IEnumerable<string> Notes(YamlMapping? scenario) => scenario is null ? [] :
     [
         .. ((scenario.Find("margins") as YamlMapping)?.Entries ?? []).SelectMany(OfMargin),

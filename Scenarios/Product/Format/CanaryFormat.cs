@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Soak">How long they run before the first wave; null for as long as a wave takes.</param>
 internal sealed record StudyCanary(int Count, long Share, SimDuration? Soak)
 {
-    /// <summary>How many of so many nodes are canaries.</summary>
+    /// <summary>The number of canaries among a role's nodes; at least one.</summary>
     public int Among(int nodes) => int.Clamp(
         Count + (int)((nodes * Share + StudyFormat.Everything / 2) / StudyFormat.Everything), 1, nodes);
 }

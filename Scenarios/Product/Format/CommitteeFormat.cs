@@ -11,7 +11,7 @@ internal static class CommitteeFormat
 
     private static string Key => SetFormat.ConsensusNodes.Key;
 
-    /// <summary>Why an upgrade study refuses the key.</summary>
+    /// <summary>The error message for using the key in an upgrade study.</summary>
     public static string NotInStudy => $"'{Key}' cannot vary in an 'upgrade-study', whose arms share one rollout and "
         + $"are compared seed by seed: {Unpaired}; write a scenario for each size";
 
@@ -30,7 +30,7 @@ internal static class CommitteeFormat
             new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(alike[FlowText.Of(Others(set))].First())))];
     }
 
-    /// <summary>Refuses what needs paired sets, or sets the size itself.</summary>
+    /// <summary>Rejects keys that need paired sets or that also set the committee size.</summary>
     public static void Check(
         WrittenScenario scenario, FileFormat format, IReadOnlyList<CommitteeSize> committees, WrittenNodes nodes)
     {
@@ -71,8 +71,9 @@ internal static class CommitteeFormat
     /// <summary>What a set overrides besides the size.</summary>
     private static YamlMapping Others(WrittenSet set) => set.Parameters.With(set.Sections.With(Key, null));
 
-    /// <summary>A name for those overrides, from the first set that has them: its other levels of the sweep, or else
-    /// its name. Empty for none.</summary>
+    /// <summary>
+    /// A label for a set's other overrides: its other sweep levels, or else its name. Empty if it has none.
+    /// </summary>
     private static string SettingsOf(WrittenSet first) => Others(first).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name
         : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal))

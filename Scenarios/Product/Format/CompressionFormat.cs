@@ -15,7 +15,7 @@ internal static class CompressionFormat
 
     private static readonly ScalarShape<long> Factor = Scalars.Whole(1, LargestFactor);
 
-    /// <summary>Null is <c>auto</c>.</summary>
+    /// <summary>The compression factor; null means <c>auto</c>.</summary>
     public static readonly Field<long?> InStudy = new("time-compression",
         new ScalarShape<long?>("'auto', or a whole factor such as 20", ParseFactor, () => new JsonObject
         {
@@ -48,11 +48,11 @@ internal static class CompressionFormat
             + "are already compressed: FlowSim raises the images' shares of chunks to match, and reports divergence "
             + "in real time.");
 
-    /// <summary>The value of <see cref="Key"/>.</summary>
+    /// <summary>The YAML value for <see cref="Key"/>.</summary>
     public static YamlMapping Written(TimeCompression compression) => Yaml.Mapping((By.Key, compression.Factor),
         (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule));
 
-    /// <summary>The images with the shares of chunks that a compressed run simulates.</summary>
+    /// <summary>Raises the images' shares of affected chunks to match the compression factor.</summary>
     public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>
         upgrade is null || compression is not { Factor: var factor } ? upgrade : upgrade with
         {

@@ -3,16 +3,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Notes on valid lists in which a comma may be a decimal comma: <c>[0,5%, 1%]</c> has three values.</summary>
-/// <remarks>A list is ambiguous only if the scenario is also valid with decimal points, which a pair such as
-/// <c>[0,5ms]</c> or a list of seeds is not. <see cref="YamlText"/> refuses the lists that cannot be meant as they are.
-/// </remarks>
+/// <summary>
+/// Warns about valid lists in which a comma may be a decimal comma: <c>[0,5%, 1%]</c> has three values.
+/// </summary>
+/// <remarks>A list is ambiguous only if the scenario is also valid with decimal points, unlike a pair such as
+/// <c>[0,5ms]</c> or a seed list. <see cref="YamlText"/> rejects lists whose literal reading cannot be
+/// intended.</remarks>
 internal static class DecimalCommas
 {
-    /// <summary>Each list that is examined costs a reading of the scenario.</summary>
+    /// <summary>Limits the cost: each examined list reparses the scenario.</summary>
     private const int MostLists = 20;
 
-    /// <summary>The notes on a scenario that has been read without errors.</summary>
+    /// <summary>The warnings for a scenario that parsed without errors.</summary>
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
             .DistinctBy(one => one.Kind, StringComparer.Ordinal).Take(MostLists)
@@ -34,7 +36,7 @@ internal static class DecimalCommas
         }
     }
 
-    /// <remarks>Aliases make one node stand in many places; it is looked at once.</remarks>
+    /// <remarks>YAML aliases share nodes, so each node is visited only once.</remarks>
     private static IEnumerable<Doubt> In(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
     {
         YamlScalar scalar => Of(Split(scalar), path),
@@ -50,7 +52,8 @@ internal static class DecimalCommas
         _ => [],
     };
 
-    /// <summary>A list without its brackets, as in <c>1%, 2,5%</c>. With no space it is one number, or refused.
+    /// <summary>
+    /// Splits a list without brackets, such as <c>1%, 2,5%</c>. Text without a space is one number, or invalid.
     /// </summary>
     private static YamlList Split(YamlScalar scalar) => new(scalar.At,
         !scalar.Text.Contains(", ", StringComparison.Ordinal) ? []
@@ -81,7 +84,7 @@ internal static class DecimalCommas
                 list with { Items = pointed })];
     }
 
-    /// <summary>Whether it is typed without spaces and only rises or falls, as <c>[2,3,4]</c> does.</summary>
+    /// <summary>Whether the list has no spaces and is strictly monotonic, like <c>[2,3,4]</c>.</summary>
     private static bool IsSeries(YamlList list)
     {
         if (list.Items.Count < 3 || !list.Items.Zip(list.Items.Skip(1), YamlText.IsBeside).All(isSo => isSo))
@@ -92,9 +95,10 @@ internal static class DecimalCommas
             || values.Zip(values.Skip(1)).All(pair => pair.First > pair.Second);
     }
 
-    /// <param name="Kind">The same for equal lists under the same keys.</param>
-    /// <param name="Pairs">The values that may be one.</param>
-    /// <param name="Pointed">The node that holds the list, with decimal points there.</param>
+    /// <summary>An ambiguous list.</summary>
+    /// <param name="Kind">Deduplication key: equal for equal lists at the same path.</param>
+    /// <param name="Pairs">Adjacent values that may be one decimal number.</param>
+    /// <param name="Pointed">The enclosing node, rewritten with decimal points.</param>
     private sealed record Doubt(
         string Kind, IReadOnlyList<(YamlScalar Whole, YamlScalar Decimals)> Pairs, YamlNode Pointed);
 }

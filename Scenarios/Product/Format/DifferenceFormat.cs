@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The key <c>difference</c> of behaviours and bugs.</summary>
 public static class DifferenceFormat
 {
-    /// <summary>Its values; the first is the default.</summary>
+    /// <summary>The key's values; the first is the default.</summary>
     public static readonly IReadOnlyList<(string Name, Difference Value)> Kinds =
         [("state", Difference.State), ("events", Difference.Events), ("register", Difference.Register)];
 
@@ -17,9 +17,9 @@ public static class DifferenceFormat
         Synonyms = ["differs", "differs-in", "divergence"],
     };
 
-    /// <summary>The key's value in a bug.</summary>
+    /// <summary>Reads a bug's <c>difference</c>.</summary>
     /// <param name="at">The bug's keys.</param>
-    /// <param name="crashes">Whether its effect is a crash.</param>
+    /// <param name="crashes">Whether the bug's effect is a crash.</param>
     internal static Difference OfBug(Values at, bool crashes) => crashes && at.Or(Key, default) != Difference.State
         ? throw at.Error("a crash produces no result that could differ; remove 'difference', or choose another "
             + "'effect'", Key)
@@ -29,7 +29,7 @@ public static class DifferenceFormat
     internal static (string, object?) Entry(Difference difference) =>
         (Key.Key, difference == Difference.State ? null : Kinds.First(kind => kind.Value == difference).Name);
 
-    /// <summary>What follows "of chunks" in a sentence; nothing for the default.</summary>
+    /// <summary>The suffix for "of chunks" in a sentence; empty for the default.</summary>
     internal static string Text(Difference difference) => difference switch
     {
         Difference.State => "",

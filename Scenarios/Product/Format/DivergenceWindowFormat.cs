@@ -25,7 +25,7 @@ internal static class DivergenceWindowFormat
             + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
             + "planned steps of the upgrade, whatever the duration.");
 
-    /// <summary>The value of <see cref="Key"/>: a text, or a mapping for a window of blocks.</summary>
+    /// <summary>The YAML value for <see cref="Key"/>: a period, or a mapping if there is a last height.</summary>
     public static object Written(DivergenceWindow window)
     {
         string during = WindowFormat.Format(new Window(window.From, window.Until));

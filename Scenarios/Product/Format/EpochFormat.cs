@@ -6,29 +6,29 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The epochs of a run: equally long, one after the other.</summary>
+/// <summary>The epoch schedule of a run: consecutive epochs of equal length.</summary>
 /// <param name="Views">Views per epoch.</param>
 /// <param name="TargetSeconds">Planned length, whole seconds as in EpochSetup.TargetDuration.</param>
 /// <param name="BehindSeconds">How late the run starts; negative when it is ahead.</param>
 public sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSeconds)
 {
-    /// <summary>Who leads in turn; null to draw leaders by weight.</summary>
+    /// <summary>Round-robin leaders; null to draw leaders by weight.</summary>
     public WrittenLeaders? Leaders { get; init; }
 
-    /// <summary>Where the network stands in the first of them; null for at its beginning.</summary>
+    /// <summary>The network's position within the first epoch; null to start at its beginning.</summary>
     public WrittenState? State { get; init; }
 
-    /// <summary>τ0 for people, seconds.</summary>
+    /// <summary>The target view time τ0 in seconds, for display.</summary>
     public decimal TargetViewTime => (decimal)TargetSeconds / Views;
 
-    /// <summary>The same as a duration.</summary>
+    /// <summary>The target view time as a duration.</summary>
     public SimDuration TargetView => new((long)(TargetViewTime * SimDuration.NanosecondsPerSecond));
 
-    /// <summary>A protocol state as it is when the run begins.</summary>
-    /// <exception cref="ScenarioException">The network is in the middle of a key generation.</exception>
+    /// <summary>The protocol state at the start of the run.</summary>
+    /// <exception cref="ScenarioException">The run would start during the DKG.</exception>
     public ProtocolSpec Begin(ProtocolSpec protocol) => State?.Of(protocol, this) ?? protocol;
 
-    /// <summary>The epoch of a view, from 0 on.</summary>
+    /// <summary>The zero-based epoch of a view.</summary>
     public ulong EpochOf(ulong view) => view < FirstViewOf(1) ? 0 : (view - FirstViewOf(1)) / Views + 1;
 
     /// <summary>An epoch's first view.</summary>
@@ -104,12 +104,11 @@ public static class EpochFormat
                 $"{field.Key} is {GoDuration.Format(duration)}; it must be whole seconds", field);
 }
 
-/// <summary>Leaders that take turns, as written.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Names">Who they are, in their order; null for the whole committee by its keys.</param>
+/// <summary>A parsed round-robin leader schedule.</summary>
+/// <param name="Names">The leaders in order; null for the whole committee, ordered by key.</param>
 public sealed record WrittenLeaders(Place At, IReadOnlyList<YamlScalar>? Names);
 
-/// <summary>How an epoch's leaders are chosen.</summary>
+/// <summary>The <c>leaders</c> key of <c>epoch</c>.</summary>
 public static class LeaderFormat
 {
     private const string RoundRobin = "round-robin";
@@ -117,7 +116,7 @@ public static class LeaderFormat
     private static readonly MappedShape<string, YamlScalar> Name =
         Scalars.Placed(Scalars.Text);
 
-    /// <summary>Null where leaders are drawn by weight.</summary>
+    /// <summary>Yields null for weighted random leader selection.</summary>
     public static readonly Shape<WrittenLeaders?> Shape = new EitherShape<WrittenLeaders?>(
         "'weighted-random', 'round-robin' or a list of consensus nodes",
         new MappedShape<string, WrittenLeaders?>(Scalars.OneOf("a leader selection rule",
@@ -131,7 +130,7 @@ public static class LeaderFormat
         null);
 }
 
-/// <summary>How long a run is; exactly one is given.</summary>
+/// <summary>The length of a run; exactly one field is set.</summary>
 public sealed record RunLength(long? Epochs, long? Views, SimDuration? Time);
 
 /// <summary>The <c>duration</c> section.</summary>
@@ -158,7 +157,10 @@ public static class LengthFormat
             new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)),
             (_, node) => Section.Read(Spelled((YamlScalar)node))), null, Section);
 
-    /// <summary>A short form as its section. A bare number stays, so that the message lists its meanings.</summary>
+    /// <summary>
+    /// Expands a short form into the section. A bare number is unchanged, so that the error lists its possible
+    /// meanings.
+    /// </summary>
     private static YamlNode Spelled(YamlScalar written)
     {
         string text = Keyboard.Typed(written.Text);
@@ -174,7 +176,7 @@ public static class LengthFormat
 }
 
 /// <summary>The epochs of a run and when it ends.</summary>
-/// <param name="Epochs">One more than the run finishes: a view beyond the last would have no leader.</param>
+/// <param name="Epochs">One more epoch than the run finishes, so that every view has a leader.</param>
 /// <param name="Stop">When the run ends.</param>
 /// <param name="FinishedEpochs">Epochs the run is meant to finish.</param>
 /// <param name="PlannedViews">Views the run is meant to pass.</param>
@@ -184,24 +186,22 @@ public sealed record Timeline(
     /// <summary>Views after the last epoch, so that its last block is seen and finalized.</summary>
     private const ulong ViewsAfterTheEnd = 10;
 
-    /// <summary>Views may pass so many times as fast as planned, or faster if the parameters allow it.</summary>
+    /// <summary>The schedule allows for at least this multiple of the planned view rate.</summary>
     private const long LeastSpeedUp = 4;
 
-    /// <summary>No committee that is spread over regions has shorter views.</summary>
+    /// <summary>Lower bound on the view duration of a committee spread over regions.</summary>
     private static readonly SimDuration ShortestView = SimDuration.FromMilliseconds(50);
 
     private const long LongestSeconds = 100L * 366 * 86_400;
     private const long MostEpochs = 100_000;
 
-    /// <summary>Lays epochs end to end from view 0, the root's, until the length is covered.</summary>
-    /// <param name="plan">The epochs.</param>
-    /// <param name="length">The length.</param>
-    /// <param name="cruise">How fast views may pass.</param>
-    /// <param name="at">Where the scenario stands.</param>
+    /// <summary>Schedules consecutive epochs from the root view 0 until they cover the run.</summary>
+    /// <param name="cruise">Bounds the view rate.</param>
+    /// <param name="at">The scenario's source position, for errors.</param>
     public static Timeline Of(EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at) =>
         Of(plan, length, cruise, at, SimDuration.Zero);
 
-    /// <summary>The same with epochs for as much longer as a run of a fixed time may go on.</summary>
+    /// <summary>Like the public overload, with extra epochs in case a fixed-time run is extended.</summary>
     internal static Timeline Of(
         EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at, SimDuration extension)
     {
@@ -230,7 +230,7 @@ public sealed record Timeline(
             ShortestView, cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay);
         long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
         if (covered < atFastest) covered = long.Min(atFastest, MostEpochs);
-        // Of the first epoch there may be only a little left.
+        // The first epoch may be almost over.
         if (plan.State is not null) covered = long.Min(covered + 1, MostEpochs);
         ulong planned = (ulong)((Int128)time.Nanoseconds * views
             / ((Int128)plan.TargetSeconds * SimDuration.NanosecondsPerSecond));
@@ -249,7 +249,7 @@ public sealed record Timeline(
     {
         if (covered > MostEpochs)
             throw at.Error("this run could need more than 100,000 epochs; shorten 'duration'");
-        // What is left of the first one has the same view time, as far as whole seconds allow.
+        // The rest of the first epoch keeps the target view time, rounded to whole seconds.
         long left = plan.State?.SecondsAt(plan) ?? plan.TargetSeconds;
         if (plan.State is { } state && left > LongestSeconds)
             throw state.At.Error(

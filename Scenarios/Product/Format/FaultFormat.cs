@@ -6,29 +6,29 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A fault as written, before anyone knows which nodes it hits.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Kind">Its key.</param>
-/// <param name="During">When it lasts.</param>
-/// <param name="DuringAt">Where that is written.</param>
+/// <summary>A parsed fault whose node selectors are not yet resolved.</summary>
+/// <param name="At">The source position.</param>
+/// <param name="Kind">The fault's key.</param>
+/// <param name="During">When the fault is active.</param>
+/// <param name="DuringAt">The source position of <c>during</c>.</param>
 public abstract record WrittenFault(Place At, string Kind, Window During, Place DuringAt)
 {
-    /// <summary>The whole entry on one line, as its user wrote it.</summary>
+    /// <summary>The entry's source text on one line.</summary>
     public string Written { get; init; } = "";
 
-    /// <summary>Which one is meant, for instance <c>crash of line 12</c>.</summary>
+    /// <summary>The fault's name in messages, such as <c>crash in line 12</c>.</summary>
     public string Name => FormattableString.Invariant($"{Kind} in line {At.Line}");
 
-    /// <summary>Trouble on the way from some nodes to some nodes; null is everyone.</summary>
+    /// <summary>A fault on the links between two node sets; null selects all nodes.</summary>
     public sealed record Link(Place At, string Kind, Window During, Place DuringAt, WrittenChoice? From,
         WrittenChoice? To, Func<Window, NodeSet, NodeSet, LinkFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 
-    /// <summary>Sides that do not hear each other; null is the rest.</summary>
+    /// <summary>A network partition; a null side has all remaining nodes.</summary>
     public sealed record Partition(Place At, string Kind, Window During, Place DuringAt,
         IReadOnlyList<WrittenChoice?> Sides) : WrittenFault(At, Kind, During, DuringAt);
 
-    /// <summary>Trouble at nodes.</summary>
-    /// <param name="WhoKey">The key under which the nodes are chosen.</param>
+    /// <summary>A node fault.</summary>
+    /// <param name="WhoKey">The key that holds the node selector.</param>
     public sealed record AtNodes(Place At, string Kind, Window During, Place DuringAt, string WhoKey, WrittenChoice Who,
         Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 }
@@ -74,7 +74,7 @@ public static class FaultFormat
         [("keys", DiskLoss.BeaconKeys), ("everything", DiskLoss.Everything)]),
         "What a crash deletes from the disk: the random beacon keys, or everything since the root snapshot.");
 
-    /// <summary>Faults on the way from node to node.</summary>
+    /// <summary>Link faults.</summary>
     private static readonly Kind<WrittenFault>[] Links =
     [
         OnTheWay(new Field<long>("loss", Scalars.Percent,
@@ -92,7 +92,7 @@ public static class FaultFormat
             "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
     ];
 
-    /// <summary>Faults at nodes, whose share a map can vary.</summary>
+    /// <summary>Node faults. A map can vary their share of nodes.</summary>
     public static readonly IReadOnlyList<Kind<WrittenFault>> AtNodes =
     [
         These("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
@@ -111,32 +111,31 @@ public static class FaultFormat
             offset => (during, nodes) => new NodeFault.Skew(during, nodes, offset)),
     ];
 
-    /// <summary>All kinds of fault.</summary>
     public static readonly IReadOnlyList<Kind<WrittenFault>> Kinds = [.. Links, .. AtNodes];
 
     public static readonly Shape<WrittenFault> Shape = ShapeOf(Kinds);
 
-    /// <summary>A fault in a format with these kinds.</summary>
+    /// <summary>Builds the parser for the given fault kinds.</summary>
     public static Shape<WrittenFault> ShapeOf(IReadOnlyList<Kind<WrittenFault>> kinds) =>
         new MappedShape<WrittenFault, WrittenFault>(Kind<WrittenFault>.SectionOf("a fault", kinds, During),
             (fault, node) => fault with { Written = FlowText.Of(node) });
 
-    /// <summary>A fault on the way from node to node.</summary>
-    /// <param name="key">Its key; what stands under it says how bad it is.</param>
-    /// <param name="make">Takes that and makes the fault, once it is known which nodes are meant.</param>
+    /// <summary>Defines a kind of link fault.</summary>
+    /// <param name="key">The fault's key, whose value sets the severity.</param>
+    /// <param name="make">Creates the fault from that value once the nodes are resolved.</param>
     public static Kind<WrittenFault> OnTheWay<T>(
         Field<T> key, Func<T, Func<Window, NodeSet, NodeSet, LinkFault>> make) =>
         new(key, at => new WrittenFault.Link(at.At, key.Key, at.Get(During), at.Node(During)!.At, at.Or(From, null!),
             at.Or(To, null!), make(at.Get(key))), From, To);
 
-    /// <summary>A fault at nodes that stand under <c>of</c>.</summary>
+    /// <summary>Defines a kind of node fault whose nodes are selected by <c>of</c>.</summary>
     /// <inheritdoc cref="OnTheWay{T}"/>
     public static Kind<WrittenFault> AtSome<T>(Field<T> key, Func<T, Func<Window, NodeSet, NodeFault>> make) =>
         new(key, at => new WrittenFault.AtNodes(at.At, key.Key, at.Get(During), at.Node(During)!.At, Of.Key, at.Get(Of),
             make(at.Get(key))), Of)
         { Needs = (Of, "the affected nodes") };
 
-    /// <summary>A fault at nodes that stand under its own key.</summary>
+    /// <summary>Defines a kind of node fault whose own key holds the selector.</summary>
     private static Kind<WrittenFault> These(string key, string description,
         Func<Values, Func<Window, NodeSet, NodeFault>> make, params IReadOnlyList<Field> own)
     {
@@ -153,18 +152,16 @@ public static class FaultFormat
             : throw at.Error("'rest' is listed twice; only one side can be 'rest'", key);
     });
 
-    /// <remarks>A value that changes nothing is the first step of a series; no value at all is a slip.</remarks>
+    /// <remarks>A neutral value is allowed as the start of a series; omitting both keys is a mistake.</remarks>
     private static (long, SimDuration) SlowLinkOf(Values at) => at.Has(Factor) || at.Has(Extra)
         ? (at.Or(Factor, Unchanged), at.Or(Extra, SimDuration.Zero))
         : throw at.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
 }
 
-/// <summary>Nodes that go down now and then, before anyone knows which nodes are meant.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Of">Which nodes.</param>
-/// <param name="Every">How long a node is up on average before it goes down.</param>
-/// <param name="Lasting">How long it is down.</param>
-/// <param name="Written">The whole of it on one line.</param>
+/// <summary>Parsed random outages whose node selector is not yet resolved.</summary>
+/// <param name="Every">Mean uptime per node between outages.</param>
+/// <param name="Lasting">Duration of each outage.</param>
+/// <param name="Written">A one-line description.</param>
 public sealed record WrittenOutage(Place At, WrittenChoice Of, SimDuration Every, SimDuration Lasting, string Written);
 
 /// <summary>The <c>outages</c> of a scenario, and those of a profile.</summary>
@@ -187,7 +184,7 @@ public static class OutageFormat
         new WrittenOutage(at.At, at.Get(Of), at.Get(Every), at.Get(Lasting),
             $"{GoDuration.Format(at.Get(Lasting))} every {GoDuration.Format(at.Get(Every))} per node"));
 
-    /// <summary>Those of a scenario, which may be the profile's.</summary>
+    /// <summary>A scenario's outages: its own, or the profile's for <c>ordinary</c>.</summary>
     public static readonly Shape<Func<Profile, WrittenOutage>> Shape = new EitherShape<Func<Profile, WrittenOutage>>(
         "'ordinary', or a mapping with 'of', 'every' and 'for'",
         new MappedShape<string, Func<Profile, WrittenOutage>>(Scalars.OneOf("'ordinary'", ["ordinary"]),
@@ -199,7 +196,7 @@ public static class OutageFormat
         new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (own, _) => _ => own));
 }
 
-/// <summary>Periods of simulated time as users write them: <c>100s..200s</c>, <c>100s..</c> for good.</summary>
+/// <summary>Periods of simulated time: <c>100s..200s</c>, or open-ended <c>100s..</c>.</summary>
 public static class WindowFormat
 {
     private const int LongestMeant = 100;
@@ -216,19 +213,19 @@ public static class WindowFormat
     public static readonly ScalarShape<Window> Shape = new(Expected, Parse,
         () => new JsonObject { ["type"] = "string", ["pattern"] = Pattern });
 
-    /// <summary>As its user would write it.</summary>
+    /// <summary>Formats a period in scenario syntax.</summary>
     public static string Format(Window window) => GoDuration.Format(window.From - SimTime.Zero) + ".."
         + (window.Until == SimTime.Never ? "" : GoDuration.Format(window.Until - SimTime.Zero));
 
     /// <summary>The two ends of a range of durations, the second empty if it is open; null if the text is no range.
     /// </summary>
-    /// <remarks>Three dots are the two of a period, and not a point before decimals.</remarks>
+    /// <remarks>Three dots count as the range separator, not as two dots and a decimal point.</remarks>
     internal static (string Start, string End)? EndsOf(string text)
     {
         Match match = text.Length <= LongestMeant ? Ends.Match(Keyboard.Typed(text)) : Match.Empty;
         if (!match.Success) return null;
         (string start, string end) = (match.Groups[1].Value, match.Groups[2].Value);
-        // 10..20s is from 10 seconds on, but 1m30..40m may mean several things.
+        // In 10..20s the start inherits the end's unit; 1m30..40m would be ambiguous.
         bool hasUnit = start is "0" || start.Any(char.IsLetter);
         return (hasUnit ? start : start + Regex.Match(end, "[A-Za-zµμ]*\\z").Value, end);
     }
@@ -253,23 +250,22 @@ public static class WindowFormat
     }
 }
 
-/// <summary>Liars as written, before anyone knows which nodes they are.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Kind">Its key.</param>
-/// <param name="Who">Who lies.</param>
-/// <param name="Make">Makes the liar of the nodes that are meant, and asks which nodes another choice means; null for
-/// twins, which are more nodes and not other ones.</param>
+/// <summary>Parsed Byzantine nodes whose selector is not yet resolved.</summary>
+/// <param name="Kind">The behaviour's key.</param>
+/// <param name="Who">Selects the Byzantine nodes.</param>
+/// <param name="Make">Creates the behaviour from the resolved nodes and a resolver for further selectors; null for
+/// twins, which add processes instead of changing behaviour.</param>
 public sealed record WrittenLiar(
     Place At, string Kind, WrittenChoice Who, Func<NodeSet, Func<WrittenChoice, NodeSet>, Liar>? Make)
 {
-    /// <summary>The whole entry on one line, as its user wrote it.</summary>
+    /// <summary>The entry's source text on one line.</summary>
     public string Written { get; init; } = "";
 
-    /// <summary>Where the second process of a twin runs; null for where the first does.</summary>
+    /// <summary>The region of a twin's second process; null for that of the first.</summary>
     public YamlScalar? TwinRegion { get; init; }
 }
 
-/// <summary>An entry of <c>liars</c>.</summary>
+/// <summary>A Byzantine behaviour: an entry of <c>liars</c>.</summary>
 public static class LiarFormat
 {
     private static readonly SimDuration Least = SimDuration.FromMilliseconds(1);
@@ -288,7 +284,7 @@ public static class LiarFormat
         Scalars.Placed(Scalars.Text),
         "For twins: the region of the second process. Default the region of the first.");
 
-    /// <summary>All kinds of liar.</summary>
+    /// <summary>All Byzantine behaviours.</summary>
     public static readonly IReadOnlyList<Kind<WrittenLiar>> Kinds =
     [
         These("vote-withholder", "These nodes never vote.", _ => (nodes, _) => new Liar.VoteWithholder(nodes)),
@@ -315,16 +311,16 @@ public static class LiarFormat
 
     public static readonly Shape<WrittenLiar> Shape = ShapeOf(Kinds);
 
-    /// <summary>Liars in a format with these kinds.</summary>
+    /// <summary>Builds the parser for the given Byzantine behaviours.</summary>
     public static Shape<WrittenLiar> ShapeOf(IReadOnlyList<Kind<WrittenLiar>> kinds) =>
         new MappedShape<WrittenLiar, WrittenLiar>(Kind<WrittenLiar>.SectionOf("a Byzantine behaviour", kinds),
             (liar, node) => liar with { Written = FlowText.Of(node) });
 
-    /// <summary>A kind of liar.</summary>
-    /// <param name="key">Its key, under which its nodes stand.</param>
+    /// <summary>Defines a Byzantine behaviour.</summary>
+    /// <param name="key">The key that holds its node selector.</param>
     /// <param name="description">What such nodes do.</param>
-    /// <param name="make">Reads its own keys, and makes the liar once it is known which nodes are meant.</param>
-    /// <param name="own">The keys that it reads.</param>
+    /// <param name="make">Reads the behaviour's keys, then creates it once the nodes are resolved.</param>
+    /// <param name="own">The behaviour's additional keys.</param>
     public static Kind<WrittenLiar> These(string key, string description,
         Func<Values, Func<NodeSet, Func<WrittenChoice, NodeSet>, Liar>> make, params IReadOnlyList<Field> own)
     {

@@ -4,32 +4,35 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>What the number behind <c>format</c> promises: how a file is judged, and what its reports look like.
-/// </summary>
-/// <remarks>All that differs between the formats stands here, but for names: <see cref="OldNames"/>.</remarks>
-/// <param name="Number">The number.</param>
+/// <summary>A scenario file format version, which fixes how results are judged and reported.</summary>
+/// <remarks>All differences between versions are here, except renames: see <see cref="OldNames"/>.</remarks>
+/// <param name="Number">The value of <c>format</c>.</param>
 public sealed record FileFormat(int Number)
 {
-    /// <summary>A chain that stops is an answer, unless the file says otherwise.</summary>
+    /// <summary>Whether a halt is an acceptable result by default.</summary>
     public required bool MayHalt { get; init; }
 
-    /// <summary>Of what the end of a run cut short, 'expect' takes the figure as it was then. Otherwise it must hold
-    /// whatever would have come.</summary>
+    /// <summary>
+    /// Whether <c>expect</c> checks a censored metric at its last value. Otherwise the bound must hold for any
+    /// continuation.
+    /// </summary>
     public required bool TakesUnfinished { get; init; }
 
-    /// <summary>A run that is over before its time, or before a fault, is a note and no miss.</summary>
+    /// <summary>Whether a run that ends early, or before a fault, yields a note rather than a failure.</summary>
     public required bool MayEndEarly { get; init; }
 
-    /// <summary>An expectation on a metric that no run can have is missed, where it is a mistake otherwise.</summary>
+    /// <summary>
+    /// Whether an expectation on an unmeasurable metric is merely missed, rather than a scenario error.
+    /// </summary>
     public required bool MayExpectAnything { get; init; }
 
-    /// <summary>Figures are drawn without being asked for.</summary>
+    /// <summary>Whether plots are written by default.</summary>
     public required bool HasFigures { get; init; }
 
     /// <summary>The CSV files of a scenario.</summary>
     public required Func<Scenario, CsvFiles> CsvFiles { get; init; }
 
-    /// <summary>All that can be read, oldest first.</summary>
+    /// <summary>All supported formats, oldest first.</summary>
     public static readonly IReadOnlyList<FileFormat> All =
     [
         new(1)
@@ -56,9 +59,9 @@ public sealed record FileFormat(int Number)
         },
     ];
 
-    /// <summary>The format that a file says it has.</summary>
-    /// <remarks>Before anything else of it is read: a newer file may have keys that would seem to be slips.</remarks>
-    /// <exception cref="ScenarioException">It is written for another version of FlowSim.</exception>
+    /// <summary>The format that a file declares.</summary>
+    /// <remarks>Call this first: a newer file's keys would otherwise be reported as typos.</remarks>
+    /// <exception cref="ScenarioException">The file needs a newer FlowSim.</exception>
     public static FileFormat Of(YamlNode file)
     {
         if ((file as YamlMapping)?.Find("format") is not YamlScalar { Text: var text } at
@@ -71,19 +74,17 @@ public sealed record FileFormat(int Number)
     }
 }
 
-/// <summary>Reads a file of format 1 as if it had today's names; in a file of format 2 an old name is a mistake.
-/// </summary>
+/// <summary>Translates format 1 names to current ones, and rejects them in format 2.</summary>
 public static class OldNames
 {
-    /// <summary>The whole file under today's names.</summary>
+    /// <summary>The file with all old names replaced.</summary>
     /// <exception cref="ScenarioException">A file of format 2 has an old name.</exception>
     public static YamlNode Replaced(YamlNode file) => new Walk(FileFormat.Of(file).Number == 1).Of(file);
 
-    /// <summary>Looks only where names of FlowSim stand, as a set or a case may be called <c>rj2</c> by its user.
-    /// </summary>
+    /// <summary>Renames only metrics and classes, since a user may call a set or case <c>rj2</c>.</summary>
     private sealed class Walk(bool isOld)
     {
-        /// <summary>Aliases make one node stand in many places; it is looked at once.</summary>
+        /// <summary>YAML aliases share nodes, so each node is visited only once.</summary>
         private readonly Dictionary<YamlNode, YamlNode> done = new(ReferenceEqualityComparer.Instance);
 
         public YamlNode Of(YamlNode node)

@@ -5,17 +5,15 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Parameters as they stand on a node's command line, wherever that was copied from.</summary>
-/// <remarks>
-/// Shell scripts, units of systemd, <c>docker run</c>, and the <c>args</c> of Kubernetes, Helm and Compose all have the
-/// node's other flags, too. These have no meaning here; <see cref="Notes"/> names them.
-/// </remarks>
+/// <summary>Parses parameters from a node's command line.</summary>
+/// <remarks>Text pasted from shell scripts, systemd units, <c>docker run</c>, or Kubernetes, Helm and Compose
+/// <c>args</c> includes the node's other flags. Those are ignored and listed by <see cref="Notes"/>.</remarks>
 public static class Flags
 {
     /// <summary>A line of flags as a mapping of flag names to values.</summary>
     public static readonly Shape<YamlMapping> Shape = new FlagsShape();
 
-    /// <summary>Flags of former releases of flow-go, with what took their place.</summary>
+    /// <summary>Flags of older flow-go releases and their successors.</summary>
     private static readonly Dictionary<string, string> Successors = new(StringComparer.Ordinal)
     {
         ["block-rate-delay"] = "cruise-ctl-fallback-proposal-duration",
@@ -23,7 +21,7 @@ public static class Flags
         ["hotstuff-timeout-increase-factor"] = "hotstuff-timeout-adjustment-factor",
     };
 
-    /// <summary>Others of flow-go that are called like those that have a meaning here.</summary>
+    /// <summary>Unsimulated flow-go flags that resemble simulated ones, and must not be reported as typos.</summary>
     private static readonly string[] Namesakes =
     [
         "hotstuff-startup-time", "hotstuff-proposal-duration", "hotstuff-timeout-decrease-factor",
@@ -54,7 +52,7 @@ public static class Flags
     public static string Format(Parameters parameters) => string.Join(' ',
         ParameterFormat.FlagSettings.Select(flag => $"--{flag.Field.Key}={flag.TextIn(parameters)}"));
 
-    /// <summary>What the <c>flags</c> of a section have that means nothing here.</summary>
+    /// <summary>Warnings about a section's <c>flags</c>, such as ignored flags.</summary>
     public static IEnumerable<string> Notes(YamlNode? written)
     {
         if ((written as YamlMapping)?.Find("flags") is not { } node) yield break;
@@ -86,7 +84,7 @@ public static class Flags
             : new YamlMapping(node.At, new CommandLine(node).Entries);
     }
 
-    /// <summary>The words of a command line, sorted by whether they mean something here.</summary>
+    /// <summary>Splits a command line into simulated and ignored flags.</summary>
     private sealed class CommandLine
     {
         private readonly List<YamlScalar> words = [];
@@ -103,13 +101,13 @@ public static class Flags
         /// <summary>The flags that are parameters, with their values.</summary>
         public List<YamlEntry> Entries { get; } = [];
 
-        /// <summary>Names of the others.</summary>
+        /// <summary>Names of the ignored flags.</summary>
         public List<string> Others { get; } = [];
 
-        /// <summary>A truth value that stands apart from its flag, which a node does not read.</summary>
+        /// <summary>A boolean separated from its flag by a space, which flow-go ignores.</summary>
         public YamlScalar? Apart { get; private set; }
 
-        /// <summary>A list has words, a mapping flags without their hyphens.</summary>
+        /// <summary>Accepts a string of flags, or a mapping from flag names to values.</summary>
         private void Split(YamlNode part)
         {
             foreach (YamlEntry entry in (part as YamlMapping)?.Entries ?? [])
@@ -144,7 +142,7 @@ public static class Flags
             int equals = word.Text.IndexOf('=', StringComparison.Ordinal);
             string written = equals < 0 ? word.Text : word.Text[..equals];
             string name = string.Concat(written.Select(Keyboard.Plain)).TrimStart('-');
-            // Chats make one dash of two hyphens.
+            // Chat apps turn two hyphens into a dash.
             bool isFlag = written.StartsWith("--", StringComparison.Ordinal) || written is ['–' or '—', ..];
             Field? field = ParameterFormat.FlagFields.FirstOrDefault(
                 one => one.Key.Equals(name, StringComparison.Ordinal));
@@ -181,7 +179,7 @@ public static class Flags
             Entries.Add(new YamlEntry(new YamlScalar(word.At, name, false), value));
         }
 
-        /// <summary>Who writes a name nearly like one of the parameters' means that one.</summary>
+        /// <summary>Rejects obsolete flags and likely typos of simulated flags.</summary>
         private static void RefuseSlip(YamlScalar word, string name, bool isFlag)
         {
             if (isFlag && Successors.TryGetValue(name, out string? now))

@@ -7,17 +7,17 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An act of governance as written, before anyone knows which nodes it is about.</summary>
-/// <param name="Time">When an access node gets it.</param>
-/// <param name="Call">What it asks of the contracts; null for an ejection.</param>
-/// <param name="Ejects">Who is ejected; null for all else.</param>
-/// <param name="Written">The act as it is written.</param>
+/// <summary>A parsed governance action whose node selector is not yet resolved.</summary>
+/// <param name="Time">When it is submitted to an access node.</param>
+/// <param name="Call">The contract call; null for an ejection.</param>
+/// <param name="Ejects">The nodes to eject; null for other actions.</param>
+/// <param name="Written">The source YAML.</param>
 public sealed record WrittenGovernance(SimTime Time, ContractCall? Call, WrittenChoice? Ejects, YamlNode Written)
 {
-    /// <summary>What it sets consensus nodes to; null for all else.</summary>
+    /// <summary>The consensus parameters to set; null for other actions.</summary>
     public WrittenParameter? Parameters { get; init; }
 
-    /// <summary>The view from which on it is to hold; null when it names none.</summary>
+    /// <summary>The activation view; null if the action has none.</summary>
     public ulong? ActiveView => Call switch
     {
         ContractCall.Emit { Event: ServiceEvent.Activation asked } => asked.ActiveView.Value,
@@ -25,7 +25,7 @@ public sealed record WrittenGovernance(SimTime Time, ContractCall? Call, Written
         _ => null,
     };
 
-    /// <summary>The height or view from which on it asks for other software; null for all else.</summary>
+    /// <summary>The first height or view that requires new software; null for other actions.</summary>
     public ulong? NewSoftwareFrom => Call switch
     {
         ContractCall.SetBoundary { Boundary.Height.Value: var height } => height,
@@ -173,15 +173,15 @@ public static class GovernanceFormat
     private static ContractCall Emitted(ServiceEvent emitted) => new ContractCall.Emit(emitted);
 }
 
-/// <summary>The protocol state and its epochs as written, before anyone knows which nodes are meant.</summary>
+/// <summary>The parsed <c>protocol</c> section, with node selectors not yet resolved.</summary>
 /// <param name="Spec">The spec without governance.</param>
-/// <param name="Members">Who is not a member of every epoch.</param>
-/// <param name="Governance">What governance does.</param>
-/// <param name="At">Where it is written.</param>
+/// <param name="Members">Nodes that join or leave.</param>
 public sealed record WrittenProtocol(
     ProtocolSpec Spec, IReadOnlyList<WrittenMembership> Members, IReadOnlyList<WrittenGovernance> Governance, Place At);
 
-/// <summary>The <c>protocol</c> section: blocks commit to a protocol state, and epochs come from the chain.</summary>
+/// <summary>
+/// The <c>protocol</c> section: blocks commit to a protocol state, and on-chain events define the epochs.
+/// </summary>
 public static class ProtocolFormat
 {
     private const long Most = 100_000_000;
@@ -236,7 +236,7 @@ public static class ProtocolFormat
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
     ];
 
-    /// <summary>Those with one value each.</summary>
+    /// <summary>The scalar keys.</summary>
     public static readonly IReadOnlyList<Field> Single = Protocol.Fields();
 
     private static readonly Field<IReadOnlyList<WrittenMembership>> Members = new("members",
@@ -263,7 +263,7 @@ public static class ProtocolFormat
                 + System.FormattableString.Invariant($"{shortest}"), LaterOf(Extension.Field, Threshold.Field));
         return new WrittenProtocol(spec, at.Or(Members, []), at.Or(Governance, []), at.At);
 
-        // A set or a condition, which stands below the scenario's own keys, may change one of the two.
+        // Blame the later key: it is probably a set's or condition's override.
         Field LaterOf(Field one, Field other) => at.Node(other)?.At.Line > (at.Node(one)?.At.Line ?? 0) ? other : one;
     }
 }

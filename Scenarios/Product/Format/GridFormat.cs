@@ -6,13 +6,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A grid as written: every strategy meets every case at every sensitivity.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Role">Whose starts count; null for everybody's.</param>
+/// <summary>A parsed grid: the cross product of strategies, cases and sensitivities.</summary>
+/// <param name="Role">The role whose node starts count; null for all.</param>
 /// <param name="Strategies">The columns.</param>
-/// <param name="Cases">The rows; the first is what the others are held against.</param>
-/// <param name="Sensitivities">Of all behaviours of images; empty if each keeps its own.</param>
-/// <param name="Scoreboard">What strategies are judged by.</param>
+/// <param name="Cases">The rows; the first is the baseline.</param>
+/// <param name="Sensitivities">Shares of affected chunks for all image behaviours; empty to keep their own.</param>
+/// <param name="Scoreboard">Pass/fail criteria for the strategies.</param>
 public sealed record WrittenGrid(
     Place At, Chain.Role? Role, IReadOnlyList<GridLayer> Strategies, IReadOnlyList<GridLayer> Cases,
     IReadOnlyList<double> Sensitivities, IReadOnlyList<WrittenCriterion> Scoreboard)
@@ -26,7 +25,7 @@ public sealed record WrittenGrid(
         }
     }
 
-    /// <summary>Refuses what does not fit the scenario.</summary>
+    /// <summary>Rejects a grid that conflicts with its scenario.</summary>
     public void Check(WrittenScenario scenario)
     {
         if (scenario.Map is not null) throw At.Error("a scenario cannot have both 'map' and 'grid'; remove one");
@@ -49,18 +48,17 @@ public sealed record WrittenGrid(
     }
 }
 
-/// <summary>What a strategy or a case lays over the scenario.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Class">The class of starts that a case is about; null for all but first ones.</param>
-/// <param name="Of">The nodes that a case is about; null for all.</param>
-/// <param name="Upgrade">Over the scenario's upgrade.</param>
-/// <param name="Protocol">Over its protocol.</param>
-/// <param name="Faults">Beside its faults.</param>
+/// <summary>The scenario overrides of a grid strategy or case.</summary>
+/// <param name="Class">The class of node starts that a case counts; null for all but initial starts.</param>
+/// <param name="Of">The nodes that a case counts; null for all.</param>
+/// <param name="Upgrade">Overrides the scenario's upgrade.</param>
+/// <param name="Protocol">Overrides the scenario's protocol.</param>
+/// <param name="Faults">Added to the scenario's faults.</param>
 public sealed record GridLayer(
     YamlScalar Name, RejoinClass? Class, WrittenChoice? Of, YamlNode? Upgrade, YamlNode? Protocol,
     IReadOnlyList<WrittenFault> Faults)
 {
-    /// <summary>In place of the chance of all bugs of images; null for as they are written.</summary>
+    /// <summary>Overrides the chance of every image bug; null to keep them.</summary>
     public double? BugChance { get; init; }
 }
 
@@ -70,7 +68,7 @@ public sealed record WrittenCriterion(YamlScalar Name, IReadOnlyList<WrittenCond
 /// <summary>An outcome that a case must have at the first sensitivity.</summary>
 public sealed record WrittenCondition(YamlScalar Case, Limit Outcome);
 
-/// <summary>The <c>grid</c> section: strategies of upgrades against what happens to nodes.</summary>
+/// <summary>The <c>grid</c> section: compares upgrade strategies across cases.</summary>
 public static class GridFormat
 {
     internal const int MostStrategies = 100;
@@ -167,7 +165,7 @@ public static class GridFormat
         return grid;
     }
 
-    /// <summary>Who is meant must be the same under every seed, as a cell counts over seeds.</summary>
+    /// <summary>Rejects random selectors: a cell aggregates over seeds, so its nodes must be fixed.</summary>
     private static WrittenChoice? Settled(Values at) => !at.Has(Of) ? null
         : at.Get(Of) is { IsDrawn: false } of ? of
         : throw at.Error("'count' and 'share' would select different nodes for each seed; name the nodes, as in { "
@@ -186,21 +184,23 @@ public static class GridFormat
         Array.ConvertAll(Enum.GetValues<RejoinClass>()[1..], one => (ClassMetrics.NameOf(one), one));
 }
 
-/// <summary>Strategies, cases and sensitivities of a scenario; every combination is a set of its own.</summary>
-/// <param name="Text">As written.</param>
+/// <summary>Expands a grid into one parameter set per strategy, case and sensitivity.</summary>
+/// <param name="Text">The parsed grid.</param>
 public sealed record ScenarioGrid(WrittenGrid Text)
 {
     private const double Billion = 1_000_000_000;
 
-    /// <summary>Reads a section under the layers of a strategy and a case.</summary>
+    /// <summary>Reads a section with a strategy's and a case's overrides applied.</summary>
     public delegate T? Layered<T>(params IReadOnlyList<YamlNode?> over);
 
     /// <summary>Whether behaviours keep the sensitivities of their images; the grid's only one then just labels the
     /// cells.</summary>
     internal bool KeepsSensitivities { get; private init; }
 
-    /// <summary>A grid with its default filled in: without <c>sensitivities</c> it is labelled with the one that all
-    /// behaviours of all cells have, with 0 if there are none, and as written if they differ.</summary>
+    /// <summary>
+    /// Fills in the default sensitivity label: the value that all behaviours share, 0 if there are no behaviours, or
+    /// "as written" if they differ.
+    /// </summary>
     internal static ScenarioGrid Of(WrittenGrid text, Layered<WrittenUpgrade> upgrade)
     {
         if (text.Sensitivities.Count > 0) return new ScenarioGrid(text);
@@ -216,17 +216,17 @@ public sealed record ScenarioGrid(WrittenGrid Text)
         return new ScenarioGrid(text with { Sensitivities = [label] }) { KeepsSensitivities = true };
     }
 
-    /// <summary>The name of the set that a cell is at a sensitivity.</summary>
+    /// <summary>The set name of a cell at a sensitivity.</summary>
     public static string CellOf(GridLayer strategy, GridLayer one, double sensitivity) =>
         $"{strategy.Name.Text}+{one.Name.Text}+{GridStudy.LabelOf(sensitivity)}";
 
-    /// <summary>Strategy, case and sensitivity of a cell; no name of theirs has a plus.</summary>
+    /// <summary>Splits a cell name into strategy, case and sensitivity, none of which contains '+'.</summary>
     public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
 
     /// <summary>All cells as sets: by strategy, then case, then sensitivity.</summary>
-    /// <param name="basis">The set that all start from.</param>
+    /// <param name="basis">The set that every cell starts from.</param>
     /// <param name="protocol">Reads the protocol.</param>
-    /// <param name="upgrade">Reads the software.</param>
+    /// <param name="upgrade">Reads the upgrade.</param>
     public IReadOnlyList<ParameterSet> Cells(
         ParameterSet basis, Layered<WrittenProtocol> protocol, Layered<WrittenUpgrade> upgrade)
     {

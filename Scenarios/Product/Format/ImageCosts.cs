@@ -11,7 +11,7 @@ internal sealed class ImageCosts
 {
     private const long LargestFactor = 1_000;
 
-    /// <summary>The top of the widest distribution that a scenario can write.</summary>
+    /// <summary>The largest value of any distribution that a scenario can specify, in nanoseconds.</summary>
     private const long Longest = 1_200_000_000_000_000_000;
 
     private const string Expected =
@@ -59,7 +59,7 @@ internal sealed class ImageCosts
     public string Text =>
         string.Join(", ", Written.Entries.Select(entry => $"{entry.Key.Text} {FlowText.Inner(entry.Value)}"));
 
-    /// <summary>The costs of each image; null if none has its own.</summary>
+    /// <summary>The costs per image; null if no image overrides them.</summary>
     public static IReadOnlyList<ProcessingSpec>? OfImages(WrittenUpgrade? upgrade, ProcessingSpec ofSet) =>
         upgrade?.ImageTexts.Any(image => image.Costs is not null) == true
             ? [.. upgrade.ImageTexts.Select(image => image.Costs?.Over(ofSet) ?? ofSet)]
@@ -69,7 +69,7 @@ internal sealed class ImageCosts
     public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
         changes.Aggregate(usual, (spec, one) => one.Cost.With(spec, one.Change(one.Cost.In(spec)))));
 
-    /// <summary>The keys whose factor multiplies a cost of zero.</summary>
+    /// <summary>The keys whose factor has no effect because the base cost is zero.</summary>
     public IEnumerable<string> FactorsOfZero(ProcessingSpec usual) => changes
         .Where(one => one.Cost.In(usual).Tail[^1] == 0
             && Written.Find(one.Cost.Field.Key) is YamlScalar scalar && FactorIn(scalar.Text) is not null)

@@ -6,32 +6,26 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An image as written.</summary>
-/// <param name="Image">The image.</param>
-/// <param name="Name">Where its name stands.</param>
-/// <param name="Behaviours">Its behaviours, in order.</param>
-/// <param name="Bugs">Where it fails.</param>
+/// <summary>A parsed image with source positions.</summary>
 public sealed record WrittenImage(
     Image Image, YamlScalar Name, IReadOnlyList<WrittenImageBehaviour> Behaviours, IReadOnlyList<WrittenBug> Bugs)
 {
-    /// <summary>What consensus nodes with it are set to; null for what the set says.</summary>
+    /// <summary>Consensus parameter overrides; null to use the set's.</summary>
     public WrittenParameter? Parameters { get; init; }
 
-    /// <summary>Its own processing costs; null for those of the set.</summary>
+    /// <summary>Processing cost overrides; null to use the set's.</summary>
     internal ImageCosts? Costs { get; init; }
 
     /// <summary>Its start-up time as written; null for none.</summary>
     internal YamlNode? StartUp { get; init; }
 }
 
-/// <summary>Parameters as written, to be laid over those of a set.</summary>
+/// <summary>Parsed overrides of a set's parameters.</summary>
 public sealed record WrittenParameter(Place At, Func<Parameters, Parameters> Over);
 
-/// <summary>A behaviour of an image as written.</summary>
-/// <param name="Value">The behaviour.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Condition">The key that says for which blocks it is; null when it is for all.</param>
-/// <param name="ConditionAt">Where that stands.</param>
+/// <summary>A parsed image behaviour.</summary>
+/// <param name="Condition">The key that selects its blocks; null for all blocks.</param>
+/// <param name="ConditionAt">That key's source position.</param>
 public sealed record WrittenImageBehaviour(
     ImageBehaviour Value, YamlScalar Name, Field? Condition, Place ConditionAt);
 
@@ -97,7 +91,7 @@ public static class ImageFormat
         "Applies to blocks for which the version beacon requires this software version or a newer one. Default all "
         + "blocks.");
 
-    /// <summary>The keys that say for which blocks a behaviour is; a strategy reads one of them at most.</summary>
+    /// <summary>The keys that select a behaviour's blocks; each strategy reads at most one.</summary>
     private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromTime, FromVersion];
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
@@ -168,12 +162,13 @@ public static class ImageFormat
         };
     }
 
-    /// <summary>A version as people have it: <c>0.49.0</c>, <c>v0.49.0</c>, or an image's tag, as in
-    /// <c>registry/execution:v0.49.0</c>; null if the text is none.</summary>
+    /// <summary>
+    /// Parses <c>0.49.0</c>, <c>v0.49.0</c> or an image tag such as <c>registry/execution:v0.49.0</c>; null if invalid.
+    /// </summary>
     public static SemanticVersion? VersionIn(string text) =>
         SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
-    /// <summary>An entry that no block can ever meet is a slip of the pen.</summary>
+    /// <summary>Rejects a behaviour that could never apply to any block.</summary>
     private static void RefuseUnused(WrittenImageBehaviour text, VersionSupport support, VersionSupport execution)
     {
         if (text.Value.ProtocolVersion is { } version && !support.Reads(version))
@@ -213,14 +208,14 @@ public static class ImageFormat
     }
 }
 
-/// <summary>An image by its name.</summary>
+/// <summary>A reference to an image by name.</summary>
 public static class ImageName
 {
     /// <summary>A name that is looked up once all images are known.</summary>
     public static readonly MappedShape<string, YamlScalar> Shape = Scalars.Placed(Scalars.Name);
 
-    /// <summary>The number of the image of a name.</summary>
-    /// <exception cref="ScenarioException">There is none.</exception>
+    /// <summary>The index of the named image.</summary>
+    /// <exception cref="ScenarioException">There is no such image.</exception>
     public static int IndexOf(YamlScalar name, IReadOnlyList<Image> images)
     {
         List<string> names = [];
@@ -234,14 +229,12 @@ public static class ImageName
     }
 }
 
-/// <summary>A bug of an image as written.</summary>
-/// <param name="Value">The bug.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="VersionAt">Where its version of the protocol state stands; null without one.</param>
-/// <param name="FromAt">Where its first height stands; null without one.</param>
+/// <summary>A parsed image bug.</summary>
+/// <param name="VersionAt">The source position of <c>protocol-version</c>, if set.</param>
+/// <param name="FromAt">The source position of <c>from-height</c>, if set.</param>
 public sealed record WrittenBug(Bug Value, YamlScalar Name, Place? VersionAt, Place? FromAt);
 
-/// <summary>An entry of an image's <c>bugs</c>: where it fails to follow its own rules.</summary>
+/// <summary>An entry of an image's <c>bugs</c>: an unintended deviation from its behaviours.</summary>
 public static class BugFormat
 {
     private const double Billion = 1_000_000_000;
@@ -287,7 +280,7 @@ public static class BugFormat
         if (at.Has(Below) && at.Get(Below) <= at.Or(From, 1))
             throw at.Error("the height range is empty; 'below-height' must be greater than 'from-height'", Below);
         Func<ulong, long, Bug> make = at.Or(Effect, (key, chance) => new Bug.WrongResult(key, chance));
-        // A behaviour may have the same name, and fails on other chunks.
+        // The prefix keeps a bug's chunks independent of a same-named behaviour's.
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
         Bug bug = make(key, (long)Math.Round(at.Get(Chance) * Billion));
         return new WrittenBug(bug with

@@ -3,13 +3,13 @@ using System.Text.Json.Nodes;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The format for editors, from the very declarations that the reader uses.</summary>
+/// <summary>Generates the JSON Schema for editors from the parser's own declarations.</summary>
 public static class JsonSchema
 {
     private static readonly JsonSerializerOptions Plain =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>JSON Schema, draft 2020-12; what stands in several places is defined once.</summary>
+    /// <summary>The schema (draft 2020-12), with repeated parts in <c>$defs</c>.</summary>
     public static JsonObject Document()
     {
         JsonObject schema = new()
@@ -23,10 +23,10 @@ public static class JsonSchema
         return schema;
     }
 
-    /// <summary>The same as text, with one line for each key of a scenario file that has no keys below it.</summary>
+    /// <summary>The schema as text, with one line per leaf key.</summary>
     public static string Text() => TextOf(Document(), "") + "\n";
 
-    /// <remarks>With a line for every value, two fifths of the text would be indentation.</remarks>
+    /// <remarks>With standard pretty-printing, 40 % of the text would be indentation.</remarks>
     private static string TextOf(JsonNode node, string indent, bool isTable = false)
     {
         string line = node.ToJsonString(Plain), inner = indent + "  ";
@@ -38,10 +38,10 @@ public static class JsonSchema
     }
 }
 
-/// <summary>A schema in which every larger part that stands in several places is a definition.</summary>
+/// <summary>Moves large repeated subschemas into definitions.</summary>
 internal sealed class SharedSchemas
 {
-    /// <summary>Shorter parts are easier to read where they stand.</summary>
+    /// <summary>Shorter subschemas are easier to read inline.</summary>
     private const int LeastLength = 200;
 
     private readonly Dictionary<string, int> places = new(StringComparer.Ordinal);
@@ -55,10 +55,10 @@ internal sealed class SharedSchemas
 
     public JsonObject Root { get; }
 
-    /// <summary>The definitions, each named after the key where it stands first.</summary>
+    /// <summary>The definitions, named after the first key that uses each.</summary>
     public JsonObject Definitions { get; } = [];
 
-    /// <remarks>What is inside a part is counted once, however often the part stands.</remarks>
+    /// <remarks>Counts the children of a repeated subschema only once.</remarks>
     private JsonObject Count(JsonObject schema, string key)
     {
         string text = TextOf(schema);
@@ -85,7 +85,7 @@ internal sealed class SharedSchemas
         return reference;
     }
 
-    /// <summary>The schema without its description, which belongs to the key that it stands under.</summary>
+    /// <summary>The schema's text without its description, which belongs to the enclosing key.</summary>
     private static string TextOf(JsonObject schema)
     {
         var bare = (JsonObject)schema.DeepClone();
@@ -93,7 +93,7 @@ internal sealed class SharedSchemas
         return bare.ToJsonString();
     }
 
-    /// <summary>A copy in which the schemas one step inside are replaced.</summary>
+    /// <summary>A copy with the direct subschemas replaced.</summary>
     private static JsonObject Inside(JsonObject schema, string key, Func<JsonObject, string, JsonObject> replace)
     {
         JsonObject copy = [];

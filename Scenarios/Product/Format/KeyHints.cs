@@ -2,16 +2,15 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>What to write for a key that users carry over from another section, where moving it would not help.
-/// </summary>
+/// <summary>Error hints for keys written in the wrong section.</summary>
 internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
 
-    /// <summary>An unknown key's error with the section where the key belongs, if its scenario may have that one.
+    /// <summary>
+    /// Extends an unknown-key error with the section where the key belongs, if the scenario allows that section.
     /// </summary>
-    /// <param name="wrong">The error.</param>
-    /// <param name="written">The file or the scenario that has it.</param>
+    /// <param name="written">The enclosing file or scenario.</param>
     public static ScenarioException WithHome(ScenarioException wrong, YamlNode written)
     {
         if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
@@ -24,7 +23,7 @@ internal static class KeyHints
             : wrong;
     }
 
-    /// <summary>For a key that sets or scenarios can vary, but a sweep cannot.</summary>
+    /// <summary>The hint for a key that sets or scenarios can vary, but a sweep cannot.</summary>
     /// <param name="key">The key under <c>sweep</c>.</param>
     /// <param name="factors">What a sweep can vary.</param>
     public static string? InSweep(string key, IEnumerable<string> factors)
@@ -40,7 +39,7 @@ internal static class KeyHints
             : null;
     }
 
-    /// <summary>For a section without a value, all of whose keys have defaults.</summary>
+    /// <summary>The hint for an empty section whose keys all have defaults.</summary>
     public static string? Empty(YamlNode node) => node.SaysNothing ? "write {} for the defaults" : null;
 
     public static string? InStudy(YamlEntry entry) => entry.Key.Text is CrashEvery
@@ -58,7 +57,7 @@ internal static class KeyHints
         _ => null,
     };
 
-    /// <summary>A set has its flags and <c>constants</c> as keys of its own.</summary>
+    /// <summary>Hints for <c>nodes</c> or <c>parameters</c> in a set.</summary>
     public static string? InSet(YamlEntry entry)
     {
         if (entry.Key.Text is "nodes") return "a set can vary only the committee size, as in 'consensus-nodes: 50'";

@@ -2,19 +2,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A kind of entry in a list: <c>crash</c> in <c>faults</c>, <c>late-leader</c> in <c>liars</c>.</summary>
-/// <param name="Field">The key that says so, with what stands under it and what it means.</param>
+/// <summary>A kind of list entry: <c>crash</c> in <c>faults</c>, <c>late-leader</c> in <c>liars</c>.</summary>
+/// <param name="Field">The key that identifies the kind.</param>
 /// <param name="Make">Reads an entry of this kind.</param>
-/// <param name="Own">The keys that mean something to it.</param>
+/// <param name="Own">Additional keys that apply to this kind.</param>
 public sealed record Kind<T>(Field Field, Func<Values, T> Make, params IReadOnlyList<Field> Own)
 {
-    /// <summary>One of its own keys that must stand, and what that key says; null if all may be left out.</summary>
+    /// <summary>A required key and a description of what it selects; null if all are optional.</summary>
     public (Field Field, string Says)? Needs { get; init; }
 
-    /// <summary>An entry of one of several kinds.</summary>
-    /// <param name="expected">How a message names it, with its article.</param>
-    /// <param name="kinds">The kinds.</param>
-    /// <param name="common">The keys that mean something to all of them.</param>
+    /// <summary>Builds the parser for an entry of any of several kinds.</summary>
+    /// <param name="expected">The entry's name in messages, with its article.</param>
+    /// <param name="common">The keys that all kinds share.</param>
     public static Section<T> SectionOf(
         string expected, IReadOnlyList<Kind<T>> kinds, params IReadOnlyList<Field> common)
     {
@@ -37,13 +36,13 @@ public sealed record Kind<T>(Field Field, Func<Values, T> Make, params IReadOnly
     }
 }
 
-/// <summary>Words of the format that stand for values.</summary>
+/// <summary>Parses keywords into values.</summary>
 public static class Choices
 {
-    /// <summary>One word out of several.</summary>
-    /// <param name="what">What it is a choice of, as "a role".</param>
+    /// <summary>A parser for one of several keywords.</summary>
+    /// <param name="what">Describes the choice in messages, such as "a role".</param>
     /// <param name="named">The words and their values.</param>
-    /// <param name="former">Words that files of an older format have.</param>
+    /// <param name="former">Keywords of older file formats.</param>
     public static MappedShape<string, T> Of<T>(
         string what, IReadOnlyList<(string Name, T Value)> named, IReadOnlyList<string>? former = null)
     {

@@ -8,24 +8,22 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A limit that rules sets out, as written.</summary>
-/// <param name="Limit">The limit.</param>
-/// <param name="At">Where it is written.</param>
-/// <param name="Than">The set that it is relative to, if any.</param>
-/// <param name="In">Where it holds; none for everywhere.</param>
+/// <summary>A parsed limit: a constraint that disqualifies parameter sets.</summary>
+/// <param name="Than">The reference set, if the limit is relative.</param>
+/// <param name="In">The conditions under which it applies; empty for all.</param>
 public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IReadOnlyList<YamlScalar> In)
 {
     /// <summary>The limit as comparisons apply it.</summary>
     internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)]);
 
-    /// <summary>The limit with <c>in: all</c> as its default, unless a condition has that name.</summary>
+    /// <summary>Treats <c>in: all</c> as the default, unless a condition has that name.</summary>
     internal WrittenLimit Among(IReadOnlyList<OtherWorld> conditions) =>
         In is [{ Text: "all" }] && !conditions.Any(one => one.Name.Text is "all") ? this with { In = [] } : this;
 
-    /// <summary>Refuses sets and conditions that the scenario has not.</summary>
+    /// <summary>Rejects references to unknown sets and conditions.</summary>
     public void Check(WrittenScenario scenario) => Check(scenario, [.. scenario.Sets.Select(set => set.Name)]);
 
-    /// <summary>The same for a study, whose sets are its arms.</summary>
+    /// <summary>Checks against explicit set names, such as a study's arms.</summary>
     internal void Check(WrittenScenario scenario, string[] sets)
     {
         Refuse("set", Than is null ? [] : [Than], sets);
@@ -68,17 +66,17 @@ public static class LimitFormat
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
         "The conditions under which the limit applies, by name; calm is the base case. Default all.");
 
-    /// <summary>The keys of a section that has a limit.</summary>
+    /// <summary>The keys that define a limit.</summary>
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
-    /// <summary>The key with its list.</summary>
+    /// <summary>The <c>limits</c> key.</summary>
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits",
         new ListShape<WrittenLimit>("a list of limits", new Section<WrittenLimit>("a limit", [.. Fields, Than, In],
             at => new WrittenLimit(Of(at), at.At, at.Or(Than, null!), at.Or(In, []))), 0, 100),
         "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
         + "best remaining set.");
 
-    /// <summary>The limit that stands in a section.</summary>
+    /// <summary>Reads the limit in a section.</summary>
     public static Limit Of(Values at)
     {
         MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
@@ -102,15 +100,16 @@ public static class LimitFormat
         new ScalarShape<string>(expected, called, () => new JsonObject { ["type"] = "string" }));
 }
 
-/// <summary>So much of a metric as written: a duration, a share of the metric, or a number in its unit.</summary>
+/// <summary>A parsed metric amount: a duration, a percentage or a number in the metric's unit.</summary>
 /// <param name="Text">As written.</param>
 /// <param name="Value">Seconds, a share, or the number.</param>
-/// <param name="IsDuration">Whether a unit of time stands with it.</param>
-/// <param name="IsShare">Whether a per cent sign does.</param>
+/// <param name="IsDuration">Whether it has a time unit.</param>
+/// <param name="IsShare">Whether it has a percent sign.</param>
 public readonly record struct Amount(string Text, double Value, bool IsDuration, bool IsShare)
 {
     /// <summary>The number in a metric's unit, or the share.</summary>
-    /// <exception cref="ScenarioException">A duration of what is no time, or nothing at all.</exception>
+    /// <exception cref="ScenarioException">The amount is not positive, or is a duration for a metric that is not a
+    /// time.</exception>
     public double Of(MetricDefinition metric, Place at)
     {
         if (IsDuration && metric.Unit is not "s")
@@ -119,8 +118,9 @@ public readonly record struct Amount(string Text, double Value, bool IsDuration,
     }
 }
 
-/// <summary>A bound on a metric. Whether it may have a unit depends on the metric, so only
-/// <see cref="AmountFormat.Bound"/> can refuse one.</summary>
+/// <summary>
+/// A bound on a metric. Valid units depend on the metric, so <see cref="AmountFormat.Bound"/> checks them.
+/// </summary>
 internal sealed class BoundShape : Shape<double>
 {
     private readonly ScalarShape<double> number = Scalars.Real(-1e15, 1e15);
@@ -166,9 +166,8 @@ public static class AmountFormat
     public static readonly ScalarShape<Amount> InUnit = new("an amount such as 1s or 0.5", Plain,
         () => Schema($@"{GoDuration.Pattern}|^\d+(\.\d+)?$"));
 
-    /// <summary>A bound on a metric, in its unit; null if there is none.</summary>
-    /// <exception cref="ScenarioException">It is no number in the metric's unit; the message says what would be.
-    /// </exception>
+    /// <summary>Reads a bound in the metric's unit; null if absent.</summary>
+    /// <exception cref="ScenarioException">The value does not fit the metric's unit.</exception>
     public static double? Bound(Values at, Field<double> field, MetricDefinition metric)
     {
         if (at.Node(field) is not { } node) return null;
@@ -190,18 +189,17 @@ public static class AmountFormat
             : at.Get(field);
     }
 
-    /// <summary>What 100% is in a metric's unit; null if the metric is no share.</summary>
+    /// <summary>The value of 100% in a metric's unit; null if the metric is not a share.</summary>
     internal static double? Whole(MetricDefinition metric) =>
         metric.Unit switch { "share" => 1, "per 1000" => 1_000, _ => null };
 
-    /// <summary>What to write for an everyday word. No metric has it in its name, and the nearest by letters mean other
-    /// things.</summary>
+    /// <summary>Suggests a metric for an everyday word, where edit distance would suggest an unrelated one.</summary>
     private static string? MeantBy(string word) => word.ToLowerInvariant() switch
     {
         "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
         "divergence" => Advice(WindowMetrics.Diverged),
-        // What reports call a metric, as in "finality-latency-p99" or "finality-latency".
+        // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
         var text when MetricCatalogue.All.FirstOrDefault(metric =>
             metric.Called.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
                 text.Split('-', ' ', '_').Select(one => one is "p50" ? "median" : one).Order(StringComparer.Ordinal),
@@ -237,7 +235,7 @@ public static class AmountFormat
     }
 }
 
-/// <summary>The <c>margins</c> section: what counts as equal, per metric, in place of the usual margins.</summary>
+/// <summary>The <c>margins</c> section: overrides the default equivalence margin per metric.</summary>
 public static class MarginFormat
 {
     private static readonly TableShape<(Amount Amount, Place At)> Table = new("margins by metric",
@@ -263,8 +261,7 @@ public static class MarginFormat
     }
 }
 
-/// <summary>What a scenario promises of every run of a set; missing it fails the scenario.</summary>
-/// <param name="At">Where it is written.</param>
+/// <summary>A bound that every run of a set must meet; otherwise the scenario fails.</summary>
 /// <param name="Metric">One of <see cref="MetricCatalogue.All"/>.</param>
 /// <param name="Set">The parameter set, or null for all.</param>
 /// <param name="Min">Smallest value allowed, if bounded.</param>
@@ -277,7 +274,7 @@ public static class ExpectationFormat
     private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
             "The metric to check.", true);
 
-    /// <summary>Kept apart because the scenario checks that the set exists.</summary>
+    /// <summary>Exposed because the scenario checks that the set exists.</summary>
     public static readonly Field<string> Set = new("set", Scalars.SetName,
         "The parameter set to check. Default every set.");
 

@@ -2,11 +2,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A scenario of a user's file as a file of its own.</summary>
+/// <summary>Extracts one scenario into a standalone file.</summary>
 public static class LoneScenario
 {
-    /// <summary>A scenario as it is written, under today's names and without keys such as <c>faults: none</c>.
-    /// </summary>
+    /// <summary>A scenario's YAML, with current names and without keys such as <c>faults: none</c>.</summary>
     public static YamlMapping Of(InputFile file, string name) => ScenarioFormat.Section.Fields.Aggregate(
         ((YamlMapping)OldNames.Replaced(YamlText.Parse(file))).Find("scenarios")!.Each.OfType<YamlMapping>()
             .First(one => one.Find("name") is { } written
@@ -15,13 +14,12 @@ public static class LoneScenario
             ? scenario.With(field.Key, null)
             : scenario);
 
-    /// <summary>The file that has only this scenario.</summary>
+    /// <summary>The text of a file with only this scenario.</summary>
     public static string TextOf(YamlMapping scenario) =>
         BlockText.Of(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))));
 
-    /// <summary>The same in another folder, from where it mentions other files by another path.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="files">What it may mention.</param>
+    /// <summary>The standalone text for another folder, with relative paths adjusted.</summary>
+    /// <param name="files">The files that it may reference.</param>
     /// <param name="from">The user's file.</param>
     /// <param name="to">The file to write.</param>
     public static string TextOf(YamlMapping scenario, PackedFiles files, string from, string to)

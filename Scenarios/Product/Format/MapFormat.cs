@@ -3,12 +3,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A map as written.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="X">The factor to the right.</param>
-/// <param name="Y">The factor upwards.</param>
-/// <param name="Outcome">What every cell counts.</param>
-/// <param name="OutcomeAt">Where that is written.</param>
+/// <summary>A parsed map.</summary>
+/// <param name="X">The horizontal factor.</param>
+/// <param name="Y">The vertical factor.</param>
+/// <param name="Outcome">The outcome whose probability each cell estimates.</param>
+/// <param name="OutcomeAt">The outcome's source position.</param>
 public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Outcome, Place OutcomeAt)
 {
     /// <summary>Refuses axes that do not fit the scenario's sets.</summary>
@@ -37,7 +36,7 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
     }
 }
 
-/// <summary>The <c>map</c> section: two factors against the probability of an outcome.</summary>
+/// <summary>The <c>map</c> section: the probability of an outcome over two factors.</summary>
 public static class MapFormat
 {
     private static readonly Field<WrittenAxis> X = new("x", AxisFormat.Section,
@@ -54,14 +53,14 @@ public static class MapFormat
         new WrittenMap(at.At, at.Get(X), at.Get(Y), at.Get(OutcomeField), at.Node(OutcomeField)!.At));
 }
 
-/// <summary>Two factors of a scenario and an outcome; every pair is a parameter set of its own.</summary>
-/// <param name="Text">As written.</param>
+/// <summary>Expands a map into one parameter set per pair of levels.</summary>
+/// <param name="Text">The parsed map.</param>
 public sealed record ScenarioMap(WrittenMap Text)
 {
-    /// <summary>The name of the set that a pair of levels is.</summary>
+    /// <summary>The set name for a pair of levels.</summary>
     public static string CellOf(WrittenLevel x, WrittenLevel y) => $"{y.Name}+{x.Name}";
 
-    /// <summary>All pairs as sets: by level of the second factor, then of the first. Pure.</summary>
+    /// <summary>One set per cell, ordered by Y level, then X level. Has no side effects.</summary>
     public IReadOnlyList<ParameterSet> Cells(IReadOnlyList<ParameterSet> sets)
     {
         List<ParameterSet> cells = [];
@@ -102,29 +101,26 @@ public sealed record ScenarioMap(WrittenMap Text)
     }
 }
 
-/// <summary>One value of a factor as written.</summary>
-/// <param name="Label">How reports call it.</param>
-/// <param name="Name">How the names of cells call it.</param>
-/// <param name="Set">The parameter set it stands for, if the factor is sets.</param>
+/// <summary>One level of a map factor.</summary>
+/// <param name="Label">Its name in reports.</param>
+/// <param name="Name">Its part of cell names.</param>
+/// <param name="Set">The parameter set, on a <c>sets</c> axis.</param>
 /// <param name="Fault">The fault it adds, if any.</param>
-/// <param name="Liar">The liars it adds, if any.</param>
+/// <param name="Liar">The Byzantine nodes it adds, if any.</param>
 public sealed record WrittenLevel(string Label, string Name, YamlScalar? Set, WrittenFault? Fault, WrittenLiar? Liar);
 
-/// <summary>A factor as written.</summary>
+/// <summary>A parsed map factor.</summary>
 /// <param name="Title">Its name with its unit.</param>
 /// <param name="IsSets">Whether its levels are parameter sets.</param>
-/// <param name="Levels">Its levels.</param>
 public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<WrittenLevel> Levels)
 {
     /// <summary>Its name without the unit.</summary>
     internal string Name { get; init; } = Title;
 }
 
-/// <summary>A factor of a map: parameter sets, or shares of the nodes that a fault or liars take.</summary>
-/// <remarks>
-/// The fault and the liars stand as in <c>faults</c> and <c>liars</c>, without a share; each level is read as if its
-/// share stood there, so that both have the same checks. A share of 0 % leaves them out.
-/// </remarks>
+/// <summary>A map factor: parameter sets, or the share of faulty or Byzantine nodes.</summary>
+/// <remarks>Entries are written as in <c>faults</c> and <c>liars</c>, but without a share. Each level is parsed with
+/// its share inserted, so the same checks apply. A share of 0 % omits the entry.</remarks>
 public static class AxisFormat
 {
     private static readonly Field<string> Name = new("name", Scalars.Name, "The axis label.", true);
@@ -213,7 +209,7 @@ public static class AxisFormat
             throw who.At.Error("the axis sets the number of nodes; remove 'count' and 'share' here");
     }
 
-    /// <summary>The same mapping with a share in the choice of nodes under a key.</summary>
+    /// <summary>Copies an entry, adding a share to the node selector under a key.</summary>
     private static YamlMapping Added(YamlMapping mapping, string key, YamlScalar share)
     {
         List<YamlEntry> entries = [];

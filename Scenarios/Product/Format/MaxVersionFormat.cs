@@ -22,13 +22,13 @@ internal enum VersionCap : byte
 /// <c>initial-max-version</c> of the strategy <c>hcu</c>.</summary>
 internal static class MaxVersionFormat
 {
-    /// <summary>What flow-go lacks of it, as a clause about flow-go.</summary>
+    /// <summary>Completes "Not implemented in flow-go, …" in descriptions.</summary>
     public const string Ahead = "whose version boundaries give only a minimum version";
 
     /// <summary>Stands for the whole version of the boundary, or of the first image.</summary>
     public const string Exact = "exact";
 
-    /// <summary>What an exact maximum demands of operators, as a clause.</summary>
+    /// <summary>The operational cost of an exact maximum, as a clause.</summary>
     public const string Price = "every release of an execution or verification node needs a boundary";
 
     /// <summary>Stands for the major and minor version of the boundary itself.</summary>
@@ -68,7 +68,7 @@ internal static class MaxVersionFormat
         _ => Exact,
     };
 
-    /// <summary>The maximum that is written for a boundary with a minimum; null for none.</summary>
+    /// <summary>Resolves a boundary's <c>max-version</c> against its minimum version; null if unset.</summary>
     public static string? Of(Values boundary, SemanticVersion minimum)
     {
         string? maximum = boundary.Or(OfBoundary, null);

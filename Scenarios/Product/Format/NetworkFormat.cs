@@ -5,12 +5,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The network as written, before the RTT matrix is read.</summary>
+/// <summary>The parsed <c>network</c> section, before the RTT matrix is loaded.</summary>
 public sealed record WrittenNetwork(
     YamlScalar Rtt, IReadOnlyList<(YamlScalar Region, long Share)> Placement, Quantiles Jitter,
     long SpikeChance, long SpikeExtra, long Uplink, MessageSizes Sizes)
 {
-    /// <summary>What is added to the round trips between a region and all others.</summary>
+    /// <summary>Extra round-trip time between a region and all others.</summary>
     public IReadOnlyList<(YamlScalar Region, SimDuration Extra)> ExtraRtt { get; init; } = [];
 
     /// <summary>Whether broadcasts are relayed through GossipSub meshes.</summary>
@@ -19,7 +19,7 @@ public sealed record WrittenNetwork(
     /// <summary>The cost per gossip hop; null for the default.</summary>
     internal SimDuration? GossipHop { get; init; }
 
-    /// <summary>The network with the round trips of a matrix.</summary>
+    /// <summary>Builds the network spec from an RTT matrix.</summary>
     public NetworkSpec Over(RttMatrix matrix) => new()
     {
         Regions = matrix.Regions,
@@ -32,7 +32,7 @@ public sealed record WrittenNetwork(
         Gossip = HasGossip ? GossipSpec.FlowGo with { HopCost = GossipHop ?? GossipSpec.FlowGo.HopCost } : null,
     };
 
-    /// <summary>Settings that have no effect.</summary>
+    /// <summary>Warnings about settings that have no effect.</summary>
     public IEnumerable<string> Notes(RttMatrix matrix, IReadOnlyList<NodeSpec> nodes)
     {
         foreach ((YamlScalar region, _) in ExtraRtt)
@@ -102,7 +102,7 @@ public static class NetworkFormat
         at => new MessageSizes(at.Get(Proposal), at.Get(Vote), at.Get(Timeout))),
         "Wire size per message type.", true);
 
-    /// <summary>50% beside 1 may be half as many, or fifty times.</summary>
+    /// <summary>Rejects percentages mixed with plain numbers: 50% could be half of 1, or 50 times as much.</summary>
     private static IReadOnlyList<(YamlScalar, long)> RefuseMixed(
         IReadOnlyList<(YamlScalar Region, long Share)> shares, YamlNode node)
     {
@@ -125,10 +125,10 @@ public static class NetworkFormat
         });
 }
 
-/// <summary>Either the name of a matrix that comes with FlowSim or the path of a CSV file.</summary>
+/// <summary>The name of a built-in RTT matrix, or the path of a table.</summary>
 public static class MatrixName
 {
-    /// <summary>The endings of tables.</summary>
+    /// <summary>File extensions of tables.</summary>
     public const string PathPattern = @"\.(csv|tsv|txt|md|json|cdc|xlsx?|ods)$";
 
     /// <summary>Matrices in the folder Data.</summary>
@@ -146,25 +146,27 @@ public static class MatrixName
                 new JsonObject { ["type"] = "string", ["pattern"] = PathPattern }),
         });
 
-    /// <summary>Whether a text is the path of a table. A workbook's is, so that reading it says what to do.</summary>
+    /// <summary>
+    /// Whether the text is a table's path. Workbooks count, so that the reader can explain what to do.
+    /// </summary>
     public static bool IsPath(string text) =>
         Regex.IsMatch(text, PathPattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 }
 
 /// <summary>Round-trip times between regions.</summary>
-/// <param name="Name">How messages call it.</param>
+/// <param name="Name">Its name in messages.</param>
 /// <param name="Regions">The regions, in the order of the file.</param>
 /// <param name="OneWay">Half the round trips, nanoseconds; row = sender's region.</param>
-/// <param name="Notes">What the file does not say, and was assumed.</param>
+/// <param name="Notes">Assumptions made for what the file omits.</param>
 public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IReadOnlyList<IReadOnlyList<long>> OneWay,
     IReadOnlyList<string> Notes)
 {
-    /// <summary>The built-in regions that every run has; those behind them it has only if somebody is there.</summary>
+    /// <summary>Every run has this many built-in regions; later ones only if nodes are placed there.</summary>
     private const int Usual = 14;
 
     private readonly NameIndex index = new(Regions);
 
-    /// <summary>The times that come with FlowSim.</summary>
+    /// <summary>The built-in AWS matrix.</summary>
     public static RttMatrix Aws { get; } = Read(InputFile.BuiltIn("Data", "aws.csv"));
 
     /// <summary>Reads a table of round trips: a matrix, or a pair of regions in each row.</summary>
@@ -184,13 +186,12 @@ public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRead
     }
 
     /// <summary>The index of a region.</summary>
-    /// <exception cref="ScenarioException">There is none of this name.</exception>
+    /// <exception cref="ScenarioException">There is no such region.</exception>
     public int IndexOf(YamlScalar region) => IndexOf(region.Text) is >= 0 and var found
         ? found
         : throw region.At.Error(Placement.UnknownRegion(region.Text, this));
 
-    /// <summary>The same with regions that are further from all others.</summary>
-    /// <param name="extra">By region what is added to its round trips.</param>
+    /// <summary>A copy with extra round-trip time between some regions and all others.</summary>
     public RttMatrix With(IReadOnlyList<(YamlScalar Region, SimDuration Extra)> extra)
     {
         if (extra.Count == 0) return this;
@@ -203,8 +204,8 @@ public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRead
         };
     }
 
-    /// <summary>The built-in matrix without regions that nobody needs; one of a user's own stays whole.</summary>
-    /// <param name="last">The last region that somebody is in.</param>
+    /// <summary>Drops unused trailing regions of the built-in matrix. Not meant for a user's matrix.</summary>
+    /// <param name="last">The highest index of a region with nodes.</param>
     public RttMatrix UpTo(int last)
     {
         int count = Math.Max(Usual, last + 1);

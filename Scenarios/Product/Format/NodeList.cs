@@ -3,27 +3,27 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A node of a list.</summary>
-/// <param name="Id">Its name, where it stands.</param>
-/// <param name="Role">Its role.</param>
-/// <param name="Weight">Its weight.</param>
-/// <param name="Region">Where it stands; null if the list does not say.</param>
-/// <param name="Operator">Who runs it, by the one name that the list has for them; empty if it does not say.</param>
-/// <param name="Version">What it runs today; null if the list does not say.</param>
+/// <summary>An entry of a node list.</summary>
+/// <param name="Id">Its name, with source position.</param>
+/// <param name="Region">Null if not listed.</param>
+/// <param name="Operator">The operator's canonical spelling; empty if not listed.</param>
+/// <param name="Version">Its current software version; null if not listed.</param>
 public sealed record ListedNode(
     YamlScalar Id, Role Role, ulong Weight, YamlScalar? Region, YamlScalar Operator, YamlScalar? Version);
 
-/// <summary>A user's own nodes: a table with the columns id, role, weight, region, operator, and for 'flowsim brief'
-/// version or image.</summary>
-/// <remarks>So are the lists that Flow publishes, and those that a node has on its disk.</remarks>
+/// <summary>
+/// A user's node list: a table with the columns id, role, weight, region, operator and, for 'flowsim brief', version or
+/// image.
+/// </summary>
+/// <remarks>Also reads the lists that Flow publishes and that nodes store on disk.</remarks>
 /// <param name="Nodes">The nodes, in the order of the file.</param>
-/// <param name="Notes">What the file does not say, and was assumed.</param>
+/// <param name="Notes">Assumptions made for what the file omits.</param>
 public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<string> Notes)
 {
     private const long MostWeight = 1_000_000_000;
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
-    /// <summary>The columns, each by the names that lists have for it; the best first.</summary>
+    /// <summary>Accepted header names per column, in order of preference.</summary>
     private static readonly string[][] Columns =
     [
         ["id", "nodeid", "node", "name", "nodename"], ["role", "noderole", "nodetype", "type"],
@@ -33,13 +33,15 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
         ["version", "image", "softwareversion"], ["address", "networkingaddress"],
     ];
 
-    /// <summary>Roles by their number in the staking contract, and by their letters in Flow's documentation.</summary>
+    /// <summary>Role abbreviations from Flow's documentation, ordered by role number in the staking contract.</summary>
     private static readonly string[] Letters = ["LN", "SN", "EN", "VN", "AN"];
 
     /// <summary>Reads a node list.</summary>
     public static NodeList Read(InputFile file) => Read(file, null);
 
-    /// <summary>The same for a scenario. If that names a cell with its <c> # text</c>, the list has no comments.
+    /// <summary>
+    /// Reads a node list for a scenario. If the scenario references a cell including its <c> # text</c>, comments are
+    /// disabled.
     /// </summary>
     internal static NodeList Read(InputFile file, YamlNode? scenario)
     {
@@ -174,7 +176,9 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
 
         private void Note(string text) => notes.Add($"{file.Name}: {text}");
 
-        /// <summary>Who calls a column nearly like a missing one means that; others have no meaning here.</summary>
+        /// <summary>
+        /// Rejects duplicate columns and likely typos of missing ones; notes other columns as ignored.
+        /// </summary>
         private void RefuseSlips()
         {
             List<string> others = [];
@@ -193,7 +197,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             if (others.Count > 0) Note($"ignored columns: {string.Join(", ", others)}");
         }
 
-        /// <summary>Titles of groups, sums and comments.</summary>
+        /// <summary>Whether a row is a group title, a total or a comment.</summary>
         private bool IsRemark(IReadOnlyList<YamlScalar> row)
         {
             string first = row.First(cell => cell.Text.Length > 0).Text;
@@ -222,7 +226,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             throw cell.At.Error($"unknown role '{cell.Text}'; {Nearest.Allowed(cell.Text, names)}");
         }
 
-        /// <remarks>A sheet's numbers say together which sign stands before decimals.</remarks>
+        /// <remarks>The decimal separator is inferred from the whole column.</remarks>
         private ulong Weight(YamlScalar? cell)
         {
             if (cell is null) return 100;
@@ -231,7 +235,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             return (ulong)Scalars.Whole(0, MostWeight).Read(isWhole ? cell with { Text = plain! } : cell);
         }
 
-        /// <summary>Who runs each node, each by the spelling that most of their nodes have.</summary>
+        /// <summary>Each node's operator, normalized to its most common spelling.</summary>
         private YamlScalar[] Operators()
         {
             YamlScalar[] written = [.. rows.Select(row => Cell(row, 4) ?? new YamlScalar(row[0].At, "", true))];
@@ -264,7 +268,9 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             return written;
         }
 
-        /// <summary>Spreadsheets export merged cells as one with the text, and empty ones below it.</summary>
+        /// <summary>
+        /// Fills down operator names, since spreadsheets export merged cells as one value followed by blanks.
+        /// </summary>
         private void FillMerged(YamlScalar[] written)
         {
             string[] named = [.. written.Select(one => one.Text).Where(text => text.Length > 0)];
@@ -282,7 +288,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
                 + "operator of the row above");
         }
 
-        /// <summary>The domain of an address, such as example.org; empty for a number.</summary>
+        /// <summary>The domain of an address, such as example.org; empty for an IP address.</summary>
         private static YamlScalar Domain(YamlScalar address) => address with
         {
             Text = Regex.Match(address.Text, @"([\w-]+\.[a-z]{2,})\.?(:[0-9]+)?\z", AnyCase).Groups[1].Value,

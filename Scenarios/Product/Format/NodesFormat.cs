@@ -4,11 +4,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Who exists, as written: a list in a file, or counts per role.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="List">The path of a node list; then the rest is unused.</param>
+/// <summary>The parsed <c>nodes</c> key: a node list file, or counts per role.</summary>
+/// <param name="List">The node list's path; if set, the other values are unused.</param>
 /// <param name="Counts">Nodes per role, in the order of <see cref="NodesFormat.Roles"/>.</param>
-/// <param name="Weight">Voting weight of each.</param>
+/// <param name="Weight">Voting weight per node.</param>
 public sealed record WrittenNodes(
     Place At, YamlScalar? List, IReadOnlyList<(Role Role, int Count)> Counts, ulong Weight);
 
@@ -82,14 +81,13 @@ public static class NodesFormat
     }
 }
 
-/// <summary>Some of the nodes, as written.</summary>
-/// <param name="At">Where it is written.</param>
+/// <summary>A parsed node selector.</summary>
 /// <param name="Names">Nodes by name; null for any.</param>
 /// <param name="Role">Only nodes of this role.</param>
 /// <param name="Region">Only nodes in this region.</param>
 /// <param name="Operator">Only nodes of this operator.</param>
-/// <param name="Count">So many of them, drawn anew for every seed; null for all.</param>
-/// <param name="SharePerMillion">Such a share of them, drawn likewise and rounded down; null for all.</param>
+/// <param name="Count">How many matching nodes to draw per seed; null for all.</param>
+/// <param name="SharePerMillion">The share to draw per seed, rounded down; null for all.</param>
 public sealed record WrittenChoice(
     Place At, IReadOnlyList<YamlScalar>? Names, Role? Role, YamlScalar? Region, YamlScalar? Operator, long? Count,
     long? SharePerMillion)
@@ -97,11 +95,11 @@ public sealed record WrittenChoice(
     /// <summary>Nodes that are left out, by name.</summary>
     public IReadOnlyList<YamlScalar> Except { get; init; } = [];
 
-    /// <summary>Whether a seed draws who is meant.</summary>
+    /// <summary>Whether the selection is random per seed.</summary>
     public bool IsDrawn => Count is not null || SharePerMillion is not null;
 }
 
-/// <summary>A choice of nodes: <c>{ role: consensus, share: 10% }</c>. All keys must hold.</summary>
+/// <summary>A node selector: <c>{ role: consensus, share: 10% }</c>. A node must match all keys.</summary>
 public static class ChoiceFormat
 {
     private static readonly MappedShape<string, YamlScalar> Word =
@@ -128,7 +126,7 @@ public static class ChoiceFormat
     public static readonly Section<WrittenChoice> Section = new("a node selector",
         [Names, RoleField, Region, Operator, Except, Count, Share], Build);
 
-    /// <summary>One side of a partition: a choice of nodes, or null for all that no other side has.</summary>
+    /// <summary>One side of a partition: a node selector, or null for all remaining nodes.</summary>
     public static readonly Shape<WrittenChoice?> Side = new EitherShape<WrittenChoice?>("a node selector, or 'rest'",
         new MappedShape<string, WrittenChoice?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,
         new MappedShape<WrittenChoice, WrittenChoice?>(Section, (choice, _) => choice));
@@ -166,11 +164,10 @@ public static class ChoiceFormat
     }
 }
 
-/// <summary>Nodes that are not members of every epoch, as written.</summary>
-/// <param name="Of">Who.</param>
+/// <summary>Nodes that join or leave at an epoch boundary.</summary>
 /// <param name="Joins">Their first epoch.</param>
 /// <param name="LeavesAfter">Their last epoch; null for none.</param>
-/// <param name="Written">The entry as it is written.</param>
+/// <param name="Written">The source YAML.</param>
 public sealed record WrittenMembership(WrittenChoice Of, int Joins, int? LeavesAfter, YamlNode Written);
 
 /// <summary>An entry of a protocol's <c>members</c>.</summary>
@@ -204,20 +201,17 @@ public static class MembershipFormat
     }
 }
 
-/// <summary>Which region the k-th node of a role gets, by smooth weighted round-robin.</summary>
-/// <remarks>
-/// The sequence depends on the shares alone: no seed moves a node, and another node at the end moves none
-/// before it.
-/// Any stretch of the sequence is close to the shares.
-/// </remarks>
+/// <summary>Assigns a role's nodes to regions by smooth weighted round-robin.</summary>
+/// <remarks>The sequence depends only on the shares, not on the seed, and appending a node moves no earlier one. Any
+/// contiguous subsequence approximates the shares.</remarks>
 public sealed class Placement
 {
     private readonly long[] shares;
     private readonly long[] credit;
     private readonly long total;
 
-    /// <summary>The start of the sequence.</summary>
-    /// <param name="shares">Per region of the matrix; at least one is above zero.</param>
+    /// <summary>Starts a sequence.</summary>
+    /// <param name="shares">One per region of the matrix; at least one must be positive.</param>
     public Placement(IReadOnlyList<long> shares)
     {
         this.shares = [.. shares];
@@ -225,7 +219,7 @@ public sealed class Placement
         foreach (long share in shares) total += share;
     }
 
-    /// <summary>The next node's region: the one furthest behind its share, the first among equals.</summary>
+    /// <summary>The next node's region: the one furthest below its share, the first on a tie.</summary>
     public int Next()
     {
         int chosen = 0;
@@ -239,9 +233,9 @@ public sealed class Placement
         return chosen;
     }
 
-    /// <summary>Why a region's name is wrong.</summary>
-    /// <remarks>Google's europe-west3 is in Frankfurt, and AWS's eu-west-3 in Paris: no name suggests the other.
-    /// </remarks>
+    /// <summary>The error message for an unknown region.</summary>
+    /// <remarks>Google Cloud names get no suggestion: europe-west3 is Frankfurt, but AWS's eu-west-3 is
+    /// Paris.</remarks>
     public static string UnknownRegion(string region, RttMatrix matrix) =>
         Regex.IsMatch(region, @"^[a-z]+-[a-z]+[0-9]+(-[a-z])?\z") && matrix.IndexOf("us-east-1") >= 0
         ? $"'{region}' is a Google Cloud region, but the matrix {matrix.Name} has AWS regions; write an AWS region, "

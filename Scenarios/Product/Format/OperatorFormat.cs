@@ -3,11 +3,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Operators as written.</summary>
-/// <param name="Spec">What is written.</param>
-/// <param name="Roles">Where something of a role is written.</param>
-/// <param name="AsleepAt">Where somebody is asleep; null when nobody is.</param>
-/// <param name="MigrationAt">Where the first migration is written; null without any.</param>
+/// <summary>The parsed <c>operators</c> section.</summary>
+/// <param name="Roles">Source positions of the role-specific keys.</param>
+/// <param name="AsleepAt">Source position of a nonzero <c>asleep</c>, or null.</param>
+/// <param name="MigrationAt">Source position of the first migration, or null.</param>
 public sealed record WrittenOperator(
     OperatorSpec Spec, IReadOnlyList<(Role Role, Place At)> Roles, Place? AsleepAt, Place? MigrationAt)
 {
@@ -123,19 +122,16 @@ public static class OperatorFormat
     }
 }
 
-/// <summary>An entry of <c>recovery</c> as written, before anyone knows which nodes are meant.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Plan">What it says, without its steps.</param>
-/// <param name="Steps">The steps.</param>
+/// <summary>A parsed <c>recovery</c> entry whose node selectors are not yet resolved.</summary>
+/// <param name="Plan">The plan without its steps.</param>
 public sealed record WrittenRecovery(Place At, RecoveryPlan Plan, IReadOnlyList<WrittenRecoveryStep> Steps);
 
 /// <summary>A step of a recovery.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Of">At which nodes; null for all of the role.</param>
-/// <param name="Role">The only role whose nodes it means anything to; null for all.</param>
-/// <param name="After">How long after the diagnosis.</param>
-/// <param name="Image">The image, if it has one.</param>
-/// <param name="What">What is changed on disks; null for nothing.</param>
+/// <param name="Of">The target nodes; null for all of the role.</param>
+/// <param name="Role">The only role that the step applies to; null for any.</param>
+/// <param name="After">Delay after the diagnosis.</param>
+/// <param name="Image">The image to install, if any.</param>
+/// <param name="What">The repair to apply on disk, if any.</param>
 public sealed record WrittenRecoveryStep(
     Place At, WrittenChoice? Of, Role? Role, SimDuration After, YamlScalar? Image, Remedy? What);
 

@@ -1,7 +1,6 @@
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>All of a study arm that the outcome of an ordering depends on.</summary>
-/// <param name="Strategy">Its strategy.</param>
+/// <summary>The properties of a study arm that determine an ordering's outcome.</summary>
 internal sealed record OrderingArm(StrategySetup Strategy)
 {
     /// <inheritdoc cref="WrittenStudy.Cap"/>
@@ -20,11 +19,12 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// flow-go's snapshots have carried the beacon for as long as nodes have stopped for it.</summary>
     public bool ForgetsBeacons { get; init; }
 
-    /// <summary>Under <c>hcu</c>, whether verification nodes run on until their operators swap them, as in flow-go.
+    /// <summary>
+    /// Under <c>hcu</c>, whether verification nodes keep running until operators upgrade them, as in flow-go.
     /// </summary>
     public bool SwapsVerifiers { get; init; }
 
-    /// <summary>What it assumes beyond flow-go, as clauses.</summary>
+    /// <summary>The arm's assumptions that go beyond flow-go, as clauses.</summary>
     public IEnumerable<string> Assumes
     {
         get

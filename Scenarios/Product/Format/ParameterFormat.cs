@@ -5,13 +5,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>parameters</c> section and the keys of a parameter set: flow-go's own flag
-/// names.</summary>
-/// <remarks>
-/// Flags and their defaults: cmd/consensus/main.go. What flow-go fixes in code stands under <c>constants</c>,
-/// so that nobody looks for it on a node's command line. What a node's controllers refuse is refused here, in their own
-/// words.
-/// </remarks>
+/// <summary>The <c>parameters</c> section and the keys of a parameter set, named as flow-go's flags.</summary>
+/// <remarks>Flags and defaults: cmd/consensus/main.go. Values hard-coded in flow-go go under <c>constants</c>, so that
+/// they are not mistaken for flags. Validation reuses the controllers' own checks and messages.</remarks>
 public static class ParameterFormat
 {
     private static readonly SimDuration Day = SimDuration.FromSeconds(86_400);
@@ -28,10 +24,10 @@ public static class ParameterFormat
         "Proposal delay when cruise control is disabled.",
         c => c.FallbackProposalDelay, (c, value) => c with { FallbackProposalDelay = value });
 
-    /// <summary>Whether the controller steers.</summary>
+    /// <summary>The key that enables cruise control.</summary>
     public static readonly Field Enabled = Switch.Field;
 
-    /// <summary>What a node's command line can set, in the order in which it is printed.</summary>
+    /// <summary>The command-line flags, in print order.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
         OfPacemaker("hotstuff-min-timeout", Relative, "View timeout on the happy path.",
@@ -50,7 +46,7 @@ public static class ParameterFormat
         Fallback,
     ];
 
-    /// <summary>What flow-go fixes in code and offers no flag for.</summary>
+    /// <summary>Values that flow-go hard-codes, without a flag.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> ConstantSettings =
     [
         OfCruise("KP", Scalars.Real(-1_000, 1_000), "Proportional gain.",
@@ -79,12 +75,12 @@ public static class ParameterFormat
             at => parameters => ConstantSettings.Read(at, parameters)),
         "Values that are hard-coded in flow-go and have no flag.");
 
-    /// <summary>What a consensus node is set to by what it is started with: laid over a set's parameters.</summary>
+    /// <summary>An image's overrides of a set's parameters.</summary>
     public static readonly Section<Func<Parameters, Parameters>> OfImage = new("image parameters",
         [.. FlagSettings.Fields(), Constants, RulesFormat.OfImage],
         at => parameters => Over(parameters, at, RulesFormat.OfImage));
 
-    /// <summary>What can change while nodes run.</summary>
+    /// <summary>The parameters that can change at run time.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
         [.. FlagSettings.Where(setting => setting != Switch && setting != Fallback)];
 
@@ -98,7 +94,7 @@ public static class ParameterFormat
     /// others.</summary>
     public static readonly IReadOnlyList<Field> Written = [.. FlagFields, Constants, RulesFormat.Key, FlagText];
 
-    /// <summary>The section as users write it.</summary>
+    /// <summary>The section before <c>flags</c> is expanded.</summary>
     public static readonly UnreadShape Layer = new(
         new Section<YamlMapping>("parameters", Written, at => at.Only(Written)));
 
@@ -132,13 +128,15 @@ public static class ParameterFormat
         }
     }
 
-    /// <summary>A refusal with the values of the parameters that it names: they may stand apart.</summary>
+    /// <summary>
+    /// Appends the values of the parameters that an error names, since they may be set in different places.
+    /// </summary>
     public static string WithValues(string why, Parameters made) => $"{why}; here " + string.Join(" and ",
         FlagSettings.Concat(ConstantSettings)
             .Where(setting => why.Contains(setting.Field.Key, StringComparison.Ordinal))
             .Select(setting => $"{setting.Field.Key} is {setting.TextIn(made)}"));
 
-    /// <summary>The mistake at the first written parameter with whose usual value the node would start.</summary>
+    /// <summary>Places the error at the first written parameter whose default would fix it.</summary>
     private static ScenarioException Mistake(Values at, Parameters made, string why)
     {
         Setting<Parameters>[] all = [.. FlagSettings, .. ConstantSettings];
@@ -166,10 +164,7 @@ public static class ParameterFormat
 }
 
 /// <summary>A duration that may be written relative to another parameter: <c>target-view-time + 110ms</c>.</summary>
-/// <remarks>What it is relative to may differ from set to set, so that only a set's whole parameters say how long it
-/// is: <see cref="In"/>.</remarks>
-/// <param name="least">The shortest allowed.</param>
-/// <param name="most">The longest allowed.</param>
+/// <remarks>The referenced parameter may differ between sets, so <see cref="In"/> resolves the value per set.</remarks>
 public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shape<SimDuration>
 {
     private const string Pattern = @"^([a-z][a-z-]*)(?: *([+-]) *([0-9.].*))?$";
@@ -190,7 +185,7 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
 
     public override SimDuration Read(YamlNode node) => plain.Read(node);
 
-    /// <remarks>As operators write it on a command line.</remarks>
+    /// <remarks>Uses command-line flag syntax.</remarks>
     public override string TextOf(SimDuration value) => GoDuration.FormatFlag(value);
 
     public override void Check(YamlNode node)
@@ -202,27 +197,27 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
         else if (relation.By is { } by) Scalars.Duration(SimDuration.Zero, most).Check(by);
     }
 
-    /// <summary>A relation as a user writes it.</summary>
+    /// <summary>Formats a relative duration in scenario syntax.</summary>
     public static string TextOf(string to, SimDuration by, bool isLess = false) => by < SimDuration.Zero
         ? TextOf(to, new SimDuration(-by.Nanoseconds), !isLess)
         : $"{to} {(isLess ? '-' : '+')} {GoDuration.FormatFlag(by)}";
 
-    /// <summary>The duration in a set that others may be relative to.</summary>
+    /// <summary>A set's value of a duration that others can reference.</summary>
     public static SimDuration ValueOf(string key, ParameterSet set) => Setting(key) is { } setting
         ? GoDuration.Parse(setting.TextIn(set.Parameters))
         : set.Epoch.TargetView;
 
-    /// <summary>Refuses a relation to what is no duration.</summary>
+    /// <summary>Rejects a reference to anything but a duration parameter.</summary>
     public static void RefuseUnknown(string key, YamlNode askedAt)
     {
         if (!IsDuration(key))
             throw askedAt.At.Error($"'{key}' is not a duration parameter; {Nearest.Allowed(key, [.. Names])}");
     }
 
-    /// <summary>The parameters of a set with plain durations only.</summary>
-    /// <param name="written">All that is written of them.</param>
+    /// <summary>Resolves a set's relative durations to absolute ones.</summary>
+    /// <param name="written">The set's parameters.</param>
     /// <param name="targetView">The set's target view time.</param>
-    /// <exception cref="ScenarioException">A relation names nothing, or leads back to itself.</exception>
+    /// <exception cref="ScenarioException">A reference is unknown or circular.</exception>
     public static YamlMapping In(YamlMapping written, SimDuration targetView)
     {
         return written with
@@ -265,7 +260,7 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
     private static YamlScalar Plain(YamlEntry entry, SimDuration value) =>
         new(entry.Value.At, GoDuration.Format(value), IsQuoted: false);
 
-    /// <summary>What a text is relative to, and by how much; null for a plain duration.</summary>
+    /// <summary>Parses a relative duration into reference and offset; null for an absolute one.</summary>
     internal static (string To, bool IsLess, YamlScalar? By)? Relation(YamlNode node)
     {
         if (node is not YamlScalar scalar) return null;

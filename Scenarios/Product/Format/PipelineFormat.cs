@@ -7,27 +7,26 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The pipeline as written, before anyone knows which nodes behave otherwise.</summary>
+/// <summary>The parsed <c>pipeline</c> section, with node selectors not yet resolved.</summary>
 /// <param name="Spec">The pipeline without deviations.</param>
-/// <param name="Behaviours">Who executes or verifies by another behaviour.</param>
-/// <param name="At">Where it is written.</param>
+/// <param name="Behaviours">Nodes that execute or verify differently.</param>
 public sealed record WrittenPipeline(PipelineSpec Spec, IReadOnlyList<WrittenBehaviour> Behaviours, Place At)
 {
     /// <summary>The consensus nodes that seal without approvals in an emergency; null for all or none.</summary>
     public WrittenChoice? EmergencySealers { get; init; }
 }
 
-/// <summary>A behaviour that is not the specified one.</summary>
-/// <param name="Name">Names it: nodes under one name differ on the same chunks.</param>
-/// <param name="Of">Who has it.</param>
-/// <param name="SensitivityPerBillion">Chance that a chunk comes out otherwise.</param>
-/// <param name="Written">The choice as it is written.</param>
+/// <summary>A deviation from the specified execution behaviour.</summary>
+/// <param name="Name">Nodes with the same behaviour name deviate on the same chunks.</param>
+/// <param name="Of">The deviating nodes.</param>
+/// <param name="SensitivityPerBillion">Probability that a chunk's result differs.</param>
+/// <param name="Written">The selector's source YAML.</param>
 public sealed record WrittenBehaviour(string Name, WrittenChoice Of, long SensitivityPerBillion, YamlNode Written)
 {
     /// <summary>How an affected chunk differs.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>The behaviour as the simulator knows it.</summary>
+    /// <summary>The behaviour in the simulator's representation.</summary>
     public Behaviour Behaviour => new(Mix64.OfText(Name), SensitivityPerBillion) { Difference = Difference };
 }
 
@@ -78,13 +77,15 @@ public static class PipelineFormat
         });
 }
 
-/// <summary>The switches as written, before anyone knows which nodes are meant.</summary>
-/// <param name="Spec">The pipeline with them.</param>
-/// <param name="Emergency">The consensus nodes that seal without approvals in an emergency; null for all or none, as
-/// the pipeline says.</param>
+/// <summary>The parsed <c>switches</c>, with node selectors not yet resolved.</summary>
+/// <param name="Spec">The pipeline with the switches applied.</param>
+/// <param name="Emergency">The consensus nodes with emergency sealing; null if the spec enables it for all or
+/// none.</param>
 public sealed record WrittenSwitches(PipelineSpec Spec, WrittenChoice? Emergency);
 
-/// <summary>The <c>switches</c> of a pipeline: rules that changed, that operators choose, or that are inferred.
+/// <summary>
+/// The <c>switches</c> of a pipeline: rules that changed in flow-go, that operators configure, or that the model
+/// infers.
 /// </summary>
 public static class PipelineSwitches
 {
@@ -167,12 +168,11 @@ public static class PipelineSwitches
     public static readonly Section<WrittenSwitches> Section = new("switches",
         [.. OfSealing.Fields(), Emergency, .. OfOthers.Fields()], Build);
 
-    /// <summary>Who seals without approvals in an emergency, in words.</summary>
+    /// <summary>Describes which nodes use emergency sealing.</summary>
     public static string EmergencyText(WrittenPipeline pipeline) =>
         pipeline.EmergencySealers is not null ? "on at some consensus nodes"
         : pipeline.Spec.Sealing.EmergencySealing ? "on" : "off, as flow-go has it by default";
 
-    /// <summary>A pipeline with the switches of a section.</summary>
     private static WrittenSwitches Build(Values at)
     {
         PipelineSpec spec = OfOthers.Read(at, OfSealing.Read(at, Usual));
@@ -183,7 +183,7 @@ public static class PipelineSwitches
     }
 }
 
-/// <summary>The <c>workload</c> section of a pipeline: what clients ask for.</summary>
+/// <summary>The <c>workload</c> section of a pipeline: client requests.</summary>
 public static class WorkloadFormat
 {
     private const double Thousand = 1_000;

@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>How a study's execution and verification nodes really get the release.</summary>
+/// <summary>How a study's execution and verification nodes receive the release in practice.</summary>
 internal sealed record StudyProcedure
 {
     /// <summary>Where <c>verifiers: by-operator</c> is written; null if verification nodes stop by themselves.
@@ -18,7 +18,7 @@ internal sealed record StudyProcedure
     /// <summary>The nodes that run the new image before the height; null for none.</summary>
     public NodeCounts? Early { get; init; }
 
-    /// <summary>How long before the height they are up with it.</summary>
+    /// <summary>How long before the upgrade height the early nodes run the new image.</summary>
     public SimDuration EarlyBy { get; init; }
 
     /// <summary>The nodes that run an older release and miss the upgrade; null for none.</summary>

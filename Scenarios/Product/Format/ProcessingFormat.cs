@@ -58,7 +58,7 @@ public static class ProcessingFormat
             spec => spec.ServeCall, (spec, cost) => spec with { ServeCall = cost }),
     ];
 
-    /// <summary>The names of the costs.</summary>
+    /// <summary>The keys of the processing times.</summary>
     public static readonly IReadOnlyList<string> Keys = [.. Costs.Select(cost => cost.Field.Key)];
 
     public static readonly Section<ProcessingSpec> Section = Settings.Section("processing", [Cores, .. Costs]);
@@ -72,7 +72,7 @@ public static class ProcessingFormat
         Settings.Needed(key, Distributions.OfDurations, description, get, set);
 }
 
-/// <summary>Distributions as a researcher writes them: a constant, or one of three named forms.</summary>
+/// <summary>Parses distributions: a constant, uniform, exponential or lognormal.</summary>
 /// <remarks>
 /// The bounds keep the top quantile of the widest lognormal far inside 64 bits: an hour's median times
 /// exp(3 × 4.2) is below 1.2e18 nanoseconds, a month's times exp(1.2 × 4.8) below 8.3e17.
@@ -83,18 +83,18 @@ public static class Distributions
     private const double WidestSigmaOfLong = 1.2;
     private const long LargestRatio = 1_000;
 
-    /// <summary>Of durations, in nanoseconds.</summary>
+    /// <summary>A distribution of durations, in nanoseconds.</summary>
     public static readonly Shape<Quantiles> OfDurations = Of(
         "a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}",
         Nanoseconds(SimDuration.FromSeconds(3600)));
 
-    /// <summary>Of durations up to a month, in nanoseconds.</summary>
+    /// <summary>A distribution of durations up to a month, in nanoseconds.</summary>
     public static readonly Shape<Quantiles> OfLongDurations = Of(
         "a duration such as 5m, or one of {uniform}, {exponential}, {lognormal}",
         Nanoseconds(SimDuration.FromSeconds(30 * 86_400)),
         WidestSigmaOfLong);
 
-    /// <summary>Of ratios, in millionths.</summary>
+    /// <summary>A distribution of ratios, in millionths.</summary>
     public static readonly Shape<Quantiles> OfRatios = Of(
         "a number such as 0.02, or one of {uniform}, {exponential}, {lognormal}",
         Scalars.Millionths(LargestRatio));
@@ -121,7 +121,7 @@ public static class Distributions
         return new EitherShape<Quantiles>(expected, constant, null, form) { Advice = node => AsUniform(node, amount) };
     }
 
-    /// <summary>How to write a range or a pair as a distribution; null for anything else.</summary>
+    /// <summary>A hint to write a range or pair as <c>uniform</c>; null for other input.</summary>
     private static string? AsUniform(YamlNode node, Shape<long> amount)
     {
         IReadOnlyList<YamlNode> ends = node is YamlScalar range && WindowFormat.EndsOf(range.Text) is var (low, high)

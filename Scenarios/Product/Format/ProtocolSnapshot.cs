@@ -22,7 +22,7 @@ internal sealed record SnapshotEpoch(ulong Counter, EpochTiming Timing, ulong St
 /// <summary>A participant of the current epoch.</summary>
 internal sealed record SnapshotMember(string Id, Role Role, ulong Weight, string Address, bool IsEjected)
 {
-    /// <summary>Whether flow-go's recovery tool carries it over into a recovery epoch.</summary>
+    /// <summary>Whether flow-go's recovery tool includes this node in a recovery epoch.</summary>
     public bool IsActive => !IsEjected && Weight > 0;
 }
 
@@ -40,7 +40,7 @@ internal sealed record ProtocolSnapshot(string File, ulong View, long Seconds, S
     /// <summary>The final view of each extension, in order.</summary>
     public IReadOnlyList<ulong> Extensions { get; init; } = [];
 
-    /// <summary>Also set in the committed phase if fallback begins with the next epoch.</summary>
+    /// <summary>Whether epoch fallback mode is triggered, even if a committed next epoch delays it.</summary>
     public bool IsFallbackTriggered { get; init; }
 
     /// <summary>The next epoch, if it is committed.</summary>

@@ -5,24 +5,22 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The <c>rare-cause</c> of a study as written.</summary>
-/// <param name="At">Where it is written.</param>
 /// <param name="Event">A restore or a restart; an upgrade for <c>unsafe-orderings</c>.</param>
-/// <param name="Role">The role of the node that has it.</param>
+/// <param name="Role">The role of the affected node.</param>
 /// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
 internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int? SeedsWithout)
 {
     public bool IsOrderings => Event == CaseKind.Upgrade;
 
-    /// <summary>Whether the written seeds run as they are, and only rare strata get screened seeds too.</summary>
+    /// <summary>Whether the written seeds run unchanged, and screened seeds only top up rare strata.</summary>
     public bool IsByWeight { get; init; }
 
-    /// <summary>The fewest seeds that a stratum then has; null for the default.</summary>
+    /// <summary>The minimum seeds per stratum with by-weight allocation; null for the default.</summary>
     public int? MinSeeds { get; init; }
 }
 
-/// <summary>The seeds of a study with a rare cause.</summary>
-/// <param name="Cause">The cause.</param>
-/// <param name="Probability">The probability that it is due under a seed.</param>
+/// <summary>The stratification of a rare-cause study's seeds.</summary>
+/// <param name="Probability">The probability that a random seed schedules the cause.</param>
 /// <param name="BySeed">The stratum of each screened seed.</param>
 internal sealed record SeedStrata(
     WrittenRareCause Cause, double Probability, IReadOnlyDictionary<ulong, Stratum> BySeed)
@@ -30,13 +28,13 @@ internal sealed record SeedStrata(
     /// <summary>The strata of <c>unsafe-orderings</c>; null for an event.</summary>
     public OrderingScreening? Screening { get; init; }
 
-    /// <summary>Which of them each screened seed is in.</summary>
+    /// <summary>Each screened seed's stratum, by predicted number of lost nodes.</summary>
     public IReadOnlyDictionary<ulong, NodeRange> LostNodes { get; init; } = new Dictionary<ulong, NodeRange>();
 
-    /// <summary>If runs are allocated to several strata by weight, the seeds that were not chosen by stratum.</summary>
+    /// <summary>With by-weight allocation, the seeds that were not selected by stratum.</summary>
     public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
 
-    /// <summary>All strata, the one of most interest first, and then nulls for seeds that were not screened.</summary>
+    /// <summary>All strata, the most relevant first, followed by nulls for unscreened seeds.</summary>
     public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
         ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
         : [.. Screening.Strata.Select(one => (Stratum.ByOrderings, one.LostNodes)), (null, null)];

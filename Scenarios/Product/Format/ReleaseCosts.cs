@@ -16,7 +16,7 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
     public YamlMapping OfImage =>
         Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp));
 
-    /// <summary>What the study assumes of them, in sentences.</summary>
+    /// <summary>The study's assumptions about these costs, as sentences.</summary>
     public IEnumerable<string> Assumptions
     {
         get

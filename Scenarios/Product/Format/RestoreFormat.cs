@@ -5,17 +5,16 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Random restores as written, before their nodes are known.</summary>
-/// <param name="At">Where they are written.</param>
-/// <param name="Of">Which nodes; null for all that can be restored.</param>
-/// <param name="DuringAt">Where the period is written; null for the whole run.</param>
-/// <param name="Rate">The rest, without nodes.</param>
+/// <summary>Parsed random restores whose node selector is not yet resolved.</summary>
+/// <param name="Of">The selector; null for all restorable nodes.</param>
+/// <param name="DuringAt">The period's source position; null for the whole run.</param>
+/// <param name="Rate">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenRestores(Place At, WrittenChoice? Of, Place? DuringAt, RestoreRate Rate);
 
 /// <summary>The <c>restores</c> of <c>operators</c>.</summary>
 internal static class RestoreFormat
 {
-    /// <summary>Mean number of backups per node that may be waiting for their restore.</summary>
+    /// <summary>Limit on the mean number of backups per node that await their restore.</summary>
     private const long MostBackups = 1_000;
 
     private const string Expected = "a duration such as 5m, or a range such as 1m..6m";

@@ -70,7 +70,7 @@ public static class RolloutFormat
 
     public static readonly Section<WrittenRollout> Section = SectionOf(PaceFormat.Kinds, WaveFormat.Kinds);
 
-    /// <summary>A rollout in a format with these paces and waves.</summary>
+    /// <summary>Builds the rollout parser for the given pace and wave kinds.</summary>
     public static Section<WrittenRollout> SectionOf(IReadOnlyList<PaceKind> paces, IReadOnlyList<WaveKind> waves)
     {
         Field<IReadOnlyList<Wave>> waveField = new("waves", WaveFormat.ShapeOf(waves),
@@ -120,7 +120,7 @@ public static class RolloutFormat
                 "with 100% every node gets the wrong image; write a smaller share, or roll out that image", Wrong);
     }
 
-    /// <summary>Keys that decide nothing beside the others.</summary>
+    /// <summary>Rejects keys that have no effect in this combination.</summary>
     private static void RefuseIdleKeys(Values at, int waves)
     {
         foreach (Field field in (Field[])[Lead, MaxOffline, Gate])
@@ -132,7 +132,7 @@ public static class RolloutFormat
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
             throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
                 + $"{GoDuration.Format(at.Get(From))}", Lead);
-        // The review of a last wave still decides about the other rollouts.
+        // A shared gate matters even after the last wave, since it can stop other rollouts.
         if (at.Or(Gate, default).IsShared && waves > 0) return;
         if (at.Has(WaveTime) && waves < FewestGated)
             throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
@@ -141,12 +141,12 @@ public static class RolloutFormat
     }
 }
 
-/// <summary>A way of saying who is in a wave: a key of one.</summary>
-/// <param name="Key">The key.</param>
-/// <param name="Read">The wave out of what stands there, and how long to wait after it.</param>
+/// <summary>A way to select a wave's nodes.</summary>
+/// <param name="Key">Its key in a wave.</param>
+/// <param name="Read">Builds the wave from its values and soak time.</param>
 public sealed record WaveKind(Field Key, Func<Values, SimDuration, Wave> Read)
 {
-    /// <summary>A kind by its key, what may stand there, and what that means.</summary>
+    /// <summary>Defines a wave kind.</summary>
     public static WaveKind Of<T>(string key, Shape<T> shape, string description, Func<T, SimDuration, Wave> make)
     {
         Field<T> field = new(key, shape, description);
@@ -163,7 +163,6 @@ public static class WaveFormat
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "Soak time: the pause after the wave's last restart. Default 0s.");
 
-    /// <summary>All kinds of waves.</summary>
     public static readonly IReadOnlyList<WaveKind> Kinds =
     [
         WaveKind.Of("canaries", Scalars.Whole(1, 1_000), "This many nodes of each role.",
@@ -180,7 +179,7 @@ public static class WaveFormat
         ? true
         : throw node.At.Error("'rest: false' selects no nodes; remove this wave"));
 
-    /// <summary>The waves of a rollout in a format with these kinds.</summary>
+    /// <summary>Builds the <c>waves</c> parser for the given kinds.</summary>
     public static Shape<IReadOnlyList<Wave>> ShapeOf(IReadOnlyList<WaveKind> kinds)
     {
         Field[] keys = [.. kinds.Select(kind => kind.Key)];
@@ -190,7 +189,7 @@ public static class WaveFormat
             new ListShape<Wave>("a list of waves", section, 1, 100), RefuseMoreThanAll);
     }
 
-    /// <summary>Where each wave stands.</summary>
+    /// <summary>The source position of each wave.</summary>
     public static IReadOnlyList<Place> PlacesOf(YamlNode? waves) =>
         waves is null ? [] : [.. waves.Each.Select(item => item.At)];
 
@@ -209,12 +208,12 @@ public static class WaveFormat
     }
 }
 
-/// <summary>A way of saying how soon those of a wave act: a key of a rollout, one of several.</summary>
-/// <param name="Key">The key.</param>
-/// <param name="Read">The pace out of what stands there.</param>
+/// <summary>A way to time the restarts within a wave.</summary>
+/// <param name="Key">Its key in a rollout.</param>
+/// <param name="Read">Builds the pace from the rollout's values.</param>
 public sealed record PaceKind(Field Key, Func<Values, Pace> Read)
 {
-    /// <summary>A kind by its key, what may stand there, and what that means.</summary>
+    /// <summary>Defines a pace kind.</summary>
     public static PaceKind Of<T>(string key, Shape<T> shape, string description, Func<T, Pace> make)
     {
         Field<T> field = new(key, shape, description);
@@ -222,7 +221,7 @@ public sealed record PaceKind(Field Key, Func<Values, Pace> Read)
     }
 }
 
-/// <summary>The paces of rollouts.</summary>
+/// <summary>The rollout keys that time restarts within a wave.</summary>
 public static class PaceFormat
 {
     private const long Million = 1_000_000;
@@ -234,7 +233,7 @@ public static class PaceFormat
     private static readonly Field<long> Laggard = new("laggard", Scalars.Percent,
         "Share of nodes that upgrade after a median of 10 days. ASSUMPTION.");
 
-    /// <summary>All paces; without any all act at once.</summary>
+    /// <summary>All pace kinds. By default, a wave's nodes restart simultaneously.</summary>
     public static readonly IReadOnlyList<PaceKind> Kinds =
     [
         PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
@@ -246,8 +245,8 @@ public static class PaceFormat
             shares => new Pace.Habits(shares)),
     ];
 
-    /// <summary>The pace that is written, at once if none is.</summary>
-    /// <exception cref="ScenarioException">Two are.</exception>
+    /// <summary>Reads the pace, by default simultaneous restarts.</summary>
+    /// <exception cref="ScenarioException">Two paces are given.</exception>
     public static Pace Read(Values at, IReadOnlyList<PaceKind> kinds)
     {
         PaceKind? chosen = null;

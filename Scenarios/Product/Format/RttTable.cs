@@ -3,10 +3,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Round trips as clouds, scripts and spreadsheets list them: a matrix with any first cell, or a pair of
-/// regions in each row.</summary>
-/// <remarks>A matrix may have titles above it, notes beside and below it, and another order of rows than of columns; a
-/// file may have several. Whatever the form, it comes to pairs, and these to one matrix.</remarks>
+/// <summary>
+/// Parses round-trip times as cloud tools, scripts and spreadsheets export them: a matrix with any corner cell, or one
+/// region pair per row.
+/// </summary>
+/// <remarks>A file may contain several matrices, with titles, notes, and differently ordered rows and columns. All
+/// forms are reduced to pairs and merged into one matrix.</remarks>
 internal sealed class RttTable
 {
     private const int MostRegions = 1_000;
@@ -20,14 +22,14 @@ internal sealed class RttTable
         new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){Place}", AnyCase);
     private static readonly Regex FromBelow = new(@"^\W*(to|dest\w*|dst|target)\W+(from|source|src)\b", AnyCase);
 
-    /// <summary>Columns that may have the usual time of a pair, the best first.</summary>
+    /// <summary>Header patterns for the typical RTT column, in order of preference.</summary>
     private static readonly Regex[] Values =
     [
         new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
         new("^(?!.*(p_?[0-9]|min|max|dev|loss|th\\b)).*(rtt|latency|ping|delay|time|ms|milli|sec)", AnyCase),
     ];
 
-    /// <summary>What tables have beside their regions.</summary>
+    /// <summary>Labels of summary rows and columns.</summary>
     private static readonly Regex Summary =
         new(@"^(average|avg|mean|median|total|sum|min|max|minimum|maximum|stdev|mittelwert|durchschnitt)\b", AnyCase);
 
@@ -37,7 +39,7 @@ internal sealed class RttTable
     private static readonly Regex Unit = new(
         @"[(\[_](?<unit>ms|s|µs|μs)[)\]]?\z"
         + @"|(?<![a-z])(?<unit>ms\z|milliseconds?|millis|seconds|microseconds)(?![a-z])"
-        // Behind any other word 'us' is a country.
+        // After any other word, 'us' is the country.
         + @"|(rtt|latency|ping|delay|time|way|owd|median|avg|average|mean|p_?[0-9]+)[ _-]*"
         + @"[(\[]?(?<unit>us|usec)[)\]]?\z",
         AnyCase);
@@ -57,7 +59,7 @@ internal sealed class RttTable
         this.file = file;
         sheet = TableText.Read(file);
         sign = TableText.SignIn(sheet.Rows.SelectMany(row => row));
-        // A comma between cells is none before decimals.
+        // Default to a decimal point unless semicolons separate the cells.
         if (sign == DecimalSign.Unknown && sheet.Separator is not ";") sign = DecimalSign.Point;
         string[] words = [.. sheet.Rows.Take(3).SelectMany(row => row).Select(cell => cell.Text)];
         unit = words.Select(UnitIn).FirstOrDefault(size => size > 0, Millisecond);
@@ -108,7 +110,7 @@ internal sealed class RttTable
         return new RttMatrix(file.Name, [.. regions.Select(region => region.Text)], rows, notes);
     }
 
-    /// <summary>The median of what stands for a pair.</summary>
+    /// <summary>The median of a pair's values.</summary>
     private long? Time(int from, int to)
     {
         if (!times.TryGetValue((from, to), out List<long>? all)) return null;
@@ -116,8 +118,8 @@ internal sealed class RttTable
         return all[all.Count / 2];
     }
 
-    /// <summary>Reads a table of pairs, if its header is here.</summary>
-    /// <returns>The row after it.</returns>
+    /// <summary>Reads a table of pairs if its header is in this row.</summary>
+    /// <returns>The next unread row, or null.</returns>
     private int? PairsFrom(int header)
     {
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
@@ -143,8 +145,10 @@ internal sealed class RttTable
         return row;
     }
 
-    /// <summary>Reads a matrix, if its header is here: names of which some row below begins with one.</summary>
-    /// <returns>The row after it.</returns>
+    /// <summary>
+    /// Reads a matrix if this row is its header, that is, if a row below is labelled with one of its names.
+    /// </summary>
+    /// <returns>The next unread row, or null.</returns>
     private int? GridFrom(int header)
     {
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
@@ -175,13 +179,13 @@ internal sealed class RttTable
                 && (columns.Contains(KeyOf(row[first])) || !IsRemark(row, names.Count))),
         ];
         HashSet<string> begun = [.. rows.Select(row => KeyOf(row[first]))];
-        // Who moved the columns left the rows in their order.
+        // If the label column is not first, the columns were rearranged, so use the row order.
         if (first > 0 && begun.Contains(KeyOf(names[0]))) Array.ForEach(rows, row => Region(row[first]));
         int[] to = [.. names.Select(_ => -1)];
         HashSet<int> seen = [];
         for (int i = 0; i < names.Count; i++)
         {
-            // A number before the names counts rows; a column of words is a remark.
+            // Skip row numbers left of the labels, and text-only columns.
             bool isRegion = begun.Contains(KeyOf(names[i])) || (i > first && names[i].Text.Length > 0
                 && !Summary.IsMatch(names[i].Text) && rows.Any(row => row.Count > i && IsNumber(row[i])));
             if (i == first || !isRegion) continue;
@@ -198,7 +202,7 @@ internal sealed class RttTable
             if (!seen.Add(from)) throw row[first].At.Error($"region '{row[first].Text}' stands twice");
             for (int i = 0; i < Math.Min(row.Count, names.Count); i++)
             {
-                // Within a region a word says that there is nothing to measure.
+                // Text on the diagonal means no measurement.
                 if (to[i] < 0 || (from == to[i] && !row[i].Text.Any(char.IsDigit))) continue;
                 if (Nanoseconds(row[i], unit) is not { } time) continue;
                 if (isFromBelow) Add(to[i], from, time);
@@ -221,11 +225,11 @@ internal sealed class RttTable
                 $"this line has {row.Count} cells, but the header has {width}; write decimal commas in quotes"));
     }
 
-    /// <summary>Whether a row that no column belongs to is an average or a note, and no region.</summary>
+    /// <summary>Whether a row without a matching column is a summary or note rather than a region.</summary>
     private static bool IsRemark(IReadOnlyList<YamlScalar> row, int width) =>
         row.Count(cell => cell.Text.Length > 0) < width || Summary.IsMatch(row[0].Text);
 
-    /// <summary>Whether another table begins here: names and no numbers.</summary>
+    /// <summary>Whether a row starts another table: it has names and no numbers.</summary>
     private static bool IsHeader(IReadOnlyList<YamlScalar> row, int first) => row.Count > 2
         && row.Where((_, i) => i != first).All(cell => !IsNumber(cell) && !Nothing.IsMatch(cell.Text));
 
@@ -248,7 +252,7 @@ internal sealed class RttTable
         all.Add(isOneWay ? 2 * time : time);
     }
 
-    /// <summary>A time; null where a table has none.</summary>
+    /// <summary>Parses a cell's time; null for a placeholder such as "n/a".</summary>
     private long? Nanoseconds(YamlScalar cell, long usual)
     {
         (string number, long size) = (cell.Text, usual);

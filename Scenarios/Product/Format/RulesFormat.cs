@@ -49,7 +49,7 @@ internal static class RulesFormat
             rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
     ];
 
-    /// <summary>All that a sweep or a search can vary.</summary>
+    /// <summary>The rule settings that a sweep or search can vary.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty];
 
     public static readonly Field<Func<Parameters, Parameters>> Key = new("rules",
@@ -72,8 +72,9 @@ internal static class RulesFormat
     /// <summary>Whether a key is one of <see cref="All"/>.</summary>
     public static bool Has(string key) => All.Any(setting => Is(setting, key));
 
-    /// <summary>The keys of a set, with one of <see cref="All"/> in its place. Other leader rules than
-    /// reputation ignore a penalty.</summary>
+    /// <summary>
+    /// Sets one of <see cref="All"/> in a set's keys. Leader rules other than reputation ignore a penalty.
+    /// </summary>
     public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
     {
         YamlMapping rules = set.Find(Key.Key) as YamlMapping ?? new YamlMapping(value.At, []);
@@ -85,7 +86,7 @@ internal static class RulesFormat
             : rules.With(key, value));
     }
 
-    /// <summary>What the keys of a set say of one of <see cref="All"/>; null for nothing.</summary>
+    /// <summary>A set's value for one of <see cref="All"/>; null if unset.</summary>
     public static YamlNode? Find(YamlMapping set, string key)
     {
         var rules = set.Find(Key.Key) as YamlMapping;
@@ -104,7 +105,7 @@ internal static class RulesFormat
 
     private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
-    /// <remarks>flow-go's rules are null, so that a run has one ID whether or not its file spells them out.</remarks>
+    /// <remarks>flow-go's rules are stored as null, so that spelling them out does not change the run id.</remarks>
     private static Parameters With(Parameters parameters, ConsensusRules rules) =>
         parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
 

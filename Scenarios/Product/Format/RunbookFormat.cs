@@ -4,8 +4,8 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary><c>recovery: runbook</c> as written.</summary>
-/// <param name="Text">The word, or the mapping with its times.</param>
-/// <param name="Spec">The times; the images are known only with the upgrade's other keys.</param>
+/// <param name="Text">The source YAML.</param>
+/// <param name="Spec">The times; the images are filled in later from the upgrade.</param>
 internal sealed record WrittenRunbook(YamlNode Text, Runbook Spec);
 
 /// <summary>The value of <c>recovery</c> that has operators follow the runbook, in an upgrade and in a study.</summary>
@@ -41,7 +41,7 @@ internal static class RunbookFormat
             + "until the network is back, for up to a day longer. A mapping does the same with other times. Default "
             + "none: a halt never ends.");
 
-    /// <summary>The same values beside the list of scripted recoveries.</summary>
+    /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
     public static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(
         Shape<IReadOnlyList<WrittenRecovery>> scripted)
     {
@@ -55,8 +55,7 @@ internal static class RunbookFormat
                 shape, (runbook, _) => (null, runbook));
     }
 
-    /// <summary>An upgrade with a runbook for its release. A release with bugs gets an image without them as its fix.
-    /// </summary>
+    /// <summary>Attaches the runbook to an upgrade. A buggy release also gets a bug-free image as its fix.</summary>
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
     public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
     {
@@ -89,8 +88,10 @@ internal static class RunbookFormat
         };
     }
 
-    /// <summary>Whether some part of a scenario may have a runbook: its sets share their epochs with its conditions
-    /// and cells.</summary>
+    /// <summary>
+    /// Whether any part of a scenario may use a runbook. This is scenario-wide because sets, conditions and cells share
+    /// their epochs.
+    /// </summary>
     public static bool MayBeIn(YamlNode? scenario) => scenario switch
     {
         YamlMapping keys => keys.Find(Key) is YamlMapping or YamlScalar { SaysNothing: false, Text: not "none" }

@@ -4,83 +4,81 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A scenario as written, checked piece by piece, its world not yet laid over the profile.</summary>
+/// <summary>A parsed scenario, validated section by section but not yet merged with its profile.</summary>
 public sealed record WrittenScenario(
     YamlScalar NameAt, Place At, string Question, YamlScalar Profile, YamlMapping World,
         IReadOnlyList<ulong> Seeds,
     RunLength Length, ulong? WarmupViews, Place WarmupAt, IReadOnlyList<WrittenSet> Sets,
     IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars)
 {
-    /// <summary>Where the question stands.</summary>
+    /// <summary>The question's source position.</summary>
     public required Place QuestionAt { get; init; }
 
-    /// <summary>The metrics that answer its question, where they are written.</summary>
+    /// <summary>The primary metrics, with source positions.</summary>
     public required IReadOnlyList<YamlScalar> Decides { get; init; }
 
-    /// <summary>How its sets are judged.</summary>
+    /// <summary>The primary metrics and equivalence margins.</summary>
     public required Criteria Criteria { get; init; }
 
-    /// <summary>Which software nodes run, to be read under the grid's layers; null when all run what is specified.
-    /// </summary>
+    /// <summary>The <c>upgrade</c> YAML, parsed later with the grid's overrides; null if absent.</summary>
     public YamlNode? Upgrade { get; init; }
 
-    /// <summary>Where the network stands when runs begin; null for at the beginning of an epoch.</summary>
+    /// <summary>The initial epoch state; null for the beginning of an epoch.</summary>
     public WrittenState? State { get; init; }
 
-    /// <summary>Finds out who goes down now and then, given the profile; null for nobody.</summary>
+    /// <summary>Resolves the random outages against the profile; null for none.</summary>
     public Func<Profile, WrittenOutage>? Outages { get; init; }
 
-    /// <summary>What may be otherwise in its world, beside what the profile says.</summary>
+    /// <summary>Uncertain assumptions in addition to the profile's.</summary>
     public required IReadOnlyList<Assumption> Assumed { get; init; }
 
-    /// <summary>Plan rules that are skipped while the other errors of a refused file are looked for.</summary>
+    /// <summary>Plan checks to skip while collecting an invalid file's remaining errors.</summary>
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
 
     /// <inheritdoc cref="Scenario.CommaNotes"/>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
-    /// <summary>What rules sets out.</summary>
+    /// <summary>Constraints that disqualify sets.</summary>
     public required IReadOnlyList<WrittenLimit> Limits { get; init; }
 
-    /// <summary>What its sets meet one after the other, beside the world as it is written.</summary>
+    /// <summary>Conditions under which every set also runs, one at a time.</summary>
     public required IReadOnlyList<OtherWorld> Conditions { get; init; }
 
-    /// <summary>Other worlds that its answer has to stand.</summary>
+    /// <summary>Model variants in which the verdict is retested.</summary>
     public required IReadOnlyList<YamlScalar> Challenge { get; init; }
 
-    /// <summary>Whether a chain that stops for good is no miss; null if it does not say.</summary>
+    /// <summary>Whether a permanent halt is an acceptable result; null if unspecified.</summary>
     public required bool? MayHalt { get; init; }
 
-    /// <summary>Whether the seeds are written as one number, which may be meant as how many.</summary>
+    /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
     public required bool HasBareSeed { get; init; }
 
-    /// <summary>The search for other sets; null for none.</summary>
+    /// <summary>The parameter search; null for none.</summary>
     public WrittenTune? Tune { get; init; }
 
-    /// <summary>Its <c>upgrade-study</c>; null without one, and after the expansion.</summary>
+    /// <summary>The <c>upgrade-study</c>; null if absent or already expanded.</summary>
     internal WrittenStudy? Study { get; init; }
 
-    /// <summary>The conditions and the variants of assumptions that override its study.</summary>
+    /// <summary>The conditions and assumption variants that override the study.</summary>
     internal IEnumerable<OtherWorld> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
 
-    /// <summary>Whether its study is expanded as release 0.2.0 did, to open the runs which that release stored.
-    /// </summary>
+    /// <summary>Whether to expand the study as release 0.2.0 did, to open that release's stored runs.</summary>
     internal bool IsOfRelease020 { get; init; }
 
-    /// <summary>How its times have been compressed; null if they have not.</summary>
+    /// <summary>The time compression already applied; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
-    /// <summary>All its keys as they are written.</summary>
+    /// <summary>The scenario's source YAML.</summary>
     internal YamlMapping? Source { get; init; }
 
-    /// <summary>What the study that it was expanded from left; null if it was written as it is.</summary>
+    /// <summary>The study expansion that produced this scenario; null if written directly.</summary>
     internal ExpandedStudy? Expanded { get; init; }
 
-    /// <summary>Two factors against an outcome, if asked for.</summary>
+    /// <summary>The parsed <c>map</c>, if any.</summary>
     public WrittenMap? Map { get; init; }
 
-    /// <summary>Strategies against cases, if asked for.</summary>
+    /// <summary>The parsed <c>grid</c>, if any.</summary>
     public WrittenGrid? Grid { get; init; }
 
     /// <summary>The window in which divergence is counted; null to derive it from the plan.</summary>
@@ -90,7 +88,7 @@ public sealed record WrittenScenario(
 /// <summary>An entry of <c>scenarios</c>, and the file that lists them.</summary>
 public static class ScenarioFormat
 {
-    /// <summary>Scenarios of one file.</summary>
+    /// <summary>Maximum scenarios per file.</summary>
     internal const int Most = 1_000;
 
     private static readonly Field<string> Name = new("name", Scalars.Name, "Unique within the file.", true);
@@ -305,7 +303,7 @@ public static class ScenarioFormat
                 $"there is no set '{expectation.Set}'; {Nearest.Allowed(expectation.Set, names)}");
     }
 
-    /// <summary>Refuses a list in which two things have one name.</summary>
+    /// <summary>Rejects duplicate names in a list.</summary>
     internal static void RefuseSameNames<T>(string what, IReadOnlyList<T> things, Func<T, YamlScalar> nameOf)
     {
         Dictionary<string, Place> seen = new(StringComparer.Ordinal);

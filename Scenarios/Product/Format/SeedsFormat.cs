@@ -24,7 +24,7 @@ public static class SeedsFormat
                 new MappedShape<IReadOnlyList<ulong>, IReadOnlyList<IReadOnlyList<ulong>>>(Some, (seeds, _) => [seeds]),
                 new ListShape<IReadOnlyList<ulong>>("a list of at least one seed", Some, 1), null), Distinct);
 
-    /// <summary>How many seeds are written, without listing them; 1 if they have an error.</summary>
+    /// <summary>Counts the seeds without expanding ranges; 1 if they are invalid.</summary>
     internal static long Count(YamlNode? seeds)
     {
         try

@@ -54,7 +54,7 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     /// <summary>The same value under a shorter path.</summary>
     public SnapshotJson Named(string path) => this with { Path = path };
 
-    /// <summary>The error for a value that is not what it must be.</summary>
+    /// <summary>The error for an unexpected value.</summary>
     public FormatException Invalid(string expected)
     {
         const int Longest = 40;

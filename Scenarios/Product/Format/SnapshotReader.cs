@@ -110,7 +110,7 @@ internal static class SnapshotReader
         return new ProtocolSnapshot(file, header["View"].Whole(epoch.Timing.FirstView.Value, final),
             SecondsOf(header["Timestamp"]), epoch, phase)
         {
-            // The ID goes into a command line on the runbook.
+            // Restricted to safe characters, since the runbook prints the ID in a shell command.
             ChainId = chain is { Length: > 0 and <= 64 }
                 && chain.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-') ? chain : null,
             Extensions = extensions,
@@ -148,7 +148,7 @@ internal static class SnapshotReader
         ulong final = setup["FinalView"].Whole(first + ShortestEpoch - 1, first + LongestEpoch - 1);
         ulong phase1 = setup["DKGPhase1FinalView"].Whole(first + 1, final - 1);
         ulong phase = setup["DKGPhase2FinalView"].Whole(phase1 + 1, final) - phase1;
-        // A view has a target of at least a millisecond.
+        // The target view time must be at least a millisecond.
         ulong duration = setup["TargetDuration"].Whole((final - first) / 1000 + 1, Year);
         // The event does not record the end of the staking phase; the first DKG phase is as long as the second.
         return new SnapshotEpoch(setup["Counter"].Whole(0, MostViews), new EpochTiming(new View(first), new View(final),

@@ -4,12 +4,11 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Where a network stands when a run begins. Its view then is the run's view 0.</summary>
+/// <summary>The network's epoch state at the start of a run, whose view 0 is the network's current view.</summary>
 /// <param name="Views">Views left of the current epoch, extensions included.</param>
-/// <param name="StakingViews">Views left of its staking phase; null for what an ordinary epoch would have left.</param>
-/// <param name="IsFallback">Whether it is in epoch fallback.</param>
-/// <param name="EndsInSeconds">How long until the epoch's planned end; null for as long as its views take.</param>
-/// <param name="At">Where it is written.</param>
+/// <param name="StakingViews">Views left of its staking phase; null to derive them from a regular epoch.</param>
+/// <param name="IsFallback">Whether epoch fallback mode is active.</param>
+/// <param name="EndsInSeconds">Time until the epoch's target end; null if on schedule.</param>
 public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallback, long? EndsInSeconds, Place At)
 {
     /// <summary>The snapshot that provides the values; null when they are written out.</summary>
@@ -29,12 +28,12 @@ public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallb
         return SavedState.Of(snapshot).At(saved.At) with { Snapshot = snapshot };
     }
 
-    /// <summary>How long the views that are left take by an epoch's plan, whole seconds.</summary>
+    /// <summary>The target duration of the remaining views, in whole seconds.</summary>
     public long SecondsAt(EpochPlan epoch) => long.Max(1, (long)(((Int128)Views * epoch.TargetSeconds
         + epoch.Views / 2) / epoch.Views));
 
     /// <summary>The protocol state with which the run begins.</summary>
-    /// <exception cref="ScenarioException">The network is in the middle of a key generation.</exception>
+    /// <exception cref="ScenarioException">The run would start during the DKG.</exception>
     public ProtocolSpec Of(ProtocolSpec protocol, EpochPlan epoch)
     {
         if (IsFallback) return protocol with { BeginsInFallback = true, FirstStakingViews = 1 };
@@ -62,7 +61,7 @@ public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallb
         : "write an earlier 'view', set 'staking-ends', or write 'phase: committed'";
 }
 
-/// <summary>The <c>state</c> section: a few figures, or a saved protocol state.</summary>
+/// <summary>The <c>state</c> section: explicit values, or a protocol snapshot.</summary>
 public static class StateFormat
 {
     private const long Most = 1_000_000_000_000;
@@ -123,21 +122,21 @@ public static class StateFormat
     }
 }
 
-/// <summary>What a saved protocol state says of epochs: a file that <c>flow snapshot save</c> writes.</summary>
+/// <summary>The epoch state in a snapshot from <c>flow snapshot save</c>.</summary>
 /// <param name="View">The view of its newest block.</param>
-/// <param name="Seconds">When that was built, UNIX time.</param>
+/// <param name="Seconds">That block's UNIX timestamp.</param>
 /// <param name="Counter">The current epoch's counter.</param>
 /// <param name="StakingEndView">The last view of its staking phase.</param>
-/// <param name="Extensions">How often fallback has extended it.</param>
-/// <param name="Timing">Its views and planned end, extensions included.</param>
-/// <param name="IsFallback">Whether the network is in fallback, and no next epoch is committed.</param>
+/// <param name="Extensions">The number of epoch fallback extensions.</param>
+/// <param name="Timing">The epoch's views and target end, extensions included.</param>
+/// <param name="IsFallback">Whether epoch fallback mode is active, with no committed next epoch.</param>
 public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong StakingEndView, ulong Extensions,
     EpochTiming Timing, bool IsFallback)
 {
-    /// <summary>The same without extensions.</summary>
+    /// <summary>The epoch's timing without extensions.</summary>
     public EpochTiming Planned { get; init; } = Timing;
 
-    /// <summary>Views of each of the three phases in which keys are made.</summary>
+    /// <summary>Views in each of the three DKG phases.</summary>
     public ulong DkgPhaseViews { get; init; }
 
     /// <summary>Views of the next extension; null if the file does not say.</summary>
@@ -156,11 +155,11 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     /// <summary>The committed next epoch.</summary>
     internal SnapshotEpoch? Next { get; init; }
 
-    /// <summary>Reads a file.</summary>
+    /// <summary>Reads a snapshot file.</summary>
     /// <exception cref="ScenarioException">It is damaged, too old or not a snapshot.</exception>
     public static SavedState Read(InputFile file) => Of(SnapshotReader.Read(file));
 
-    /// <summary>Where a run begins that continues from here.</summary>
+    /// <summary>The initial state of a run that continues from this snapshot.</summary>
     public WrittenState At(Place at) => new(Timing.FinalView.Value - View + 1,
         IsFallback ? null : StakingEndView >= View ? StakingEndView - View + 1 : 0, IsFallback,
         Timing.TargetEnd - Seconds, at)

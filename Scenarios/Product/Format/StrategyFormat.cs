@@ -5,10 +5,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A strategy that scenarios can name: the one entry that a new one needs.</summary>
-/// <param name="Name">Its name.</param>
+/// <summary>Registers an upgrade strategy with the scenario format; a new strategy needs only one such entry.</summary>
 /// <param name="Description">What it does, for the schema.</param>
-/// <param name="Make">Reads its keys; then makes it for a run's images.</param>
+/// <param name="Make">Reads the strategy's keys, then builds it for a run's images.</param>
 public sealed record StrategyKind(
     string Name, string Description, Func<Values, Func<IReadOnlyList<Image>, Strategy>> Make)
 {
@@ -18,28 +17,29 @@ public sealed record StrategyKind(
     {
     }
 
-    /// <summary>The keys that it reads; another one may have some of them too.</summary>
+    /// <summary>The strategy's keys, which other strategies may share.</summary>
     public IReadOnlyList<Field> Keys { get; init; } = [];
 
-    /// <summary>The key of an image's behaviours that it goes by; null when images execute every block alike.</summary>
+    /// <summary>
+    /// The behaviour key by which the strategy selects rules; null if images execute every block alike.
+    /// </summary>
     public Field? Condition { get; init; }
 
-    /// <summary>What flow-go lacks of it, as a clause about flow-go; null when it has all.</summary>
+    /// <summary>Completes "not implemented in flow-go, …"; null if flow-go implements the strategy.</summary>
     public string? Ahead { get; init; }
 }
 
-/// <summary>A strategy as written, before images are known by number.</summary>
-/// <param name="Kind">Which one.</param>
-/// <param name="At">Where it is written; the upgrade's place when it is not.</param>
-/// <param name="Find">What stands under one of its keys; null when nothing does.</param>
-/// <param name="Make">Makes it for a run's images.</param>
+/// <summary>A parsed strategy whose image names are not yet resolved.</summary>
+/// <param name="At">The source position; the upgrade's for the default strategy.</param>
+/// <param name="Find">Looks up the value of one of its keys; null if absent.</param>
+/// <param name="Make">Builds the strategy for a run's images.</param>
 public sealed record WrittenStrategy(
     StrategyKind Kind, Place At, Func<Field, YamlNode?> Find, Func<IReadOnlyList<Image>, Strategy> Make)
 {
     public string Name => Kind.Name;
 }
 
-/// <summary>An upgrade's <c>strategy</c>: by which rules software changes.</summary>
+/// <summary>An upgrade's <c>strategy</c>: how the upgrade is coordinated.</summary>
 public static class StrategyFormat
 {
     private const string Flag = "flag";
@@ -137,7 +137,7 @@ public static class StrategyFormat
     public static WrittenStrategy Default(Place at) =>
         new(Rolling, at, _ => null, _ => new RollingUpgrade());
 
-    /// <summary>A strategy in a format with these.</summary>
+    /// <summary>Builds the parser for the given strategies.</summary>
     public static Section<WrittenStrategy> SectionOf(IReadOnlyList<StrategyKind> kinds)
     {
         Field<StrategyKind> name = new("name",
@@ -247,10 +247,10 @@ public static class SporkFormat
         "For a spork: the time from the stop until the new root snapshot is available. The swap-delay under "
         + "'operators' is added for each node. Default 0s.");
 
-    /// <summary>All of them; no other strategy has any.</summary>
+    /// <summary>The spork's keys, which no other strategy uses.</summary>
     public static readonly IReadOnlyList<Field> Fields = [Image, At, Preparation];
 
-    /// <summary>The strategy, once images are known by number.</summary>
+    /// <summary>Builds the strategy once the images are resolved.</summary>
     public static Func<IReadOnlyList<Image>, Strategy> Build(Values at)
     {
         foreach (Field needed in (Field[])[Image, At])

@@ -3,7 +3,7 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>What a correct plan for an upgrade strategy consists of.</summary>
+/// <summary>Generates a correct upgrade plan for one strategy.</summary>
 /// <param name="Name">The strategy's name in scenarios.</param>
 /// <param name="Complete">Fills an empty plan for a change.</param>
 internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> Complete)
@@ -15,7 +15,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
     {
-        // Verifiers that restart at any other time check some blocks by the wrong rules.
+        // Verifiers that restart at any other time check some blocks under the wrong rules.
         Options = Mapping(("verifiers", change.SwapsVerifiers ? null : "like-execution")),
         Governance = Boundary(change, MaxVersionFormat.Written(change.Cap, change.Version)),
         New = change.Rules(),
@@ -36,7 +36,9 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     public static readonly StrategySetup Rolling =
         new("rolling", (plan, change) => plan with { New = change.Rules() }) { HasActivation = false };
 
-    /// <summary>Release 0.2.0 took the new rules for the right ones from the planned activation on.</summary>
+    /// <summary>
+    /// Rolling as in release 0.2.0, which treated the new rules as correct from the planned activation on.
+    /// </summary>
     public static readonly StrategySetup RollingOfRelease020 = new(Rolling.Name, (plan, change) =>
         Rolling.Complete(plan, change)
             .With("specified", List(Mapping(("image", "new"), ("from-height", change.Activation)))));
@@ -65,7 +67,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     /// <summary>Roles that must keep the old image until they stop at the activation height.</summary>
     public IReadOnlyList<Role> StopsAtActivation { get; private init; } = [];
 
-    /// <summary>Whether the chain or the image says where the rules change.</summary>
+    /// <summary>Whether the chain or the image defines an activation point for the new rules.</summary>
     public bool HasActivation { get; private init; } = true;
 
     /// <summary>The plan for a change, without its rollouts.</summary>
@@ -99,7 +101,7 @@ internal sealed record PlannedChange(
     /// <summary>Under <c>hcu</c>, whether verification nodes keep running until operators restart them.</summary>
     public bool SwapsVerifiers { get; init; }
 
-    /// <summary>The maximum version of its boundary under <c>hcu</c>.</summary>
+    /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 
     /// <summary>The version of the new image in studies.</summary>

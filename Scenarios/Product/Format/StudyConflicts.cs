@@ -3,9 +3,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> after its expansion.</summary>
-/// <param name="Scenario">The scenario without the study, with the keys that it stands for.</param>
+/// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
 /// <param name="Assumptions">What the study assumes, in sentences.</param>
-/// <param name="Notes">Where the network could not follow the study to the letter.</param>
+/// <param name="Notes">Where the expansion had to deviate from the study.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
     YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation)
@@ -41,7 +41,7 @@ internal sealed record ExpandedStudy(
 /// <summary>What an <c>upgrade-study</c> was expanded from.</summary>
 /// <param name="Text">The scenario.</param>
 /// <param name="Profile">Its profile.</param>
-/// <param name="Files">What it mentions, in memory.</param>
+/// <param name="Files">The referenced files, in memory.</param>
 /// <param name="Sets">The set of each arm.</param>
 internal sealed record StudySource(
     WrittenScenario Text, Profile Profile, PackedFiles Files, IReadOnlyList<WrittenSet> Sets);
@@ -64,16 +64,14 @@ internal static class StudyConflicts
         "members", "governance",
     ];
 
-    /// <summary>Whether a scenario has a study that refuses a key whatever stands under it.</summary>
+    /// <summary>Whether the scenario has a study that forbids the key, regardless of its value.</summary>
     public static bool IsRefused(YamlMapping scenario, string key) =>
         scenario.Find(StudyFormat.Key.Key) is not null
         && Derived.Concat(OtherQuestions).Contains(key, StringComparer.Ordinal);
 
-    /// <summary>Whether a key could be added under another without a conflict with a study, or of a new study.
-    /// </summary>
+    /// <summary>Whether adding a key would avoid conflicts with an existing or newly added study.</summary>
     /// <param name="scenario">The scenario as written.</param>
-    /// <param name="above">The key of the section; empty for the scenario itself.</param>
-    /// <param name="key">The key.</param>
+    /// <param name="above">The enclosing section's key; empty for the top level.</param>
     public static bool Allows(YamlMapping scenario, string above, string key) =>
         scenario.Find(StudyFormat.Key.Key) is null
             ? !key.Equals(StudyFormat.Key.Key, StringComparison.Ordinal)
@@ -88,7 +86,7 @@ internal static class StudyConflicts
                 _ => !above.Equals(DivergenceWindowFormat.Key.Key, StringComparison.Ordinal),
             };
 
-    /// <exception cref="ScenarioException">The scenario has such a key.</exception>
+    /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Refuse(YamlMapping scenario)
     {
         Refuse(scenario, Derived.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
@@ -137,7 +135,7 @@ internal static class StudyConflicts
             + "remove this");
     }
 
-    /// <summary>Refuses what a condition or a variant of an assumption cannot override of a study.</summary>
+    /// <summary>Rejects study overrides that a condition or assumption variant may not make.</summary>
     public static void RefuseInWorlds(WrittenScenario scenario)
     {
         foreach (OtherWorld other in scenario.StudyOverrides)
@@ -151,7 +149,7 @@ internal static class StudyConflicts
         }
     }
 
-    /// <summary>Refuses verification nodes that do not stop, under a maximum version.</summary>
+    /// <summary>Rejects <c>verifiers: by-operator</c> under a maximum version.</summary>
     public static void RefuseCappedSwaps(WrittenStudy study)
     {
         if (study is { IsCapped: true, Procedure.ByOperatorAt: { } at })

@@ -3,8 +3,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>sweep</c> of an upgrade study: the factors that are keys of the study, and how its cells combine
-/// with the sets.</summary>
+/// <summary>
+/// The <c>sweep</c> of an upgrade study: maps factors to study keys, and crosses sweep cells with sets.
+/// </summary>
 internal static class StudyFactors
 {
     /// <summary>Each factor with the key of the study that it stands for.</summary>
@@ -17,7 +18,7 @@ internal static class StudyFactors
 
     public static IEnumerable<string> Names => All.Select(factor => factor.Name);
 
-    /// <summary>What some levels override of the study; null if none is of a study.</summary>
+    /// <summary>The study overrides for some sweep levels; null if none is a study factor.</summary>
     public static YamlMapping? Override(IEnumerable<YamlEntry> levels)
     {
         YamlMapping? study = null;
@@ -34,7 +35,7 @@ internal static class StudyFactors
         return study;
     }
 
-    /// <summary>Every set at every cell, by rising first factor.</summary>
+    /// <summary>Crosses every set with every cell, ordered by ascending first factor.</summary>
     /// <exception cref="ScenarioException">A set has a key that the sweep would replace.</exception>
     public static WrittenSet[] Crossed(IReadOnlyList<WrittenSet> sets, IReadOnlyList<WrittenSet> cells)
     {
@@ -82,7 +83,7 @@ internal static class StudyFactors
         };
     }
 
-    /// <summary>What a set says of a factor; a section that it turns off counts.</summary>
+    /// <summary>A set's own value for a factor; disabling the factor's section counts as one.</summary>
     private static YamlNode? Written(WrittenSet set, string factor)
     {
         static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;

@@ -4,10 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> as written, with its defaults. Shares are in millionths.</summary>
-/// <param name="At">Where it is written.</param>
 /// <param name="Strategies">The strategies to compare.</param>
 /// <param name="Change">What the release changes.</param>
-/// <param name="Rollout">How nodes get it.</param>
+/// <param name="Rollout">How nodes receive the release.</param>
 /// <param name="RestartsEvery">Mean time between two restarts of a node; null for none.</param>
 /// <param name="Restores">The low-level <c>restores</c> section; null for none.</param>
 /// <param name="Joiners">The new nodes; null for none.</param>
@@ -28,7 +27,7 @@ internal sealed record WrittenStudy(
     /// <summary>Whether the old image handles the first block of a new protocol version.</summary>
     public bool StopsLate { get; init; }
 
-    /// <summary>The maximum version of the boundary of <c>hcu</c>.</summary>
+    /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 
     /// <summary>Whether some strategy enforces a maximum version.</summary>
@@ -66,15 +65,15 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
     public bool IsPatch { get; init; }
 }
 
-/// <param name="ChunksAffected">The share of chunks that trigger it.</param>
-/// <param name="Effect">Its effect, as the <c>bugs</c> of an image name it.</param>
+/// <param name="ChunksAffected">The share of chunks that trigger the bug.</param>
+/// <param name="Effect">A value of <c>effect</c> in an image's <c>bugs</c>.</param>
 /// <param name="Difference">How an affected chunk differs.</param>
 internal sealed record StudyBug(long ChunksAffected, string Effect, Difference Difference);
 
 /// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
 /// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
-/// <param name="CrossesSwitchover">Whether an epoch ends halfway through.</param>
-/// <param name="MaxOffline">The share of a role that may be down for it; null for the default.</param>
+/// <param name="CrossesSwitchover">Whether an epoch ends halfway through the rollout.</param>
+/// <param name="MaxOffline">The share of a role that the rollout may take offline; null for the default.</param>
 /// <param name="Never">The probability that a node misses its wave.</param>
 internal sealed record StudyRollout(
     IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
@@ -82,12 +81,12 @@ internal sealed record StudyRollout(
     /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
     public SimDuration? Staged { get; init; }
 
-    /// <summary>The nodes that get it before the first wave; null for none.</summary>
+    /// <summary>The nodes upgraded before the first wave; null for none.</summary>
     public StudyCanary? Canary { get; init; }
 }
 
-/// <param name="Share">Their share of each role.</param>
-/// <param name="OnOldImage">The probability that one arrives with the old image.</param>
+/// <param name="Share">The share of each role that joins.</param>
+/// <param name="OnOldImage">The probability that a joiner has the old image.</param>
 internal sealed record StudyJoiners(long Share, long OnOldImage);
 
 /// <summary>The <c>upgrade-study</c> section.</summary>
@@ -265,12 +264,12 @@ internal static class StudyFormat
         "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'duration', "
             + "and 'grid' or 'sets'; 'flowsim plan FILE --expand' prints the result.");
 
-    /// <summary>The same key in a set.</summary>
+    /// <summary>The <c>upgrade-study</c> key in a set.</summary>
     public static readonly Field<YamlNode> InSet = new(Key.Key, new UnreadShape(Key.Shape),
         "Overrides the scenario's 'upgrade-study' key by key, except 'time-compression' and 'rare-cause'. Every set "
             + "runs under each of its strategies, with one divergence window for all.");
 
-    /// <summary>The same key in a condition, or in a variant under <c>assumed</c>.</summary>
+    /// <summary>The <c>upgrade-study</c> key in a condition or assumption variant.</summary>
     public static readonly Field<YamlNode> InWorld = new(Key.Key, new UnreadShape(Key.Shape),
         "Overrides the scenario's 'upgrade-study' key by key, except 'strategies', 'time-compression', 'rare-cause' "
             + "and 'orderings'. A set's own keys take precedence.");

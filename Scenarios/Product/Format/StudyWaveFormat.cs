@@ -12,7 +12,7 @@ internal static class StudyWaveFormat
 
     private const string Expected = "a list such as [25%, 40%, rest], or a number of waves";
 
-    /// <summary>Null is the rest.</summary>
+    /// <summary>One wave's share; null for <c>rest</c>.</summary>
     private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'",
         text => Nearest.Same(text, ["rest"]) is not null ? null
             : text.Any(char.IsDigit) ? StudyFormat.Share.Parse(text)

@@ -3,14 +3,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>sweep</c> section: one or two parameters with their values, of which every combination is a set.
-/// </summary>
-/// <remarks>A set is called by its values; a bare number has its parameter before it: <c>600ms+KI=0.06</c>.</remarks>
+/// <summary>The <c>sweep</c> section: one set per combination of the values of one or two parameters.</summary>
+/// <remarks>Sets are named after their values; a bare number is prefixed with its parameter:
+/// <c>600ms+KI=0.06</c>.</remarks>
 public static class SweepFormat
 {
     private const int MostParameters = 2;
 
-    /// <summary>A value of any parameter, unread.</summary>
+    /// <summary>An unparsed value of any parameter.</summary>
     public static readonly ScalarShape<string> Value = new("a value", text => text,
         () => new JsonObject
         {
@@ -46,7 +46,7 @@ public static class SweepFormat
         + "size. In an 'upgrade-study', every set and "
         + $"strategy runs at every combination, and these are factors too: {string.Join(", ", StudyFactors.Names)}.");
 
-    /// <summary>The name of the set that has some levels.</summary>
+    /// <summary>The set name for a combination of levels.</summary>
     internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(level =>
         FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] text && char.IsAsciiLetter(last)
             ? text
@@ -69,7 +69,7 @@ public static class SweepFormat
         return [.. combinations.Select(chosen => SetOf(chosen, at))];
     }
 
-    /// <summary>Reads a set as if it were written out, so that both have the same checks.</summary>
+    /// <summary>Parses a swept set like an explicit one, so that the same checks apply.</summary>
     private static WrittenSet SetOf((YamlScalar Key, YamlScalar Value)[] chosen, Place at)
     {
         YamlEntry[] levels = [.. chosen.Select(one => new YamlEntry(one.Key, one.Value))];
@@ -102,18 +102,19 @@ public static class SweepFormat
         fields.Any(field => string.Equals(field.Key, key.Text, StringComparison.Ordinal));
 }
 
-/// <summary>A parameter set as written: what it changes of the scenario's parameters, epochs, protocol and costs.
+/// <summary>
+/// A parsed parameter set: overrides of the scenario's parameters, epochs, protocol and processing times.
 /// </summary>
 public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch, YamlNode? Protocol,
     YamlNode? Processing, YamlMapping Parameters)
 {
-    /// <summary>What its flags have that means nothing here.</summary>
+    /// <summary>Warnings about the set's flags.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>What it overrides of the scenario's <c>upgrade</c>; null for nothing.</summary>
+    /// <summary>Overrides of the scenario's <c>upgrade</c>, or null.</summary>
     internal YamlNode? Upgrade { get; init; }
 
-    /// <summary>What it overrides of the scenario's <c>upgrade-study</c>; null for nothing.</summary>
+    /// <summary>Overrides of the scenario's <c>upgrade-study</c>, or null.</summary>
     internal YamlNode? Study { get; init; }
 
     /// <summary>Its own <c>state</c>; null for the scenario's.</summary>
@@ -122,7 +123,7 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Its own committee size; null for the scenario's.</summary>
     internal YamlNode? ConsensusNodes { get; init; }
 
-    /// <summary>Its value of each factor of a sweep; empty if it is in none.</summary>
+    /// <summary>The set's value of each sweep factor; empty outside a sweep.</summary>
     internal IReadOnlyList<YamlEntry> Levels { get; init; } = [];
 
     /// <summary>Its keys other than the name and the parameters.</summary>
@@ -159,7 +160,7 @@ public static class SetFormat
     /// <summary>The name of the only set of a scenario that has neither <c>sets</c> nor <c>sweep</c>.</summary>
     internal const string DefaultName = "base";
 
-    /// <summary>That set, as if it were written at a place.</summary>
+    /// <summary>The default set's YAML, attributed to a source position.</summary>
     internal static YamlMapping Default(Place at) =>
         new(at, [new YamlEntry(new YamlScalar(at, Name.Key, false), new YamlScalar(at, DefaultName, false))]);
 

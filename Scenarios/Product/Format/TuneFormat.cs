@@ -5,19 +5,16 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A search for the sets to propose, as written.</summary>
-/// <param name="At">Where it is written.</param>
-/// <param name="Runs">How many runs it may take in all.</param>
-/// <param name="Ranges">What varies.</param>
+/// <summary>A parsed parameter search.</summary>
+/// <param name="Runs">The total run budget.</param>
+/// <param name="Ranges">The parameters to vary.</param>
 public sealed record WrittenTune(Place At, int Runs, IReadOnlyList<TunedRange> Ranges);
 
 /// <summary>A parameter that a search varies.</summary>
-/// <param name="Setting">The parameter.</param>
-/// <param name="At">Where it is written.</param>
-/// <param name="Values">Its values, as a node's configuration has them.</param>
+/// <param name="Values">The candidate values, in node configuration syntax.</param>
 public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnlyList<string> Values)
 {
-    /// <summary>The duration that its values are relative to; null where they stand for themselves.</summary>
+    /// <summary>The duration parameter that the values are relative to; null if absolute.</summary>
     public string? To { get; init; }
 
     /// <summary>Whether operators can set it; a constant needs a release of flow-go.</summary>
@@ -29,12 +26,12 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
         : RelativeDuration.TextOf(To,
             GoDuration.Parse(Setting.TextIn(set.Parameters)) - RelativeDuration.ValueOf(To, set));
 
-    /// <summary>Whether a value lies within the range, be it none of its round numbers.</summary>
+    /// <summary>Whether a value lies within the range, even between its steps.</summary>
     public bool Holds(string value) => Values.Contains(value, StringComparer.Ordinal)
         || (TuneFormat.NumberOf(value) >= Values.Min(TuneFormat.NumberOf)
             && TuneFormat.NumberOf(value) <= Values.Max(TuneFormat.NumberOf));
 
-    /// <summary>Its values in order, with that of a set that has another one.</summary>
+    /// <summary>The candidate values plus a given one, sorted if numeric.</summary>
     public IReadOnlyList<string> With(string value)
     {
         string[] all = [.. Values.Prepend(value).Distinct(StringComparer.Ordinal)];
@@ -42,14 +39,14 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
     }
 }
 
-/// <summary>The <c>tune</c> section: parameters with ranges, in which a search finds the sets to propose.</summary>
-/// <remarks>A range stands for some round numbers: a step from one to the next is what a set must bear.</remarks>
+/// <summary>The <c>tune</c> section: parameter ranges to search.</summary>
+/// <remarks>A range is discretized into round numbers; a set must tolerate a change of one step.</remarks>
 public static class TuneFormat
 {
-    /// <summary>A range has at most so many steps.</summary>
+    /// <summary>Maximum steps per range.</summary>
     private const int MostSteps = 20;
 
-    /// <summary>From this ratio of its ends on, a range has steps that grow with its values.</summary>
+    /// <summary>Ranges whose ends differ by at least this factor use roughly logarithmic steps.</summary>
     private const int FarApart = 20;
 
     private static readonly decimal[] Growing = [1, 1.5m, 2, 3, 5, 7];
@@ -84,7 +81,7 @@ public static class TuneFormat
         "Search for parameter values that beat the first of 'sets' in the metrics of 'decides', under all conditions "
             + "and limits. Flags alone and changes that need a flow-go release are searched separately.");
 
-    /// <summary>A value as a number: of a duration its nanoseconds; null if it is none.</summary>
+    /// <summary>A value as a number (nanoseconds for durations); null if not numeric.</summary>
     internal static decimal? NumberOf(string value)
     {
         return decimal.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) ? number
@@ -132,7 +129,7 @@ public static class TuneFormat
     private static IReadOnlyList<YamlNode> EndsOf(YamlNode written) => written is YamlList list ? list.Items
         : [.. RangeShape.Ends((YamlScalar)written).Select(end => (YamlScalar)written with { Text = end })];
 
-    /// <summary>A value as a node's configuration has it, checked as if it stood in a set.</summary>
+    /// <summary>Validates a value like a set's, and formats it in node configuration syntax.</summary>
     private static string TextOf(Setting<Parameters> setting, YamlNode value)
     {
         setting.Field.Shape.Check(value);
@@ -141,7 +138,7 @@ public static class TuneFormat
             Parameters.Shipped));
     }
 
-    /// <summary>Round numbers from one end to the other, both with them.</summary>
+    /// <summary>Round numbers between two values, including both ends.</summary>
     private static IEnumerable<decimal> Between(decimal from, decimal to, decimal finest)
     {
         SortedSet<decimal> all = [from, to];
@@ -158,7 +155,7 @@ public static class TuneFormat
         return all.Where(value => value == from || value == to || finest == 0 || value % finest == 0);
     }
 
-    /// <summary>Numbers with these digits, from a millionth on.</summary>
+    /// <summary>The given mantissas times ascending powers of ten, starting at 1e-6.</summary>
     private static IEnumerable<decimal> Round(decimal[] digits)
     {
         for (decimal ten = 0.000_001m; ; ten *= 10)
@@ -193,7 +190,7 @@ public static class TuneFormat
             _ => throw Unexpected(node),
         };
 
-        /// <summary>The two ends; another number of parts if it is no range.</summary>
+        /// <summary>Splits a range; the result has two parts only if the range is valid.</summary>
         public static string[] Ends(YamlScalar range) =>
             Regex.Split(Keyboard.Typed(range.Text), @"\s*(?:\.{2,}|\bto\b)\s*");
     }

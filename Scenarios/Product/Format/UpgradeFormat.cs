@@ -71,7 +71,7 @@ public static class UpgradeFormat
 
     public static readonly Section<WrittenUpgrade> Section = SectionOf(StrategyFormat.Kinds);
 
-    /// <summary>The software in a format with these strategies.</summary>
+    /// <summary>Builds the <c>upgrade</c> parser for the given strategies.</summary>
     public static Section<WrittenUpgrade> SectionOf(IReadOnlyList<StrategyKind> strategies)
     {
         Field<WrittenStrategy> strategy = new("strategy", StrategyFormat.SectionOf(strategies),
@@ -126,16 +126,13 @@ public static class UpgradeFormat
     }
 }
 
-/// <summary>The upgrade as written, before anyone knows which nodes are meant.</summary>
-/// <param name="At">Where it is written.</param>
+/// <summary>The parsed <c>upgrade</c> section, with node selectors not yet resolved.</summary>
 /// <param name="ImageTexts">The images.</param>
-/// <param name="WrittenStrategy">By which rules.</param>
-/// <param name="Initial">Who starts with which; who is in none starts with the first.</param>
-/// <param name="Releases">When images come out.</param>
-/// <param name="Rollouts">Plans by which nodes change.</param>
-/// <param name="Acts">What operators do beside.</param>
-/// <param name="WrittenOperator">How they react.</param>
-/// <param name="Specified">Which image executes as it should from where on.</param>
+/// <param name="Initial">Initial images; unlisted nodes start with the first image.</param>
+/// <param name="Releases">When images are released.</param>
+/// <param name="Acts">Operator actions outside rollouts.</param>
+/// <param name="WrittenOperator">Operator response times.</param>
+/// <param name="Specified">Which image defines the correct result, by height or version.</param>
 public sealed record WrittenUpgrade(
     Place At, IReadOnlyList<WrittenImage> ImageTexts, WrittenStrategy WrittenStrategy,
     IReadOnlyList<WrittenInitial> Initial,
@@ -154,52 +151,50 @@ public sealed record WrittenUpgrade(
     /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
     internal bool DrawsChunksByHeight { get; init; }
 
-    /// <summary>The images as runs have them: as written, but for the sensitivity in a grid.</summary>
+    /// <summary>The images that runs use; a grid may have overridden their sensitivities.</summary>
     public IReadOnlyList<Image> Images { get; init; } = [.. ImageTexts.Select(text => text.Image)];
 
-    /// <summary>The strategy for these images: made anew when a grid has changed them.</summary>
+    /// <summary>The strategy, rebuilt on each access because a grid may replace the images.</summary>
     public Strategy Strategy => WrittenStrategy.Make(Images);
 }
 
 /// <summary>Nodes that start with another image than the first.</summary>
 public sealed record WrittenInitial(YamlScalar Image, WrittenChoice Of)
 {
-    /// <summary>The probability that each of the nodes does; null for all of them.</summary>
+    /// <summary>The probability that each selected node starts with the image; null for all.</summary>
     public long? ChancePerMillion { get; init; }
 }
 
-/// <summary>An image comes out.</summary>
-/// <param name="Image">The image.</param>
-/// <param name="AtAt">Where its time is written.</param>
-/// <param name="At">Its time.</param>
+/// <summary>The release of an image.</summary>
+/// <param name="AtAt">The source position of the time.</param>
+/// <param name="At">The release time.</param>
 public sealed record WrittenRelease(YamlScalar Image, Place AtAt, SimTime At);
 
-/// <summary>A rollout.</summary>
-/// <param name="Image">The image.</param>
-/// <param name="Of">Whose nodes; null for everybody's.</param>
-/// <param name="Wrong">The image that some take by mistake; null when nobody does.</param>
-/// <param name="FromAt">Where its begin stands.</param>
-/// <param name="ByAt">Where it says who decides; null when it does not.</param>
-/// <param name="LimitAt">Where the limit on who is down stands.</param>
-/// <param name="WavesAt">Where each wave stands.</param>
-/// <param name="Plan">The rest, as of nobody.</param>
+/// <summary>A parsed rollout.</summary>
+/// <param name="Of">The nodes to upgrade; null for all.</param>
+/// <param name="Wrong">The image that some nodes get by mistake, or null.</param>
+/// <param name="FromAt">The source position of <c>from</c>.</param>
+/// <param name="ByAt">The source position of <c>by</c>, if set.</param>
+/// <param name="LimitAt">The source position of <c>max-offline</c>.</param>
+/// <param name="WavesAt">The source position of each wave.</param>
+/// <param name="Plan">The remaining settings, with an empty node set.</param>
 public sealed record WrittenRollout(
     YamlScalar Image, WrittenChoice? Of, YamlScalar? Wrong, Place FromAt, Place? ByAt, Place LimitAt,
     IReadOnlyList<Place> WavesAt, Rollout Plan);
 
-/// <summary>An act of operators.</summary>
-/// <param name="Kind">Its word.</param>
-/// <param name="Of">At whose nodes.</param>
-/// <param name="AtAt">Where its time is written.</param>
+/// <summary>A parsed operator action.</summary>
+/// <param name="Kind">The value of <c>act</c>.</param>
+/// <param name="Of">The target nodes.</param>
+/// <param name="AtAt">The source position of the time.</param>
 /// <param name="At">Its time.</param>
 /// <param name="Image">The image, if it has one.</param>
-/// <param name="From">The name of another node that has to do with it, if one has.</param>
-/// <param name="Make">The act, once nodes, image and the other node are known.</param>
+/// <param name="From">The node whose disk is cloned, if any.</param>
+/// <param name="Make">Builds the action from the resolved nodes, image and source node.</param>
 public sealed record WrittenAct(
     string Kind, WrittenChoice Of, Place AtAt, SimTime At, YamlScalar? Image, YamlScalar? From,
     Func<NodeSet, int?, int?, OperatorAct> Make)
 {
-    /// <summary>Whether it takes processes down, whoever's they are.</summary>
+    /// <summary>Whether the action restarts its target nodes.</summary>
     public bool Restarts => Make(new NodeSet(0, []), 0, 0).Restarts;
 }
 
@@ -276,8 +271,7 @@ public static class ActFormat
     };
 }
 
-/// <summary>A change of the specified behaviour as written, before images are known by number.</summary>
-/// <param name="Image">The image.</param>
+/// <summary>A parsed change of the specified behaviour, with its image name not yet resolved.</summary>
 /// <param name="Height">The first height; null when a version is meant.</param>
 /// <param name="Version">The first version of the protocol state.</param>
 public sealed record WrittenSpecified(YamlScalar Image, Height? Height, ulong Version)
@@ -287,7 +281,9 @@ public sealed record WrittenSpecified(YamlScalar Image, Height? Height, ulong Ve
         : new SpecifiedChange.FromVersion(Version, image);
 }
 
-/// <summary>An entry of <c>specified</c>: from where on an image executes as everybody should.</summary>
+/// <summary>
+/// An entry of <c>specified</c>: the height or version from which an image defines the correct result.
+/// </summary>
 public static class SpecifiedFormat
 {
     private const long Last = 1_000_000_000_000;

@@ -22,7 +22,7 @@ internal sealed record UpgradePlan(string Strategy)
     /// <summary>Keys of the new images after their name and version.</summary>
     public YamlMapping New { get; init; } = Mapping();
 
-    /// <summary>From when on a node that stops as too old gets the new image.</summary>
+    /// <summary>The time from which nodes that stop as outdated get the new image.</summary>
     public SimDuration ReleaseAt { get; init; }
 
     /// <summary>Whether nodes are compared with the network's own results, as no rules are specified.</summary>
@@ -32,7 +32,7 @@ internal sealed record UpgradePlan(string Strategy)
 
     private YamlMapping More { get; init; } = Mapping();
 
-    /// <summary>A choice of nodes by name.</summary>
+    /// <summary>A node selector by names.</summary>
     public static YamlMapping Named(IEnumerable<string> nodes) => Mapping(("nodes", List(nodes.Select(Quoted))));
 
     /// <summary>The plan with a further key of <c>upgrade</c>.</summary>
@@ -46,7 +46,7 @@ internal sealed record UpgradePlan(string Strategy)
     public YamlMapping Image(string name, string version, bool isNew) =>
         Mapping(("name", name), ("version", version)).With(isNew ? New : Old);
 
-    /// <summary>The <c>upgrade</c> section with some images, of which one is released.</summary>
+    /// <summary>The <c>upgrade</c> section's YAML, given the images and the released one's name.</summary>
     public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> time) =>
         Mapping(("strategy", Mapping(("name", Strategy)).With(Options)), ("images", images),
             ("releases", Governance.Count > 0 || ActivatesItself
@@ -58,21 +58,21 @@ internal sealed record UpgradePlan(string Strategy)
 
 /// <summary>An entry of <c>rollouts</c>. Shares are in millionths.</summary>
 /// <param name="Image">The image's name.</param>
-/// <param name="Of">A choice of nodes.</param>
+/// <param name="Of">A node selector.</param>
 /// <param name="From">When it begins.</param>
-/// <param name="Window">Within what time of its start a wave restarts; null if the image is only staged.</param>
+/// <param name="Window">The period over which a wave's nodes restart; null if the image is only staged.</param>
 /// <param name="MaxOffline">The share of a role's weight that may be offline; null for no limit.</param>
 /// <param name="Never">The probability that a node misses its wave.</param>
-/// <param name="WaveTime">The least time for a wave; null for none.</param>
-/// <param name="Waves">The waves before the rest, each with the pause after it; null for no waves.</param>
-/// <param name="Canaries">How long a gated wave of canaries before these must soak; null for no such wave.</param>
+/// <param name="WaveTime">The minimum duration of a wave; null for none.</param>
+/// <param name="Waves">The waves before the final <c>rest</c> wave, with their soak times; null for no waves.</param>
+/// <param name="Canaries">The soak time of an initial, gated canary wave; null for no such wave.</param>
 internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration From, SimDuration? Window,
     long? MaxOffline = null, long Never = 0, SimDuration? WaveTime = null,
     IReadOnlyList<(long Share, SimDuration? Soak)>? Waves = null, SimDuration? Canaries = null)
 {
     public int CanariesPerRole { get; init; } = 1;
 
-    /// <summary>The finalized height that it also waits for; null for none.</summary>
+    /// <summary>A height that must be finalized before the rollout starts; null for none.</summary>
     public long? NotBefore { get; init; }
 
     /// <summary>Whether any node is left after the canaries.</summary>

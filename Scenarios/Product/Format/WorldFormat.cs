@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The keys that make a world; a profile has them all, a scenario overrides some.</summary>
+/// <summary>The sections of the network model. A profile defines them, and a scenario overrides some.</summary>
 public static class WorldFormat
 {
     public static readonly Field<YamlNode> Nodes = new("nodes", new UnreadShape(NodesFormat.Shape),
@@ -34,28 +34,29 @@ public static class WorldFormat
     public static readonly IReadOnlyList<Field<YamlNode>> Fields =
         [Nodes, Network, Processing, Pipeline, Protocol, Epoch, Parameters];
 
-    /// <summary>Those that one can be wrong about. Parameters are chosen.</summary>
+    /// <summary>
+    /// The sections that can be uncertain assumptions. Parameters are excluded because they are chosen.
+    /// </summary>
     public static readonly IReadOnlyList<Field<YamlNode>> Assumable = [.. Fields.Where(field => field != Parameters)];
 }
 
-/// <summary>A named world, still as nodes: scenarios lay their own keys over it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="World">Its sections.</param>
+/// <summary>A named network model, kept as YAML so that scenarios can override its keys.</summary>
+/// <param name="World">The model's sections.</param>
 /// <param name="Calibrations">The processing costs that were fitted.</param>
-/// <param name="Assumed">What may be otherwise.</param>
+/// <param name="Assumed">The uncertain assumptions.</param>
 public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calibration> Calibrations,
     IReadOnlyList<Assumption> Assumed)
 {
-    /// <summary>The outages of an ordinary week there; null where nobody knows them.</summary>
+    /// <summary>The outages of a typical week; null if unknown.</summary>
     public WrittenOutage? Outages { get; init; }
 
-    /// <summary>The roles whose number of nodes has no source.</summary>
+    /// <summary>The roles whose node count is assumed rather than sourced.</summary>
     internal IReadOnlyList<Role> AssumedCounts { get; init; } = [];
 
-    /// <summary>Worlds that come with FlowSim: the files of the folder Profiles.</summary>
+    /// <summary>Names of the built-in profiles, from the Profiles folder.</summary>
     public static readonly IReadOnlyList<string> BuiltIn = InputFile.BuiltInNames("Profiles", ".yaml");
 
-    /// <summary>Reads a built-in profile.</summary>
+    /// <summary>Parses a profile file.</summary>
     public static Profile Read(InputFile file) => ProfileFormat.Section.Read(YamlText.Parse(file));
 }
 
@@ -111,7 +112,7 @@ public static class ProfileFormat
     }
 }
 
-/// <summary>Either the name of a world that comes with FlowSim or the path of a profile of one's own.</summary>
+/// <summary>The name of a built-in profile, or the path of a profile file.</summary>
 public static class ProfileName
 {
     private static readonly ScalarShape<string> BuiltIn = Scalars.OneOf("a profile", Profile.BuiltIn);
@@ -126,21 +127,21 @@ public static class ProfileName
 
     public static bool IsPath(string text) => text.EndsWith(".yaml", StringComparison.Ordinal);
 
-    /// <summary>The name of a built-in world, however its capitals are written.</summary>
-    /// <exception cref="FormatException">There is no such world.</exception>
+    /// <summary>Looks up a built-in profile name, ignoring case.</summary>
+    /// <exception cref="FormatException">There is no such profile.</exception>
     private static string BuiltInOf(string text) => Nearest.Same(text, Profile.BuiltIn)
         ?? throw new FormatException($"'{text}' is not a profile; "
             + Nearest.Allowed(text, Profile.BuiltIn, "flowsim schema"));
 }
 
 /// <summary>A processing cost of a profile that was fitted to a measurement.</summary>
-/// <param name="Constant">The key of <c>processing</c> that it stands for.</param>
-/// <param name="Cost">The fitted cost, unread.</param>
-/// <param name="FittedOn">The published figure, and what the model gives for it.</param>
-/// <param name="Predicts">Figures that had no part in the fit.</param>
+/// <param name="Constant">The fitted key of <c>processing</c>.</param>
+/// <param name="Cost">The fitted cost, unparsed.</param>
+/// <param name="FittedOn">The published measurement, and the model's value for it.</param>
+/// <param name="Predicts">Measurements held out from the fit.</param>
 public sealed record Calibration(YamlScalar Constant, YamlNode Cost, string FittedOn, string Predicts)
 {
-    /// <summary>The cost as a layer of <c>processing</c>, where it stands nowhere else in the profile.</summary>
+    /// <summary>The cost as an override of <c>processing</c>; the profile sets it nowhere else.</summary>
     public YamlMapping Layer => new(Constant.At, [new YamlEntry(Constant, Cost)]);
 
     /// <summary>The cost as it is written.</summary>
@@ -173,13 +174,13 @@ public static class CalibrationFormat
         new MappedShape<Calibration, IReadOnlyList<Calibration>>(Section, (calibration, _) => [calibration]));
 }
 
-/// <summary>Something about a world that is assumed or fitted, with what may be true instead.</summary>
+/// <summary>An assumed or fitted model input, with its alternatives.</summary>
 /// <param name="Name">What is assumed.</param>
-/// <param name="Because">Why it may be otherwise, and why no further.</param>
-/// <param name="Instead">Other worlds.</param>
+/// <param name="Because">Why it is uncertain, and why the alternatives suffice.</param>
+/// <param name="Instead">The alternative model variants.</param>
 public sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<OtherWorld> Instead)
 {
-    /// <summary>What a sentence calls it.</summary>
+    /// <summary>The assumption's name in sentences.</summary>
     internal string Called { get; init; } = Name.Text;
 }
 
@@ -206,7 +207,7 @@ public static class AssumptionFormat
         return assumption;
     });
 
-    /// <summary>The key with its list.</summary>
+    /// <summary>The <c>assumed</c> key.</summary>
     public static readonly Field<IReadOnlyList<Assumption>> Assumed = new("assumed",
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
             new ListShape<Assumption>("a list of assumptions", Section, 0, 100), (all, _) =>
@@ -217,21 +218,21 @@ public static class AssumptionFormat
         "Assumed or fitted model inputs and their alternatives; 'flowsim sensitivity' varies them.");
 }
 
-/// <summary>What is otherwise in another world: an assumption that does not hold, or a condition.</summary>
-/// <param name="Name">Its name, unique among its like.</param>
-/// <param name="World">Sections to lay over the world.</param>
-/// <param name="Faults">What goes wrong there beside the scenario's faults.</param>
-/// <param name="Liars">Who departs from the protocol there beside the scenario's liars.</param>
+/// <summary>A model variant: an alternative to an assumption, or a condition.</summary>
+/// <param name="Name">Unique within its list.</param>
+/// <param name="World">Overrides of the model's sections.</param>
+/// <param name="Faults">Faults in addition to the scenario's.</param>
+/// <param name="Liars">Byzantine nodes in addition to the scenario's.</param>
 public sealed record OtherWorld(
     YamlScalar Name, YamlMapping World, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars)
 {
-    /// <summary>What it overrides of the scenario's <c>upgrade-study</c>; null for nothing.</summary>
+    /// <summary>Overrides of the scenario's <c>upgrade-study</c>, or null.</summary>
     internal YamlNode? Study { get; init; }
 
-    /// <summary>Whether it is another value of a study's own input, and not written in any file.</summary>
+    /// <summary>Whether the variant was generated by varying a study input, rather than written in a file.</summary>
     internal bool IsInput { get; init; }
 
-    /// <summary>What follows a result under it in a sentence, such as <c>at 10 d</c>.</summary>
+    /// <summary>The phrase that qualifies this variant's results, such as <c>at 10 d</c>.</summary>
     internal string Phrase { get; init; } = $"with {Name.Text}";
 
     /// <summary>The share of upgrades that meet this condition, in millionths, and where it is written; null for none.
@@ -239,7 +240,7 @@ public sealed record OtherWorld(
     internal (long Share, Place At)? Chance { get; init; }
 }
 
-/// <summary>An entry of <c>conditions</c>, or of what may be true instead of an assumption.</summary>
+/// <summary>A model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>.</summary>
 public static class OtherWorldFormat
 {
     private static readonly Field<YamlScalar> Name = new("name",
@@ -262,7 +263,6 @@ public static class OtherWorldFormat
         Synonyms = ["probability", "likelihood", "weight"],
     };
 
-    /// <summary>The section.</summary>
     public static readonly Section<OtherWorld> Section = new("a model variant",
         [Name, Chance, Faults, Liars, .. WorldFormat.Assumable, StudyFormat.InWorld], at =>
         {
@@ -278,7 +278,7 @@ public static class OtherWorldFormat
                     + "it, as all sets also run in the base case");
         });
 
-    /// <summary>The key with its list.</summary>
+    /// <summary>The <c>conditions</c> key.</summary>
     public static readonly Field<IReadOnlyList<OtherWorld>> Conditions = new("conditions",
         new MappedShape<IReadOnlyList<OtherWorld>, IReadOnlyList<OtherWorld>>(
             new ListShape<OtherWorld>("a list of conditions", Section, 0, 100), (all, _) =>
