@@ -1,4 +1,4 @@
-# How many verification nodes may be off before seals stop, as docs/my-node.md says.
+# How many verification nodes may be off before seals stop, as docs/fit-your-network.md says.
 format: 2
 scenarios:
   - name: tenth-off
