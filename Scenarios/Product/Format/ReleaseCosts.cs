@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The keys of an upgrade study's <c>change</c> that become keys of its new image.</summary>
 /// <param name="Processing">The image's processing costs; null for those of the scenario.</param>
 /// <param name="StartUp">Its start-up time; null for none.</param>
-/// <param name="WrittenStartUp">The same as written.</param>
+/// <param name="WrittenStartUp">The start-up time as written.</param>
 internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, YamlNode? WrittenStartUp)
 {
     public static readonly ReleaseCosts None = new(null, null, null);
