@@ -9,29 +9,29 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The verb <c>brief</c>: a page for operators about an upgrade of their nodes.</summary>
-/// <remarks>It writes an ordinary scenario file, and makes its runs as <c>run</c> does.</remarks>
-/// <param name="order">What it is about.</param>
-/// <param name="options">How runs are made, and where results go; its file is the node list.</param>
-/// <param name="output">Gets progress and answers.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The <c>brief</c> command: generates an upgrade runbook for node operators.</summary>
+/// <remarks>The command writes an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
+/// <param name="order">The upgrade.</param>
+/// <param name="options">The run options; their file is the node list.</param>
+/// <param name="output">Receives progress and answers.</param>
+/// <param name="error">Receives errors.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
 public sealed class BriefCommand(
     BriefOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
     private readonly BriefOrder asked = order.Checked();
 
-    /// <summary>Makes the runs that are missing, and writes the page.</summary>
-    /// <param name="command">The command line, for the head of the scenario file.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <summary>Simulates the uncached runs and writes the runbook.</summary>
+    /// <param name="command">The command line, for the scenario file's header.</param>
+    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(string command, CancellationToken cancel)
     {
         BriefOrder order = asked;
         string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{order.Playbook.Name}.yaml";
         string file = Path.Combine(options.Out, name);
-        // The folder says what is wrong with it before anything is written there.
+        // Opening the results folder reports its problems before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         if (order.Plan.Steps.Count == 0)
         {
@@ -86,8 +86,8 @@ public sealed class BriefCommand(
         return made.Code;
     }
 
-    /// <summary>Says who does what, and writes all of the page that takes no simulation: somebody may need it now.
-    /// </summary>
+    /// <summary>Prints the duties and writes the parts of the runbook that need no simulation, in case they are needed
+    /// urgently.</summary>
     private void WriteFirst(BriefOrder order, string file, ResultsFolder folder)
     {
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
@@ -113,7 +113,7 @@ public sealed class BriefCommand(
         };
     }
 
-    /// <remarks>The notes on a study's plan advise edits, and the user did not write this file.</remarks>
+    /// <remarks>Plan notes are suppressed: they advise edits, and the user did not write this file.</remarks>
     private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
         Make(options with { File = file, TellsCost = false },
             BlockText.OfCommand(command, Rehearsal.Advice, scenarios, StudyFormat.Key.Key, "sets"), isContinued: true,
@@ -126,7 +126,7 @@ public sealed class BriefCommand(
         List<ScenarioOutcome> results = [];
         Batch batch = new(ScenarioFile.Load(own.File), own, output, error, columns)
         {
-            // It is for those who look further, and told last.
+            // The HTML report is secondary to the runbook, so its path is printed later.
             TellsPage = false,
             IsContinued = isContinued,
         };
@@ -139,11 +139,11 @@ public sealed class BriefCommand(
         return new Made(batch.Finish(), results, results.Count > 0 ? batch.Folder : null, batch.PageFile);
     }
 
-    /// <summary>What the runs of a file came to.</summary>
+    /// <summary>The results of a scenario file.</summary>
     /// <param name="Code">One of <see cref="ExitCode"/>.</param>
-    /// <param name="Scenarios">Those that have runs.</param>
+    /// <param name="Scenarios">The scenarios that have runs.</param>
     /// <param name="Folder">Where results go; null if there are none.</param>
-    /// <param name="Page">The page of the scenarios.</param>
+    /// <param name="Page">The path of the HTML report.</param>
     private sealed record Made(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
         string? Page)
     {

@@ -4,40 +4,40 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>What a brief is to be about.</summary>
-/// <param name="Inventory">The nodes, and what they are to run.</param>
-/// <param name="Playbook">How the network changes.</param>
-/// <param name="Window">How long operators have for the nodes that they change themselves.</param>
-/// <param name="At">When it is to be, UTC; null if nobody says.</param>
-/// <param name="Epoch">The epoch in which it is; null if nobody says.</param>
-/// <param name="Profile">The world that the nodes stand in.</param>
-/// <param name="Seeds">How often the planned upgrade is simulated.</param>
+/// <summary>The inputs of a brief: the upgrade to plan and simulate.</summary>
+/// <param name="Inventory">The nodes and their target version.</param>
+/// <param name="Playbook">The upgrade strategy.</param>
+/// <param name="Window">The time that operators have to restart their nodes.</param>
+/// <param name="At">The upgrade's time, UTC; null if not given.</param>
+/// <param name="Epoch">The upgrade's epoch; null if not given.</param>
+/// <param name="Profile">The name of the network profile.</param>
+/// <param name="Seeds">The number of seeds for the planned upgrade.</param>
 public sealed partial record BriefOrder(
     Inventory Inventory, Playbook Playbook, SimDuration Window, DateTime? At, EpochAhead? Epoch, string Profile,
     int Seeds)
 {
-    /// <summary>What of the world's network is the user's own, as keys of <c>network</c>; null for nothing.</summary>
+    /// <summary>The user's overrides for the profile's <c>network</c> section; null if there are none.</summary>
     internal YamlMapping? OwnNetwork { get; init; }
 
     /// <summary>The height on the real chain; null if it is not known yet.</summary>
     public long? Height { get; init; }
 
-    /// <summary>Where it is announced; null if nobody says.</summary>
+    /// <summary>Where the upgrade is announced; null if not given.</summary>
     public string? Announced { get; init; }
 
-    /// <summary>Whom operators call; null if nobody says.</summary>
+    /// <summary>The operators' emergency contact; null if not given.</summary>
     public string? Contact { get; init; }
 
     /// <summary>The share of chunks whose result the release changes, in millionths.</summary>
     internal long ChunksAffected { get; init; } = (long)Math.Round(ByHeight.Sensitivity * StudyFormat.Everything);
 
-    /// <summary>The same as a fraction.</summary>
+    /// <summary><see cref="ChunksAffected"/> as a fraction.</summary>
     internal double ChunkShare => ChunksAffected / (double)StudyFormat.Everything;
 
     /// <summary>The comparison of procedures for an HCU; null before it is made, and under other strategies.</summary>
     internal ProcedureComparison? Comparison { get; init; }
 
-    /// <summary>Whether that comparison is under way, so that the page must not name a timing yet.</summary>
+    /// <summary>Whether that comparison is still running, so that the runbook must not name a timing yet.</summary>
     internal bool IsTimingOpen { get; init; }
 
     /// <summary>When verification nodes restart in an HCU.</summary>
@@ -46,7 +46,7 @@ public sealed partial record BriefOrder(
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);
 
-    /// <summary>The same, with the playbook that applies to the nodes' current versions.</summary>
+    /// <summary>A copy with the playbook that applies to the nodes' current versions.</summary>
     /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
     public BriefOrder Checked()
     {
@@ -55,8 +55,8 @@ public sealed partial record BriefOrder(
             $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
     }
 
-    /// <summary>The same in the user's own network.</summary>
-    /// <param name="rtt">The file of round-trip times, from the results folder; null for the profile's.</param>
+    /// <summary>A copy with the user's round-trip times and node placement.</summary>
+    /// <param name="rtt">The file of round-trip times, relative to the results folder; null for the profile's.</param>
     /// <param name="placement">The share of nodes in each region, in millionths; null for the profile's.</param>
     public BriefOrder InNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement) => this with
     {
@@ -68,10 +68,10 @@ public sealed partial record BriefOrder(
             })),
     };
 
-    /// <summary>The same for a release that changes some share of chunks.</summary>
+    /// <summary>A copy for a release that changes the given share of chunks.</summary>
     /// <param name="option">The option that gives the share, for messages.</param>
     /// <param name="share">The share as in a study: <c>1%</c> or <c>0.01</c>.</param>
-    /// <exception cref="ScenarioException">It is no share.</exception>
+    /// <exception cref="ScenarioException">The text is not a valid share.</exception>
     public BriefOrder Affecting(string option, string share)
     {
         try
@@ -84,51 +84,52 @@ public sealed partial record BriefOrder(
         }
     }
 
-    /// <summary>How often it is simulated with something otherwise.</summary>
+    /// <summary>The number of seeds for each variant.</summary>
     public int FewerSeeds => (Seeds + 1) / 2;
 
-    /// <summary>The epochs of its world.</summary>
+    /// <summary>The profile's epoch lengths.</summary>
     public EpochLengths Lengths => EpochLengths.Of(World)!;
 
-    /// <summary>Into how many clusters collection nodes are drawn. Few make one: smaller ones stop whenever a node
-    /// restarts.</summary>
+    /// <summary>The number of collection clusters. Fewer than 12 nodes form a single one, since smaller clusters would
+    /// stall on every restart.</summary>
     public int Clusters => Inventory.Of(Role.Collection).Count() < 12 ? 1
         : PipelineFormat.Section.Read(Pipeline).Spec.Clusters.Count;
 
-    /// <summary>The profile's transactions per second, as it writes them.</summary>
+    /// <summary>The profile's transactions per second, verbatim.</summary>
     internal string TransactionRate => ((YamlScalar)((YamlMapping)Pipeline.Find("workload")!).Find("rate")!).Text;
 
     private YamlMapping Pipeline => (YamlMapping)World.World.Find(WorldFormat.Pipeline.Key)!;
 
     private Profile World => Format.Profile.Read(InputFile.BuiltIn("Profiles", $"{Profile}.yaml"));
 
-    /// <summary>Where a simulation of some length begins in the real epoch, as keys of <c>state</c>; null if nothing of
-    /// the epoch falls into it, or if it would begin while keys are made.</summary>
+    /// <summary>The <c>state</c> section that places a run in the real epoch; null if no epoch event falls within the
+    /// run, or if it would begin after the staking phase.</summary>
     internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
         ? epoch.FirstState(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)
         : null;
 
-    /// <summary>Whether keys are made for as long as in the simulated world. Others are not simulated.</summary>
+    /// <summary>Whether the DKG lasts as long as the profile's, within 5%. Otherwise it is not simulated.</summary>
     public bool HasUsualKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
         (epoch.KeysUntil - epoch.KeysFrom).TotalSeconds / Lengths.SecondsOf(Lengths.KeyViews) - 1) < 0.05;
 
-    /// <summary>The same as it is simulated. In a window of days the same happens more slowly.</summary>
+    /// <summary>The order as simulated: a long window is compressed to 30 min.</summary>
     public BriefOrder Rehearsed => IsShort ? this : this with { Window = SimDuration.FromSeconds(1800) };
 
-    /// <summary>Whether all of it is simulated.</summary>
+    /// <summary>Whether the window is simulated at its real length.</summary>
     public bool IsShort => Window <= SimDuration.FromSeconds(4 * 3600);
 
-    /// <summary>How operators read its times.</summary>
+    /// <summary>Formats the runbook's times.</summary>
     public Clock Clock => new(Playbook.Moment, At);
 }
 
-/// <summary>Times as operators read them: by the clock if the day is known, and else from a moment on.</summary>
-/// <param name="Moment">The moment that times count from, as in <c>the height</c>.</param>
-/// <param name="At">When it is expected, UTC; null if nobody says.</param>
+/// <summary>Formats times for operators: as clock times if the date is known, otherwise relative to a reference time.
+/// </summary>
+/// <param name="Moment">The name of the reference time, such as <c>the height</c>.</param>
+/// <param name="At">The expected reference time, UTC; null if not given.</param>
 public sealed record Clock(string Moment, DateTime? At)
 {
     /// <summary>Reads <c>2027-01-13 14:00</c>.</summary>
-    /// <exception cref="ScenarioException">It is none.</exception>
+    /// <exception cref="ScenarioException">The text has another format.</exception>
     public static DateTime? Read(string option, string? text) => text is null ? null
         : DateTime.TryParseExact(
             text, "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime at)

@@ -6,24 +6,22 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>What operators get to read.</summary>
-/// <param name="order">What was asked for.</param>
-/// <param name="outcomes">What the rehearsals came to, the planned one first; none before they are over.</param>
-/// <param name="trials">What came of runs that had stopped when operators did as told, by the cause's name.</param>
+/// <summary>Builds the operators' runbook.</summary>
+/// <param name="order">The upgrade.</param>
+/// <param name="outcomes">The rehearsals' outcomes, the planned one first; empty until they finish.</param>
+/// <param name="trials">The outcomes of the recovery trials, by cause name.</param>
 internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcomes,
     IReadOnlyDictionary<string, Outcome> trials)
 {
-    /// <summary>What everybody asks first.</summary>
     public const string MayHalt = "Will the network halt?";
 
-    /// <summary>For a pen.</summary>
+    /// <summary>A blank to fill in by hand.</summary>
     private const string Blank = "________________";
 
     private readonly Inventory inventory = order.Inventory;
     private readonly FleetSchedule plan = order.Plan;
     private readonly Preparations checks = new(order, order.Clusters);
 
-    /// <summary>The sheet.</summary>
     public Sheet Make() => new(
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""), order.Playbook.Told(order),
@@ -83,7 +81,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     public static Sheet Done(BriefOrder order) => new($"Upgrade to {order.Inventory.To}",
         "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
 
-    /// <summary>What the node list was read as.</summary>
+    /// <summary>Summarizes the versions that were read from the node list.</summary>
     public static IEnumerable<string> Fleet(FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
@@ -181,7 +179,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         };
     }
 
-    /// <summary>When execution and then everything is as usual again.</summary>
+    /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
     private static string Back(Outcome outcome)
     {
         string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
@@ -189,7 +187,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             + $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}.";
     }
 
-    /// <summary>Who comes to wrong results as planned, or else under the first condition that makes somebody.</summary>
+    /// <summary>Reports the diverged nodes of the planned upgrade, or else of the first variant that has any.</summary>
     private SheetPart Wrong()
     {
         Outcome? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
@@ -208,12 +206,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         };
     }
 
-    /// <summary>Which nodes, for how many blocks, and who noticed.</summary>
+    /// <summary>Describes which nodes diverged, for how many blocks, and what detected it.</summary>
     private static string Story(Outcome outcome)
     {
         string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal)];
-        // A node that comes to something wrong may restart with it, which is no second case.
+        // A diverged node that restarts with its diverged state counts only once.
         ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => Outcome.WrongOf(run)
             .GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => node.ToArray()))];
         double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
@@ -240,7 +238,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         _ => throw new InvalidOperationException($"{by} has no words"),
     };
 
-    /// <summary>What runs show that have minutes in place of days: how conditions compare, and no more.</summary>
+    /// <summary>The section for runs that compress days into minutes, which can only compare variants.</summary>
     private SheetPart Packed() => Hangs() with
     {
         Question = $"What do runs of {Words.Time(order.Rehearsed.Window)} show?",
@@ -248,7 +246,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             + "to compare the rows: they predict neither the real delays nor rare events.",
     };
 
-    /// <summary>The condition that changes the answer most, and all that were tried.</summary>
+    /// <summary>Names the variants with the largest impact, and tabulates all of them.</summary>
     private SheetPart Hangs()
     {
         Outcome[] others = [.. outcomes.Skip(1)];
@@ -286,7 +284,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 
-    /// <summary>How long something is late; what is not over when the simulation ends counts as longest.</summary>
+    /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
     private static (bool IsOver, double Seconds) Normal(Outcome outcome) =>
         outcome.Half(DivergenceMetrics.NormalAfter) is { } half ? (half.Bound == Bound.None, half.Value) : (true, 0);
 
@@ -298,17 +296,16 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private static string Date(DateTime at) => at.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
 }
 
-/// <summary>Whether the network halts. Each standstill counts: one that is planned, one that ends by itself, and one
-/// that does not.</summary>
-/// <param name="planned">What the planned upgrade came to.</param>
-/// <param name="isStop">Whether all nodes stop as planned.</param>
-/// <param name="certain">What stops the network whatever runs say; null for nothing.</param>
+/// <summary>Answers whether the network halts, covering planned stops, temporary stalls and permanent halts.</summary>
+/// <param name="planned">The outcome of the planned upgrade.</param>
+/// <param name="isStop">Whether the plan stops all nodes, as in a spork.</param>
+/// <param name="certain">A failure predicted without simulation, which leads the answer; null if there is none.</param>
 public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
 {
     private readonly int n = planned.Runs.Count;
     private readonly double[] pauses = [.. planned.Pauses.Order()];
 
-    /// <summary>The answer, its gist first.</summary>
+    /// <summary>The answer, conclusion first.</summary>
     public string Text => string.Join(' ', ((string[])[certain ?? Gist(), Paused(), Halted(), Unsealed(), Never()])
         .Where(sentence => sentence.Length > 0));
 

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
 /// </summary>
-/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureSearch"/> finds out when.
+/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureSearch"/> finds the best timing.
 /// </remarks>
 public sealed class ByHeight() : Playbook("hcu", "the height")
 {
@@ -20,17 +20,17 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     /// <summary>The <c>operators</c> section for restarts by script.</summary>
     internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", "10s"));
 
-    /// <summary>How late scripts act that read a metric which Prometheus has scraped.</summary>
+    /// <summary>The delay of scripts that read the height from Prometheus instead of the node.</summary>
     private static readonly SimDuration Late = SimDuration.FromSeconds(20);
 
     /// <summary>The contract's usual freeze period of 1,000 blocks, with the time to have a transaction executed.
     /// </summary>
     private static readonly SimDuration Frozen = SimDuration.FromSeconds(900);
 
-    /// <summary>When the first revert is in a simulation.</summary>
+    /// <summary>The earliest time of a revert in a simulation.</summary>
     private static readonly SimDuration Now = SimDuration.FromSeconds(10);
 
-    /// <summary>From one batch of reverts to the next.</summary>
+    /// <summary>The interval between batches of reverts.</summary>
     private static readonly SimDuration Slot = SimDuration.FromSeconds(300);
 
     public override IReadOnlyList<string> Assumed =>
@@ -67,9 +67,9 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             ? new AfterHeight()
             : this;
 
-    /// <remarks>Nothing stops an execution node that is too new for a block, so each of those reverts first. Two stay
-    /// online meanwhile where possible, as a seal needs two receipts. Verification nodes that are too new revert if
-    /// they can be all verifiers of a chunk.</remarks>
+    /// <remarks>Nothing stops an execution node that is too new for a block, so such nodes revert first. Where possible
+    /// two stay online, because a seal needs two receipts. Verification nodes that are too new revert if there are
+    /// enough of them to be a chunk's only verifiers.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
@@ -99,8 +99,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         };
     }
 
-    /// <summary>The most common outdated version in the first of some roles that has one. Other roles skip HCUs, so
-    /// their versions may be too old to execute today's blocks.</summary>
+    /// <summary>The most common outdated version in the first given role that has one. Other roles skip HCUs, so their
+    /// versions may be too old to execute current blocks.</summary>
     private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
         .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.Of(role)).Select(inventory.Current)))
         .FirstOrDefault(version => version is not null);
@@ -195,7 +195,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         return
         [
             planned with { Choice = "If a script restarts the execution nodes" },
-            // What the pauses booked until 2026-02-13 come to: hcu-backtest in VALIDATION.md.
+            // Matches the pauses of the HCUs up to 2026-02-13: hcu-backtest in VALIDATION.md.
             (planned with { Choice = "If they are restarted manually and load their state" }).Variant("by-hand",
                 "If execution nodes are restarted manually and load their state, as until February 2026",
                 upgrade.With("operators", Scripts.With(Slow("swap-delay", "13m", 0.6))), Rest.Times(3)),
@@ -206,7 +206,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 upgrade.With("mistakes", List(Mapping(("act", "swap"),
                     ("of", UpgradePlan.Named(largest.Select(node => node.Name))),
                     ("at", Rehearsal.Text(height - Half(order))), ("image", Rehearsal.ImageOf(order.Inventory.To)))))),
-            // What is never sealed makes each further minute dearer to simulate.
+            // Keep the run short: unsealed blocks make each further minute slower to simulate.
             (planned with { Length = height + Rest }).Variant("bug",
                 $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
@@ -232,8 +232,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : rollout with { NotBefore = ViewAt(order, height) - ViewAt(order, height - rollout.From) }),
     ];
 
-    /// <summary>Whoever missed the last change may miss this one. The new rules change many chunks here, so that
-    /// minutes show what days do.</summary>
+    /// <summary>A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1%
+    /// of chunks change, so that minutes show the effect of days.</summary>
     private IEnumerable<Rehearsal> WithoutThoseBehind(BriefOrder order, Rehearsal planned, SimDuration height)
     {
         NodeSpec[] behind = [.. order.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];

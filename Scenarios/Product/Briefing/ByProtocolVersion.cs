@@ -10,10 +10,11 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
     /// <summary>How long the canaries run alone.</summary>
     private static readonly SimDuration Soak = SimDuration.FromSeconds(300);
 
-    /// <summary>Beyond flow-go's safety threshold of 1,000 views, with the time until the event is sealed.</summary>
+    /// <summary>The earliest activation: flow-go's safety threshold of 1,000 views, plus time to seal the service
+    /// event.</summary>
     private static readonly SimDuration Soonest = SimDuration.FromSeconds(900);
 
-    /// <summary>For the last restarts, or to have the activation postponed.</summary>
+    /// <summary>Slack for the last restarts, or for postponing the activation.</summary>
     private static readonly SimDuration Spare = SimDuration.FromSeconds(240);
 
     public override IReadOnlyList<string> Assumed =>
@@ -30,7 +31,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
 
     public override SimDuration OpenFor(BriefOrder order) => Duties(order)[0].Until;
 
-    /// <summary>How long the canaries have to restart, and then run alone: a day each in a long window.</summary>
+    /// <summary>The canaries' restart window and soak time: up to a day each in a long window.</summary>
     private static (SimDuration Change, SimDuration Soak) First(BriefOrder order)
     {
         if (order.IsShort) return (order.Window, Soak);
@@ -44,8 +45,8 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         return Everybody(change + soak, order.IsShort ? change + soak + order.Window : order.Window);
     }
 
-    /// <remarks>Canaries are needed until every role has an upgraded node, and only if some node can wait for them.
-    /// Either way the main window stays, so that times do not move when the list is updated day by day.</remarks>
+    /// <remarks>Canaries are needed until every role has an upgraded node, and only if another node can wait for them.
+    /// The main window is fixed either way, so times do not shift as the node list is updated.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
@@ -59,7 +60,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         Duty main = Duties(order)[0];
         return new FleetSchedule(inventory, inventory.Usual,
         [
-            // A gate spans one rollout, and a rollout has no limits per operator.
+            // The canary gate covers a single rollout, which cannot have limits per operator.
             .. Restarts(order, older, main.From, main.Until)
                 .Select(step => needsCanaries ? step with { Soak = First(order).Soak, Limits = [] } : step),
         ]);
@@ -112,7 +113,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         ];
     }
 
-    /// <summary>When the new rules apply, from the start of the run.</summary>
+    /// <summary>The activation time, measured from the start of the run.</summary>
     private SimDuration Activation(BriefOrder order) =>
         SimDuration.Max(Start + Duties(order)[0].Until + Spare, Soonest);
 }

@@ -3,36 +3,36 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>Why blocks or seals stop for good: how operators tell it from other causes, and what they do about it. A
-/// new one is a class and its place in the list.</summary>
+/// <summary>A cause of a finalization or sealing halt, with its symptom and remedy. To add one, derive a class and list
+/// it in <see cref="All"/>.</summary>
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 public abstract partial class Cause(string name)
 {
-    /// <summary>What the names of the steps mean.</summary>
+    /// <summary>The definitions of the recovery steps.</summary>
     public static IReadOnlyList<(string Name, string Text)> Terms => StepText.Terms;
 
-    /// <summary>All of them, what is worst first. Of two that fit a run the first is its cause.</summary>
+    /// <summary>All causes, most severe first. A run is attributed to the first that matches.</summary>
     public static IReadOnlyList<Cause> All { get; } =
         [new FaultyVersion(), new EarlyExecution(), new RefusingVerifiers(), new OutdatedNodes(), DivergedNode.Only];
 
     public string Name => name;
 
-    /// <summary>The cause of a run that stopped; null if it is none of these.</summary>
+    /// <summary>The cause of a halted run; null if none matches.</summary>
     public static Cause? Of(Measurement run) => All.FirstOrDefault(cause => cause.Guilty(run).Count > 0);
 
-    /// <summary>Whether it can happen at all where a network changes in some way.</summary>
+    /// <summary>Whether this cause can occur under the given strategy.</summary>
     public virtual bool Threatens(Playbook playbook) => true;
 
-    /// <summary>The nodes by which a run had this cause; none if it had another.</summary>
+    /// <summary>The node processes responsible for this cause in a run; empty if it does not apply.</summary>
     public abstract IReadOnlyList<ProcessStart> Guilty(Measurement run);
 
-    /// <summary>What operators see.</summary>
+    /// <summary>The symptom that operators see.</summary>
     public abstract string Seen(BriefOrder order);
 
-    /// <summary>What they do, in this order.</summary>
+    /// <summary>The recovery steps, in order.</summary>
     public abstract string Remedy(BriefOrder order);
 
-    /// <summary>What simulated operators call it, which decides their steps.</summary>
+    /// <summary>The simulated operators' diagnosis, which determines their steps.</summary>
     internal virtual IncidentCause Diagnosis => IncidentCause.Unknown;
 }
 
@@ -53,10 +53,11 @@ internal sealed class EarlyExecution() : Cause("early-execution")
         $"Revert these nodes to {order.Plan.Previous} for the blocks before the height.{StepText.Then(Diagnosis)}";
 }
 
-/// <summary>Software comes to wrong results by the very rules that it is for.</summary>
+/// <summary>A release has a bug: it computes incorrect results for blocks that it should support.</summary>
 internal sealed class FaultyVersion() : Cause("faulty-version")
 {
-    /// <summary>Nodes that were wrong and never ran a version that does not belong to a block.</summary>
+    /// <summary>Nodes that computed incorrect results although they always ran the right version for each block.
+    /// </summary>
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
     [
         .. run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal)
@@ -73,13 +74,13 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
         $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)}{StepText.Then(Diagnosis)}";
 }
 
-/// <summary>All verification nodes of a correct chunk have the version of the other side of the height, and refuse it.
-/// </summary>
+/// <summary>All verifiers of a correct chunk run the wrong version for its height, and reject it.</summary>
 internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
 {
     public override bool Threatens(Playbook playbook) => playbook is ByHeight;
 
-    /// <summary>Who refused the lowest block that as many nodes refused as check a chunk.</summary>
+    /// <summary>The verifiers of the lowest block that at least a chunk's number of verifiers rejected; otherwise all
+    /// that erred.</summary>
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run)
     {
         if (run[MissingApproval.Kind.Name] is not > 0) return [];
@@ -99,7 +100,7 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
         + $"{order.Inventory.To} from the height on, and {order.Plan.Previous} before it.{StepText.Then(Diagnosis)}";
 }
 
-/// <summary>Too many nodes have stopped as their version is too old.</summary>
+/// <summary>Too many nodes have stopped because their version is too old.</summary>
 internal sealed class OutdatedNodes() : Cause("outdated-nodes")
 {
     public override bool Threatens(Playbook playbook) => playbook is ByHeight or ByProtocolVersion;
@@ -119,7 +120,7 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
         $"Start them with {order.Inventory.To}, and also any that stop later.{StepText.Then(Diagnosis)}";
 }
 
-/// <summary>An execution node ran the wrong version and has diverged, while the network goes on.</summary>
+/// <summary>An execution node ran the wrong version and diverged, while the network stays live.</summary>
 internal sealed class DivergedNode() : Cause("diverged-node")
 {
     public static readonly DivergedNode Only = new();

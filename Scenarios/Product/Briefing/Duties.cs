@@ -5,10 +5,9 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The runbook's table: a column per step of the plan, and a row per operator.</summary>
 internal static class Duties
 {
-    /// <summary>Rows before the first operator's.</summary>
+    /// <summary>The number of header rows.</summary>
     public const int Heads = 4;
 
-    /// <summary>The table.</summary>
     public static IReadOnlyList<IReadOnlyList<string>> Of(BriefOrder order)
     {
         IReadOnlyList<Chore> chores = order.Playbook.Day(order);
@@ -29,7 +28,7 @@ internal static class Duties
         ];
     }
 
-    /// <summary>The same for a terminal: a line per step, with the nodes' names if they are few.</summary>
+    /// <summary>The table for a terminal: a line per step, with the nodes' names if they are few.</summary>
     public static IEnumerable<string> Lines(BriefOrder order) =>
         from chore in order.Playbook.Day(order)
         let nodes = MembersOf(chore, order)

@@ -6,25 +6,24 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The epoch in which an upgrade is.</summary>
-/// <param name="KeysFrom">When nodes begin to make the keys for the next epoch, UTC.</param>
-/// <param name="KeysUntil">When they have them.</param>
-/// <param name="Ends">When it ends; in fallback, when it is extended next.</param>
+/// <summary>The schedule of the epoch in which an upgrade takes place.</summary>
+/// <param name="KeysFrom">The start of the DKG for the next epoch, UTC.</param>
+/// <param name="KeysUntil">The end of the DKG.</param>
+/// <param name="Ends">The end of the epoch; in epoch fallback mode, its next extension.</param>
 public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime Ends)
 {
-    /// <summary>Whether the network is in fallback: then nobody makes keys, and the epoch is extended again and again.
-    /// </summary>
+    /// <summary>Whether the network is in epoch fallback mode (EFM), in which no DKG runs and the epoch is extended
+    /// repeatedly.</summary>
     public bool IsFallback { get; init; }
 
-    /// <summary>How long the epochs of its network are, out of a saved protocol state; null for those of the simulated
-    /// world.</summary>
+    /// <summary>The epoch lengths from a saved protocol state; null to use the profile's.</summary>
     public EpochLengths? Lengths { get; init; }
 
     /// <summary>What was read from a snapshot, what was assumed, and where it conflicts with other inputs.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>The state in which a run of some length begins, in the words of a scenario; null if nothing of the
-    /// epoch falls into the run, or if it would begin after the staking phase.</summary>
+    /// <summary>The scenario's <c>state</c> section for a run; null if no DKG start or extension falls within the run,
+    /// or if the run would begin after the staking phase.</summary>
     internal YamlMapping? FirstState(DateTime begin, SimDuration length, EpochLengths lengths)
     {
         DateTime over = begin.AddSeconds(length.TotalSeconds);
@@ -35,7 +34,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
             : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(KeysFrom)));
     }
 
-    /// <summary>This epoch and those after it in which keys are made before some time.</summary>
+    /// <summary>This and the following epochs whose DKG starts before the given time.</summary>
     public IEnumerable<EpochAhead> Until(DateTime time, EpochLengths world)
     {
         EpochLengths lengths = Lengths ?? world;
@@ -47,15 +46,16 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
         }
     }
 
-    /// <summary>An ordinary epoch by its end.</summary>
+    /// <summary>The schedule of a regular epoch, derived from its end time.</summary>
     public static EpochAhead Ending(DateTime end, EpochLengths lengths)
     {
         DateTime keys = end.AddSeconds(-lengths.SecondsOf(lengths.Views - lengths.StakingViews));
         return new EpochAhead(keys, keys.AddSeconds(lengths.SecondsOf(lengths.KeyViews)), end);
     }
 
-    /// <summary>The epoch at a time, out of a saved protocol state.</summary>
-    /// <remarks>Controllers keep to planned ends, and epochs like the present one follow it.</remarks>
+    /// <summary>The epoch at a given time, from a saved protocol state.</summary>
+    /// <remarks>Assumes that the block-time controller meets the target end times, and that later epochs have the
+    /// current one's lengths.</remarks>
     public static EpochAhead At(DateTime time, SavedState saved, EpochLengths world)
     {
         EpochLengths lengths = world.With(saved);
@@ -64,7 +64,6 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
 
     /// <summary>The epoch at a time, from a snapshot file.</summary>
     /// <param name="time">The time, UTC.</param>
-    /// <param name="path">The snapshot.</param>
     /// <param name="profile">The built-in profile that supplies what the file lacks.</param>
     /// <param name="nodes">The user's node list, to compare with the snapshot's members.</param>
     /// <exception cref="ScenarioException">The file is damaged, too old or not a snapshot.</exception>
@@ -105,7 +104,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
                 schedule = schedule with { FinalView = final, TargetEnd = committed.TargetEnd };
             }
 
-            // Each extension comes a threshold before the final view.
+            // Each extension is added one safety threshold before the final view.
             ulong view = final + 1 - ulong.Min(final, lengths.SafetyThreshold);
             double fewest = (time - TimeOf(view)).TotalSeconds / schedule.Slowest / lengths.ExtensionViews;
             view += (ulong)Math.Max(0, fewest) * lengths.ExtensionViews;
@@ -133,24 +132,25 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
     }
 }
 
-/// <summary>How long the epochs of a network are, and what each must hold.</summary>
+/// <summary>The lengths of a network's epochs and their phases.</summary>
 /// <param name="Views">Views of an ordinary epoch.</param>
-/// <param name="Seconds">Its planned duration, whole seconds.</param>
-/// <param name="DkgPhaseViews">Views of each of the three phases of the key generation.</param>
+/// <param name="Seconds">The epoch's target duration, in whole seconds.</param>
+/// <param name="DkgPhaseViews">Views of each of the three DKG phases.</param>
 /// <param name="SafetyThreshold">Views before an epoch's end by which the next one must be committed.</param>
-/// <param name="ExtensionViews">Views by which fallback extends an epoch.</param>
+/// <param name="ExtensionViews">Views by which EFM extends an epoch.</param>
 public sealed record EpochLengths(
     ulong Views, ulong Seconds, ulong DkgPhaseViews, ulong SafetyThreshold, ulong ExtensionViews)
 {
     private const ulong Phases = 3;
 
-    /// <summary>Views of an epoch until the keys for the next one are made.</summary>
+    /// <summary>Views of the staking phase, which precedes the DKG.</summary>
     public ulong StakingViews { get; init; }
 
-    /// <summary>The share of consensus nodes without a key from which on the next epoch cannot begin.</summary>
+    /// <summary>The next epoch cannot begin if at least this fraction of consensus nodes lacks a random beacon key.
+    /// </summary>
     public double MayLackKeys { get; init; }
 
-    /// <summary>The same with the values that a snapshot has.</summary>
+    /// <summary>A copy with the values of a snapshot.</summary>
     public EpochLengths With(SavedState saved) => this with
     {
         Views = saved.Planned.Views,
@@ -161,29 +161,28 @@ public sealed record EpochLengths(
         ExtensionViews = saved.ExtensionViews ?? ExtensionViews,
     };
 
-    /// <summary>Views in which keys are made.</summary>
+    /// <summary>Views of the whole DKG.</summary>
     public ulong KeyViews => Phases * DkgPhaseViews;
 
-    /// <summary>More views than these must follow the staking phase: the key generation, and the threshold twice.
-    /// </summary>
+    /// <summary>The DKG plus twice the safety threshold. More views than this must follow the staking phase.</summary>
     public ulong LeastAfterStaking => KeyViews + 2 * SafetyThreshold;
 
-    /// <summary>Half as many again, for nodes that are late with their keys.</summary>
+    /// <summary>150% of that minimum, to allow for nodes that finish the DKG late.</summary>
     public ulong UsualAfterStaking => LeastAfterStaking + LeastAfterStaking / 2;
 
-    /// <summary>The planned time of a view.</summary>
+    /// <summary>The target view time.</summary>
     public SimDuration ViewTime => SimDuration.FromSeconds((long)Seconds).Times(1, (long)Views);
 
-    /// <summary>The planned duration of an extension, cut to whole seconds as nodes do.</summary>
+    /// <summary>The target duration of an extension, truncated to whole seconds as nodes do.</summary>
     public long ExtensionSeconds => (long)(ExtensionViews * Seconds / Views);
 
-    /// <summary>The views that pass in a time as planned.</summary>
+    /// <summary>Converts seconds to views at the target view time.</summary>
     public ulong ViewsIn(long seconds) => (ulong)((Int128)seconds * Views / Seconds);
 
-    /// <summary>How long some views take as planned.</summary>
+    /// <summary>Converts views to seconds at the target view time.</summary>
     public double SecondsOf(ulong views) => (double)views * Seconds / Views;
 
-    /// <summary>What a built-in world says of its network; null where it has no protocol state.</summary>
+    /// <summary>The epoch lengths of a built-in profile; null if it has no protocol state.</summary>
     public static EpochLengths? Of(Profile profile)
     {
         const double Million = 1e6;

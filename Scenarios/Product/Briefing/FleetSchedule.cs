@@ -7,29 +7,27 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>How the nodes of a step change their version.</summary>
 internal enum StepKind : byte
 {
-    /// <summary>Each restarts at a random time of the window.</summary>
+    /// <summary>Each node restarts at a random time in the window.</summary>
     Restart,
 
     /// <summary>Nodes that were upgraded before the height restart with the previous version.</summary>
     Revert,
 
-    /// <summary>Each stops at the version boundary, and is then started with the new version.</summary>
+    /// <summary>Each node stops at the version boundary and is then started with the new version.</summary>
     AtHeight,
 
-    /// <summary>All stop when the window begins, and start from the new root when it ends.</summary>
+    /// <summary>All nodes stop when the window begins, and start from the new root snapshot when it ends.</summary>
     Spork,
 }
 
 /// <summary>One column of the runbook's table, and the rollouts that simulate it.</summary>
-/// <param name="Kind">How the nodes change.</param>
-/// <param name="Nodes">Which nodes; never none.</param>
+/// <param name="Nodes">The nodes; never empty.</param>
 /// <param name="Version">The version that they start.</param>
-/// <param name="From">When the window begins, relative to the playbook's moment.</param>
-/// <param name="Until">When it ends.</param>
+/// <param name="From">The window's start, relative to the playbook's reference time.</param>
+/// <param name="Until">The window's end.</param>
 internal sealed record PlanStep(
     StepKind Kind, IReadOnlyList<NodeSpec> Nodes, SemanticVersion Version, SimDuration From, SimDuration Until)
 {
-    /// <summary>The roles of its nodes.</summary>
     public IReadOnlyList<Role> Roles =>
         [.. NodesFormat.Roles.Select(one => one.Role).Where(role => Nodes.Any(node => node.Role == role))];
 
@@ -39,19 +37,19 @@ internal sealed record PlanStep(
     /// <summary>Whether scripts restart all its nodes at once, at a height.</summary>
     public bool IsScripted { get; init; }
 
-    /// <summary>How long one canary per role runs before the window begins; null without canaries. The canaries
-    /// restart in a window of their own, from the playbook's moment on.</summary>
+    /// <summary>The soak time of one canary per role before the window begins; null without canaries. The canaries
+    /// restart in a separate window that begins at the playbook's reference time.</summary>
     public SimDuration? Soak { get; init; }
 }
 
 /// <summary>Nodes of one operator and role, of which only some may be offline at a time.</summary>
 internal sealed record BatchLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline);
 
-/// <summary>Which node starts which version, and when. The runbook and the simulated scenario both derive from it.
-/// </summary>
+/// <summary>Which node starts which version, and when. Both the runbook and the simulated scenario derive from this
+/// schedule.</summary>
 /// <param name="Inventory">The nodes with their current versions.</param>
 /// <param name="Previous">The version to return to if the change is cancelled.</param>
-/// <param name="Steps">In the order of the table's columns. A node that is in none keeps its version.</param>
+/// <param name="Steps">The steps, in the order of the table's columns. A node in no step keeps its version.</param>
 internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previous, IReadOnlyList<PlanStep> Steps)
 {
     private const long Million = 1_000_000;
@@ -65,7 +63,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
     public SemanticVersion? Boundary { get; init; }
 
-    /// <summary>How much later than the windows end the last batch may be back.</summary>
+    /// <summary>How long after its window ends the last batch may come back online.</summary>
     public SimDuration Overrun => Steps
         .SelectMany(step => step.Limits, (step, limit) =>
             Batch.Times((limit.Nodes.Count + limit.MostOffline - 1) / limit.MostOffline, 1)
@@ -88,8 +86,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     public bool IsLikeTarget(SemanticVersion version) =>
         version.CompareTo(Inventory.To) is var order && (order == 0 || (order > 0 && !IsDowngrade));
 
-    /// <summary>The steps as rollouts. The strategy itself carries out the others.</summary>
-    /// <param name="moment">When the playbook's moment is in the simulation.</param>
+    /// <summary>The restart and revert steps as rollouts. The strategy itself performs the other steps.</summary>
+    /// <param name="moment">The playbook's reference time in the simulation.</param>
     /// <param name="without">Nodes whose operators do nothing.</param>
     public IReadOnlyList<PlannedRollout> Rollouts(SimDuration moment, params NodeSpec[] without) =>
     [
@@ -99,7 +97,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
-        // Both waves have windows of one length, and the wave time keeps the second from starting early.
+        // Both waves have equally long windows, and the wave time keeps the second from starting early.
         if (step.Soak is { } soak)
             return [Rollout(nodes, null) with { From = moment, WaveTime = step.From - soak, Canaries = soak }];
         IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes));
@@ -115,8 +113,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
         : UpgradePlan.Named(nodes.Select(node => node.Name));
 
-    /// <summary>A limit as a share of the role's weight, per million: too little for one more of the lightest nodes,
-    /// but enough for the heaviest.</summary>
+    /// <summary>Converts a node limit to millionths of the role's weight: too little for one more of the lightest
+    /// nodes, but enough for the heaviest node.</summary>
     private long ShareOf(BatchLimit limit)
     {
         NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];

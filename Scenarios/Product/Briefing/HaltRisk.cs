@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Asked">The share of chunks that the user's release changes.</param>
 /// <param name="Simulated">The share at which procedures were compared.</param>
 /// <param name="Compared">The plan's halts in that comparison, on a reduced network.</param>
-/// <param name="Whole">Its halts on the whole node list, at the user's share.</param>
+/// <param name="Whole">The plan's halts on the whole node list, at the user's share.</param>
 internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, Frequency Whole)
 {
     /// <summary>The mean seconds of an outage in the comparison; null without any.</summary>
@@ -31,17 +31,18 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
         }
     }
 
-    /// <summary>The probability of a halt at another share of chunks, if each chunk is affected independently and all
-    /// runs expose equally many. If they do not, it is too low at smaller shares and too high at larger ones.</summary>
+    /// <summary>Scales a halt probability to another share of chunks, assuming that chunks are affected independently
+    /// and all runs expose equally many. Otherwise the result is too low at smaller shares and too high at larger ones.
+    /// </summary>
     /// <param name="probability">The probability at the simulated share.</param>
-    /// <param name="simulated">That share, below 100%.</param>
-    /// <param name="asked">The other share.</param>
+    /// <param name="simulated">The simulated share, below 100%.</param>
+    /// <param name="asked">The share to scale to.</param>
     public static double Scaled(double probability, long simulated, long asked) => asked == 0 ? 0
         : 1 - Math.Pow(1 - probability, Math.Log(1 - asked / (double)StudyFormat.Everything)
             / Math.Log(1 - simulated / (double)StudyFormat.Everything));
 
-    /// <remarks>The whole list decides if it halts significantly more often, as the reduced network then lacks a cause.
-    /// It also decides at a larger share, as scaling up turns any risk into certainty.</remarks>
+    /// <remarks>Uses the runs on the whole node list if they halt significantly more often, since the reduced network
+    /// then misses a cause. Also uses them at a larger share, since scaling up turns any risk into certainty.</remarks>
     private string Risk()
     {
         // If all runs halted, the upper limit is 100% at any share, and nothing could exceed it.

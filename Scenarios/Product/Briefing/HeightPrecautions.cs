@@ -10,7 +10,7 @@ internal static class HeightPrecautions
     private const string FinalizedHeight = "consensus_compliance_finalized_height";
     private const string SealedHeight = "consensus_compliance_sealed_height";
 
-    /// <summary>All of them, in the order of time.</summary>
+    /// <summary>The precautions, in chronological order.</summary>
     public static IReadOnlyList<(string Name, string Text)> Of(BriefOrder order, FleetSchedule plan)
     {
         (SemanticVersion old, SemanticVersion target) = (plan.Previous, order.Inventory.To);

@@ -6,10 +6,10 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The nodes that are to be upgraded, with what each runs today.</summary>
-/// <param name="File">The list as its user wrote its name.</param>
-/// <param name="Nodes">The nodes, by name.</param>
-/// <param name="Versions">What each runs, but at most <paramref name="To"/>; see <see cref="Newer"/>.</param>
-/// <param name="To">What they are to run.</param>
+/// <param name="File">The node list's path, as the user typed it.</param>
+/// <param name="Nodes">The nodes, sorted by name.</param>
+/// <param name="Versions">Each node's version, capped at <paramref name="To"/>; see <see cref="Newer"/>.</param>
+/// <param name="To">The target version.</param>
 public sealed record Inventory(
     string File, IReadOnlyList<NodeSpec> Nodes, IReadOnlyList<SemanticVersion> Versions, SemanticVersion To)
 {
@@ -23,8 +23,7 @@ public sealed record Inventory(
     /// <summary>Whether no node is older than the target.</summary>
     public bool IsDone => Versions.All(version => version.CompareTo(To) == 0);
 
-    /// <summary>Whether the target is a step back: it is older than what most nodes run, or no node is older than it.
-    /// </summary>
+    /// <summary>Whether the target is a downgrade: most nodes are newer, or some are newer and none is older.</summary>
     internal bool IsDowngrade => Newer.Count > 0 && (IsDone || 2 * Newer.Count > Nodes.Count);
 
     /// <summary>The most common version among the nodes that are older than the target; without any, among those that
@@ -39,7 +38,7 @@ public sealed record Inventory(
     /// <summary>The nodes that are older than the target.</summary>
     internal IEnumerable<NodeSpec> Older => Nodes.Where((_, i) => Versions[i].CompareTo(To) < 0);
 
-    /// <summary>The nodes that missed the last change.</summary>
+    /// <summary>The nodes that missed the previous upgrade.</summary>
     public IEnumerable<NodeSpec> LeftBehind
     {
         get
@@ -56,23 +55,21 @@ public sealed record Inventory(
     /// <summary>A node's build suffix; empty for the default build.</summary>
     internal string FlavourOf(NodeSpec node) => Flavours.GetValueOrDefault(node.Name, "");
 
-    /// <summary>The most common of some versions, the newest of several; null of none.</summary>
+    /// <summary>The most common version, the newest on a tie; null if there are none.</summary>
     internal static SemanticVersion? MostCommon(IEnumerable<SemanticVersion> versions) => versions
         .GroupBy(version => version.ToString(), StringComparer.Ordinal).OrderByDescending(same => same.Count())
         .ThenByDescending(same => same.First()).FirstOrDefault()?.First();
 
-    /// <summary>All nodes of a role.</summary>
     public IEnumerable<NodeSpec> Of(Role role) => Nodes.Where(node => node.Role == role);
 
-    /// <summary>The nodes that run some version.</summary>
+    /// <summary>The nodes that run the given version.</summary>
     public IEnumerable<NodeSpec> On(SemanticVersion version) =>
         Nodes.Where((_, i) => Versions[i].CompareTo(version) == 0);
 
-    /// <summary>Reads a list.</summary>
-    /// <param name="path">The list.</param>
-    /// <param name="to">What its nodes are to run.</param>
-    /// <param name="regions">Where nodes may be; the built-in regions if there are no others.</param>
-    /// <exception cref="ScenarioException">It has a mistake.</exception>
+    /// <summary>Reads a CSV node list.</summary>
+    /// <param name="to">The target version or image.</param>
+    /// <param name="regions">The allowed regions; null for the built-in ones.</param>
+    /// <exception cref="ScenarioException">The list or the target is invalid.</exception>
     public static Inventory Read(string path, string to, RttMatrix? regions = null)
     {
         var wanted = NodeImage.Parse(to);
@@ -138,7 +135,7 @@ public sealed record Inventory(
             if (known is not null && known.Version!.CompareTo(image.Version) != 0)
                 throw cell.At.Error($"this image digest is tagged {image.Version} here and {known.Version} elsewhere; "
                     + "the digest decides what runs, so correct one of the tags");
-            // Read as 49.0.0, it would turn an upgrade into a downgrade.
+            // A spreadsheet's date or time, read as a version such as 49.0.0, would turn an upgrade into a downgrade.
             if (Regex.IsMatch(cell.Text.Trim(), @"\A0?[1-9][0-9]*\.(0[0-9]\.[0-9]+|[0-9]+\.0[0-9])\z"))
                 throw cell.At.Error($"'{cell.Text}' looks like a date or time made by a spreadsheet; format the column "
                     + "as text, or write versions with a 'v', as in v0.49.0");

@@ -6,28 +6,27 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>How many nodes of each role may still be without the new version when it is needed, and what one more
-/// does.</summary>
-/// <param name="order">The upgrade.</param>
-/// <param name="clusters">Into how many clusters collection nodes are drawn.</param>
+/// <summary>How many nodes of each role may still be outdated when the new version is needed, and the effect of one
+/// more.</summary>
+/// <param name="clusters">The number of collection clusters.</param>
 public sealed class LateNodes(BriefOrder order, int clusters)
 {
-    /// <summary>Asked where nodes change over days.</summary>
+    /// <summary>The section's heading if nodes upgrade over days.</summary>
     public const string MaySet = "May governance set the view today?";
 
-    /// <summary>Blocks, seals and clusters are to go on for so long with nodes that are late.</summary>
+    /// <summary>How long the network must stay live with outdated nodes, in seconds.</summary>
     private const double Day = 86_400;
 
-    /// <summary>What may go wrong by an unlucky draw of clusters.</summary>
+    /// <summary>The tolerated probability that the random cluster assignment stalls a cluster.</summary>
     private const double Unlucky = 0.01;
 
-    /// <summary>A seal needs receipts by so many execution nodes.</summary>
+    /// <summary>The number of execution receipts that a seal needs.</summary>
     private const int Receipts = 2;
 
     private readonly Inventory inventory = order.Inventory;
     private readonly Spares spares = new(order.Inventory, clusters);
 
-    /// <summary>The table, and whether the view may be set now where a list says who has changed.</summary>
+    /// <summary>The table of limits and, if the strategy has a deadline, the verdict.</summary>
     public SheetPart Part => new(order.Playbook.HasDeadline
         ? MaySet
         : "How many nodes may miss the upgrade?", order.Playbook.HasDeadline ? Verdict : "")
@@ -51,7 +50,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         ],
     };
 
-    /// <summary>Whether the view may be set with the nodes as they are.</summary>
+    /// <summary>Whether governance may set the activation view, given the nodes' current versions.</summary>
     public string Verdict
     {
         get
@@ -68,11 +67,11 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     private Role[] Roles => [.. order.Playbook.Needed.Where(role => Of(role).Any())];
 
-    /// <summary>Nodes without weight do nothing for the others.</summary>
+    /// <summary>The nodes of a role that count: zero-weight nodes are ignored, except access nodes.</summary>
     private IEnumerable<NodeSpec> Of(Role role) =>
         inventory.Of(role).Where(node => role == Role.Access || node.Weight > 0);
 
-    /// <summary>Whether it is weight that counts, and not how many nodes there are.</summary>
+    /// <summary>Whether the limit is a weight rather than a node count.</summary>
     private bool IsWeighed(Role role) => (role == Role.Consensus || (role == Role.Collection && clusters == 1))
         && spares.AreWeighed(role);
 
@@ -80,7 +79,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         ? FormattableString.Invariant($" with a weight of {Spares.WeightOf(nodes)}")
         : "");
 
-    /// <summary>The most nodes with which the others go on for a day.</summary>
+    /// <summary>The most outdated nodes with which the network stays live for a day.</summary>
     public int MayBeLate(Role role)
     {
         int all = Of(role).Count();
@@ -117,14 +116,14 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         };
     }
 
-    /// <summary>The chance that some cluster has too many late nodes to go on, or a little more.</summary>
+    /// <summary>A union bound on the probability that some cluster loses its quorum to outdated nodes.</summary>
     private double Stuck(int late, int all)
     {
         int cluster = all / clusters, most = spares.Of(Role.Collection)!.Value;
         return late <= most ? 0 : clusters * (1 - Hypergeometric.CDF(all, late, cluster, most));
     }
 
-    /// <summary>How long it takes on average until a chunk has late verifiers only.</summary>
+    /// <summary>The mean time until a chunk is rejected by all its verifiers because they are outdated.</summary>
     private double SecondsToHalt(int late, int all) =>
         1 / (Preparations.PerSecond(order, clusters) * Preparations.AllAmong(late, all)
             * (order.Playbook is ByHeight ? order.ChunkShare : order.Playbook.ChunksRefused));
@@ -132,15 +131,16 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     private NodeSpec[] Late(Role role) =>
         [.. Of(role).Except(inventory.On(inventory.To))];
 
-    /// <summary>How many more have to change.</summary>
+    /// <summary>How many more nodes must upgrade.</summary>
     private int Missing(Role role) => Late(role).Length - (!IsWeighed(role) ? MayBeLate(role)
         : role == Role.Consensus ? WithoutShare : Of(role).Count());
 
-    /// <summary>The weight of those that have to change; none if it is nodes that count.</summary>
+    /// <summary>How much more weight must upgrade; 0 if the limit is a node count.</summary>
     private long TooHeavy(Role role) =>
         IsWeighed(role) ? (long)Spares.WeightOf(Late(role)) - (long)spares.Weight(role) : 0;
 
-    /// <summary>Each consensus node has one share of the random beacon, whatever it weighs.</summary>
+    /// <summary>How many consensus nodes the random beacon can spare. Each holds one key share, regardless of weight.
+    /// </summary>
     private int WithoutShare => Of(Role.Consensus).Count() - Quorum.BeaconShares(Of(Role.Consensus).Count());
 
     private string Wanted(Role role) => TooHeavy(role) > 0

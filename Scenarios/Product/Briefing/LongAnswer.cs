@@ -3,23 +3,23 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>Whether the network halts in a window that is too long to simulate: by closed forms, as simulations pack it
-/// into minutes.</summary>
-/// <param name="order">The upgrade.</param>
-/// <param name="planned">What the planned upgrade came to in minutes.</param>
-/// <param name="checks">The closed forms.</param>
+/// <summary>Answers whether the network halts in a window too long to simulate. It uses closed-form estimates, because
+/// simulations compress the window into minutes.</summary>
+/// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
+/// <param name="checks">The closed-form estimates.</param>
 public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations checks)
 {
     private const double Rare = 0.01;
 
     private readonly string window = Words.Time(order.Window), minutes = Words.Time(order.Rehearsed.Window);
 
-    /// <summary>The answer, its gist first.</summary>
+    /// <summary>The answer, conclusion first.</summary>
     public string Text => string.Join(' ', ((string[])
         [checks.Fatal ?? "", .. order.Playbook is BySpork ? (string[])[Stop()] : [Stuck(), Calculated()]])
         .Where(sentence => sentence.Length > 0));
 
-    /// <summary>Preparing the root takes as long as planned. What comes after it does not depend on that.</summary>
+    /// <summary>A spork's downtime: the real window for preparing the root snapshot, plus the simulated restart time,
+    /// which is independent of the window.</summary>
     private string Stop()
     {
         double[] after = [.. planned.Pauses.Select(pause => pause - order.Rehearsed.Window.TotalSeconds)];
@@ -45,6 +45,6 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
             + $"probability in {window} is {Preparations.Percent(checks.Unfinal)}.";
 
-    /// <summary>Nothing else may speak against it.</summary>
+    /// <summary>Says "unlikely" only if no DKG failure is expected and no run halted.</summary>
     private string No => checks.Fatal is null && planned.Stuck == 0 ? "Unlikely, if all goes as planned. " : "";
 }

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Digest">The image digest, in lower case; null without one.</param>
 internal sealed record NodeImage(SemanticVersion? Version, string Flavour, string? Digest)
 {
-    /// <summary>Splits a text into its parts; never throws.</summary>
+    /// <summary>Parses a version or image reference; never throws.</summary>
     public static NodeImage Parse(string text)
     {
         text = Keyboard.Typed(text);

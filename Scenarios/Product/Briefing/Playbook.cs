@@ -4,41 +4,38 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>When the operators of a role restart their nodes, from the moment that everybody's times count from.
-/// </summary>
+/// <summary>The window in which a role's nodes restart, relative to the playbook's reference time.</summary>
 public sealed record Duty(Role Role, SimDuration From, SimDuration Until);
 
-/// <summary>What the operators of some nodes do on the day.</summary>
+/// <summary>An operator task on upgrade day.</summary>
 /// <param name="Nodes">Which nodes, as a heading.</param>
-/// <param name="Roles">The roles of these nodes.</param>
-/// <param name="What">What they do.</param>
+/// <param name="What">The action.</param>
 /// <param name="When">At what time or height.</param>
-/// <param name="Worked">What they see when it worked.</param>
+/// <param name="Worked">The success check.</param>
 public sealed record Chore(string Nodes, IReadOnlyList<Role> Roles, string What, string When, string Worked)
 {
-    /// <summary>The step of the plan that it describes.</summary>
+    /// <summary>The plan step that this task describes.</summary>
     internal PlanStep? Step { get; init; }
 
-    /// <summary>A step in words.</summary>
     internal static Chore Of(PlanStep step, string nodes, string what, string when, string worked) =>
         new(nodes, step.Roles, what, when, worked) { Step = step };
 }
 
-/// <summary>How a network changes its software, as a brief plans it. A new one is a class and its place in the list.
+/// <summary>An upgrade strategy as a brief plans it. To add one, derive a class and list it in <see cref="All"/>.
 /// </summary>
 /// <param name="name">The strategy's name in scenarios.</param>
-/// <param name="moment">The moment that everybody's times count from.</param>
+/// <param name="moment">The name of the reference time, such as <c>the height</c>, from which all times are measured.
+/// </param>
 public abstract partial class Playbook(string name, string moment)
 {
-    /// <summary>Leaves time to announce the change before anybody acts.</summary>
+    /// <summary>Leaves time to announce the change before operators act.</summary>
     protected static readonly SimDuration Start = SimDuration.FromSeconds(60);
 
     protected static readonly IReadOnlyList<Role> AllRoles = [.. NodesFormat.Roles.Select(role => role.Role)];
 
-    /// <summary>What is watched after the last change.</summary>
+    /// <summary>The observation time after the last change.</summary>
     protected static readonly SimDuration Rest = SimDuration.FromSeconds(300);
 
-    /// <summary>All of them.</summary>
     public static IReadOnlyList<Playbook> All { get; } =
         [new ByHeight(), new ByProtocolVersion(), new NodeByNode(), new BySpork()];
 
@@ -46,46 +43,47 @@ public abstract partial class Playbook(string name, string moment)
 
     public string Moment => moment;
 
-    /// <summary>What a reader has to know that no node list and no option says.</summary>
+    /// <summary>The assumptions that come from neither the node list nor the options.</summary>
     public abstract IReadOnlyList<string> Assumed { get; }
 
-    /// <summary>How somebody with several execution nodes keeps two from running the wrong version.</summary>
+    /// <summary>Advice that keeps an operator from running two execution nodes on the wrong version.</summary>
     public abstract string WithManyExecutionNodes { get; }
 
-    /// <summary>How it goes, for somebody who has never seen one.</summary>
+    /// <summary>An introduction to the procedure for first-time operators.</summary>
     public abstract string Told(BriefOrder order);
 
-    /// <summary>Roles whose nodes stop, or refuse others' work, if they are late with the new version.</summary>
+    /// <summary>Roles whose outdated nodes stop, or reject other nodes' work.</summary>
     public virtual IReadOnlyList<Role> Needed => AllRoles;
 
-    /// <summary>The share of chunks that a late verification node does not approve.</summary>
+    /// <summary>The share of chunks that an outdated verification node does not approve.</summary>
     public virtual double ChunksRefused => 1;
 
-    /// <summary>Whether nodes change over days, until governance sets the moment from which on all must have.</summary>
+    /// <summary>Whether nodes upgrade over days, until governance sets a deadline.</summary>
     public virtual bool HasDeadline => false;
 
-    /// <summary>When the moment is that times count from, in a simulation.</summary>
+    /// <summary>The reference time in a simulation.</summary>
     public virtual SimDuration MomentIn(BriefOrder order) => Start;
 
-    /// <summary>How long after that moment a page is still of use: as long as nodes are left to change.</summary>
+    /// <summary>How long after the reference time nodes remain to be upgraded, so that the runbook still applies.
+    /// </summary>
     public virtual SimDuration OpenFor(BriefOrder order) => SimDuration.Zero;
 
-    /// <summary>Which roles change their nodes, and when.</summary>
+    /// <summary>The restart window of each role that is upgraded.</summary>
     public abstract IReadOnlyList<Duty> Duties(BriefOrder order);
 
-    /// <summary>Who does what on the day.</summary>
+    /// <summary>The operator tasks on upgrade day.</summary>
     public abstract IReadOnlyList<Chore> Day(BriefOrder order);
 
-    /// <summary>Until when it can be called off, over what, and what that means for who has changed already.</summary>
+    /// <summary>The deadline and grounds for cancelling, and the consequences for upgraded nodes.</summary>
     public abstract string CallOff(BriefOrder order);
 
-    /// <summary>What everybody installs if the new version has a fault.</summary>
+    /// <summary>What operators install if the new version has a bug.</summary>
     public abstract string InsteadOfFaulty(BriefOrder order);
 
-    /// <summary>Whether the old version does for all blocks, so that nodes can simply go back to it.</summary>
+    /// <summary>Whether the old version can execute all blocks, so that nodes can simply revert to it.</summary>
     public virtual bool IsOldSound => false;
 
-    /// <summary>The upgrade as planned, and then with one thing otherwise at a time.</summary>
+    /// <summary>The upgrade as planned, followed by variants that each change one thing.</summary>
     public abstract IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order);
 
     /// <summary>How operators stage, restore and join without running the wrong version.</summary>
@@ -130,11 +128,11 @@ public abstract partial class Playbook(string name, string moment)
     private protected static string Heading(PlanStep step, Inventory inventory) =>
         step.Nodes.Count == inventory.Nodes.Count ? "All nodes" : "Remaining nodes";
 
-    /// <summary>The view or height that the chain has come to at a time, by its targets.</summary>
+    /// <summary>The view or height that the chain reaches by a given time at the target view time.</summary>
     protected static long ViewAt(BriefOrder order, SimDuration at) =>
         (long)order.Lengths.ViewsIn((long)at.TotalSeconds);
 
-    /// <summary>The change to the order's version, with new rules from a time on.</summary>
+    /// <summary>The change to the target version, with new rules from the given time on.</summary>
     private protected static PlannedChange ChangeOf(BriefOrder order, SimDuration at, double chunksAffected) =>
         new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected);
 
@@ -147,10 +145,10 @@ public abstract partial class Playbook(string name, string moment)
     private protected static YamlMapping Slow(string time, string median, double sigma) =>
         Mapping((time, Mapping(("lognormal", Mapping(("median", median), ("sigma", sigma))))));
 
-    /// <summary>Words that begin a cell.</summary>
+    /// <summary>Capitalizes the first letter.</summary>
     protected static string Sentence(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
-    /// <summary>All roles at the same time.</summary>
+    /// <summary>The same restart window for all roles.</summary>
     protected static IReadOnlyList<Duty> Everybody(SimDuration from, SimDuration until) =>
         [.. NodesFormat.Roles.Select(role => new Duty(role.Role, from, until))];
 }

@@ -4,18 +4,17 @@ using MathNet.Numerics;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>What to look at before the day, out of the node list and closed forms.</summary>
-/// <param name="order">The upgrade.</param>
-/// <param name="clusters">Into how many clusters collection nodes are drawn.</param>
+/// <summary>The runbook's pre-upgrade checks, computed from the node list and closed-form estimates.</summary>
+/// <param name="clusters">The number of collection clusters.</param>
 public sealed class Preparations(BriefOrder order, int clusters)
 {
-    /// <summary>So many verification nodes check each chunk (flow-go, model/flow/constants.go).</summary>
+    /// <summary>The number of verification nodes assigned to each chunk (flow-go, model/flow/constants.go).</summary>
     public const int PerChunk = 3;
 
-    /// <summary>How sure one wants to be to see a fault.</summary>
+    /// <summary>The required probability of detecting a bug on the canaries.</summary>
     private const double Certainty = 0.95;
 
-    /// <summary>The mean time that a node is off for a restart: a median of 2 min, as operators are assumed.</summary>
+    /// <summary>The mean downtime of a restart, given the assumed median of 2 min.</summary>
     private const double RestartSeconds = 136;
 
     private readonly Inventory inventory = order.Inventory;
@@ -23,28 +22,27 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private readonly Spares spares = new(order.Inventory, clusters);
     private readonly double chunksPerSecond = PerSecond(order, clusters);
 
-    /// <summary>What applies, the most urgent first.</summary>
+    /// <summary>The applicable checks, most urgent first.</summary>
     public IReadOnlyList<(string Name, string Text)> All =>
     [
         .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. NoneToSpare(), .. StoppedByOne(), .. Hurry(),
         .. Absent(), .. Keys(), .. Soak(),
     ];
 
-    /// <summary>What stops the network whatever else goes well; null for nothing.</summary>
+    /// <summary>A warning if the restarts are expected to make the DKG fail; otherwise null.</summary>
     public string? Fatal => Keyless >= order.Lengths.MayLackKeys * Consensus
         ? FormattableString.Invariant($"The DKG fails: about {Keyless:0} of {Consensus} ")
             + "consensus nodes restart during it. The network stays live in epoch fallback mode (EFM) until governance "
             + "recovers it. Reschedule the upgrade."
         : null;
 
-    /// <summary>Chunks that the network executes in a second: in each block one for each cluster, and the system's.
-    /// </summary>
+    /// <summary>Chunks executed per second: each block has one per cluster, plus the system chunk.</summary>
     public static double PerSecond(BriefOrder order, int clusters) =>
         (clusters + 1) / order.Lengths.ViewTime.TotalSeconds;
 
     private int Consensus => inventory.Of(Role.Consensus).Count();
 
-    /// <summary>How many consensus nodes restart while keys for the next epoch are made, on average.</summary>
+    /// <summary>The expected number of consensus nodes that restart during the DKG.</summary>
     private double Keyless
     {
         get
@@ -56,7 +54,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
         }
     }
 
-    /// <summary>When consensus nodes restart while the others go on; null if they do not.</summary>
+    /// <summary>The step in which consensus nodes restart while the network runs; null if there is none.</summary>
     private PlanStep? ConsensusRestarts =>
         plan.Steps.FirstOrDefault(step => step.Kind == StepKind.Restart && step.Roles.Contains(Role.Consensus));
 
@@ -71,7 +69,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
                 + $"which halts the network. {order.Playbook.WithManyExecutionNodes}");
     }
 
-    /// <summary>Few nodes need every one for a quorum.</summary>
+    /// <summary>Warns if a single restart breaks a quorum.</summary>
     private IEnumerable<(string, string)> NoneToSpare()
     {
         NodeSpec[] needed =
@@ -83,7 +81,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
             yield return ("Small clusters", "Each restart of a collection node stalls its cluster.");
     }
 
-    /// <summary>Operators who hold something up if they restart all of their nodes at once.</summary>
+    /// <summary>Warns of operators who could cause a stall by restarting all their nodes at once.</summary>
     private IEnumerable<(string, string)> StoppedByOne()
     {
         (Role Role, string Else)[] limits =
@@ -123,8 +121,8 @@ public sealed class Preparations(BriefOrder order, int clusters)
         }
     }
 
-    /// <summary>The chance, or a little more, that so many consensus nodes restart at the same time that new blocks
-    /// stop. Each restarts at a random time.</summary>
+    /// <summary>An upper bound on the probability that simultaneous restarts of consensus nodes stall finalization.
+    /// Each node restarts at a random time.</summary>
     public double Unfinal
     {
         get
@@ -141,8 +139,9 @@ public sealed class Preparations(BriefOrder order, int clusters)
         }
     }
 
-    /// <summary>A chunk waits if all of its verifiers are off at the same time.</summary>
-    /// <remarks>In an HCU, a longer window would make halts more likely.</remarks>
+    /// <summary>Warns if the window is so short that all verifiers of a chunk are likely to be offline at once.
+    /// </summary>
+    /// <remarks>Skipped for an HCU, where a longer window would make halts more likely.</remarks>
     private IEnumerable<(string, string)> Hurry()
     {
         int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
@@ -156,7 +155,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
             + "stalls until one is back. Doubling the window cuts that to 25 %.");
     }
 
-    /// <summary>A chance in words.</summary>
     public static string Percent(double chance) => chance switch
     {
         < 0.01 => "below 1 %",
@@ -184,7 +182,8 @@ public sealed class Preparations(BriefOrder order, int clusters)
             + ", and sealing needs 2 execution nodes.");
     }
 
-    /// <summary>A consensus node that restarts while keys are made has none in the next epoch.</summary>
+    /// <summary>Warns about the DKG: a consensus node that restarts during it has no random beacon key in the next
+    /// epoch.</summary>
     private IEnumerable<(string, string)> Keys()
     {
         const string name = "Distributed key generation (DKG)";
@@ -241,7 +240,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
             + $"with 95 % probability takes {string.Join(", ", times)}.");
     }
 
-    /// <summary>The chance that all verifiers of a chunk are among some.</summary>
+    /// <summary>The probability that all verifiers of a chunk belong to a subset of the given size.</summary>
     public static double AllAmong(int some, int of) =>
         Enumerable.Range(0, PerChunk).Aggregate(1.0, (chance, i) => chance * Math.Max(0, some - i) / (of - i));
 
@@ -251,13 +250,12 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private string[] Operators(Role role) => [.. ByOperator(role).Select(own => own.Key)];
 }
 
-/// <summary>How many nodes may be off at a time, so that the others do their work.</summary>
-/// <param name="inventory">The nodes.</param>
-/// <param name="clusters">Into how many clusters collection nodes are drawn.</param>
+/// <summary>How many nodes may be offline at a time without stalling their role.</summary>
+/// <param name="clusters">The number of collection clusters.</param>
 internal sealed class Spares(Inventory inventory, int clusters)
 {
-    /// <summary>Those of a role, whichever they are; of collection nodes, of one cluster. Null for roles whose nodes
-    /// need no others.</summary>
+    /// <summary>How many arbitrary nodes of a role may be offline, per cluster for collection nodes. Null for execution
+    /// and access nodes.</summary>
     public int? Of(Role role) => role switch
     {
         Role.Consensus => WithoutQuorum(role, 1),
@@ -267,19 +265,19 @@ internal sealed class Spares(Inventory inventory, int clusters)
         _ => throw new InvalidOperationException($"{role} has no spares"),
     };
 
-    /// <summary>The weight that the others can do without, if all nodes of a role vote together.</summary>
+    /// <summary>The weight that may be offline without losing the quorum, if the whole role is one committee.</summary>
     public ulong Weight(Role role) => Without(WeightOf(inventory.Of(role)));
 
-    /// <summary>Whether nodes of a role count differently.</summary>
+    /// <summary>Whether a role's nodes have unequal weights.</summary>
     public bool AreWeighed(Role role) => inventory.Of(role).Select(node => node.Weight).Distinct().Count() > 1;
 
-    /// <summary>What some nodes weigh together.</summary>
     public static ulong WeightOf(IEnumerable<NodeSpec> nodes) =>
         nodes.Aggregate(0UL, (sum, node) => sum + (ulong)node.Weight);
 
     private static ulong Without(ulong total) => total == 0 ? 0 : total - Quorum.ToCertify(total);
 
-    /// <summary>The heaviest may be off, and the lightest be drawn into a cluster with them.</summary>
+    /// <summary>Assumes the worst case: the heaviest nodes are offline, and the lightest fill their committee.
+    /// </summary>
     private int WithoutQuorum(Role role, int groups)
     {
         NodeSpec[] nodes = [.. inventory.Of(role).OrderByDescending(node => node.Weight)];

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>What the studies of a brief say about procedures. Shares of chunks are in millionths.</summary>
+/// <summary>The results of a brief's comparison of HCU procedures. Shares of chunks are in millionths.</summary>
 /// <param name="Asked">The share of chunks that the user's release changes.</param>
 /// <param name="Simulated">The share at which the procedures are ranked.</param>
 /// <param name="Timings">The compared timings, the baseline first.</param>
@@ -18,7 +18,7 @@ internal sealed record ProcedureComparison(
     /// <summary>The result of <see cref="ProcedureStudy.Precautions"/>; null until the best timing is known.</summary>
     public ScenarioResult? Precautions { get; init; }
 
-    /// <summary>The first in the study's ranking.</summary>
+    /// <summary>The timing that the study ranks first.</summary>
     public VerifierTiming Best =>
         Timings.First(one => Timed.Decision is not { } decision || Same(one.Name, decision.Ranking[0].Set));
 
@@ -53,7 +53,8 @@ internal sealed record ProcedureComparison(
     public HaltRisk Risk(Outcome planned) =>
         new(Asked, Simulated, BestArm.RunsHalted, planned.Halts) { Outage = BestArm.MeanOutage };
 
-    /// <summary>The plan's own halts, if verification nodes caused all of them; else null.</summary>
+    /// <summary>A sentence on the best procedure's halts, if verification nodes caused all of them; otherwise null.
+    /// </summary>
     public string? Refusals => BestArm.RunsHalted.Events == 0 || BestArm.Of(Role.Execution)!.Nodes.Events > 0 ? null
         : $"The likeliest halt with this plan: in {HaltRisk.Runs(BestArm.RunsHalted)} that compare procedures, at "
             + $"{Percent(Simulated)} of chunks.";

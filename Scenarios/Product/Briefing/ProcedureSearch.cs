@@ -5,20 +5,19 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>Finds the procedure for an HCU that loses the least time.</summary>
-/// <param name="order">The upgrade.</param>
-/// <param name="output">Gets progress.</param>
-/// <param name="evaluate">Simulates some scenarios, and gives their results in order; null if that failed.</param>
+/// <param name="output">Receives progress.</param>
+/// <param name="evaluate">Simulates scenarios and returns their results in order; null on failure.</param>
 internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioResult>?> evaluate)
 {
-    /// <summary>Shares of changed chunks, in millionths. Below the lowest, a difference in halts needs hundreds of
-    /// seeds. Above the highest first one, all procedures may halt in every run.</summary>
+    /// <summary>Shares of changed chunks, in millionths. Below <c>Lowest</c>, detecting a difference in halts needs
+    /// hundreds of seeds. Above <c>HighestFirst</c>, all procedures may halt in every run.</summary>
     private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
 
     /// <summary>Procedures differ most if the worst one halts in many runs, but not in all.</summary>
     private const int EnoughHalts = ProcedureStudy.PilotSeeds / 2;
 
-    /// <summary>The comparison; null if its runs could not be made.</summary>
+    /// <summary>The comparison; null if a simulation failed.</summary>
     public ProcedureComparison? Run()
     {
         IReadOnlyList<VerifierTiming> timings = VerifierTiming.Candidates(order);

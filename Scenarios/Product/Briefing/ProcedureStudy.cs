@@ -6,11 +6,9 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The upgrade studies in which a brief compares procedures for an HCU, as entries of a scenario file.
-/// </summary>
-/// <remarks>They keep the execution nodes, verification nodes and chunk rate of the user's network. The other roles
-/// hardly affect the results, and are reduced.</remarks>
-/// <param name="order">The upgrade.</param>
+/// <summary>Builds the scenarios in which a brief compares procedures for an HCU.</summary>
+/// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
+/// affect the results and are reduced.</remarks>
 /// <param name="share">The share of chunks that the simulated release changes, in millionths.</param>
 internal sealed class ProcedureStudy(BriefOrder order, long share)
 {
@@ -38,12 +36,12 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
     public YamlMapping Pilot(VerifierTiming baseline) => Scenario("pilot", "How often does the baseline halt?",
         PilotFrom, PilotSeeds, Mapping(), [Set(baseline.Name, baseline.Written)]);
 
-    /// <summary>When verification nodes restart.</summary>
+    /// <summary>The study that compares restart timings for verification nodes.</summary>
     public YamlMapping Timings(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
         "Which timing of the verification nodes' restarts loses the least time?", 1,
         Math.Max(FewestSeeds, 3 * order.Seeds), Mapping(), timings.Select(one => Set(one.Name, one.Written)));
 
-    /// <summary>What staging, restores and joins do to the best timing.</summary>
+    /// <summary>The stress test of the best timing under staging, restores and joins.</summary>
     public YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?", 1,
         Math.Clamp(FewestStressSeeds, order.FewerSeeds, order.Seeds),

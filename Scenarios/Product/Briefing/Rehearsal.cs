@@ -11,16 +11,17 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>A simulated upgrade in the words of a scenario: as it is planned, or with something otherwise.</summary>
+/// <summary>A scenario that simulates the upgrade, either as planned or in a variant.</summary>
 /// <param name="Name">The scenario's name.</param>
-/// <param name="If">What is otherwise, as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan.
+/// <param name="If">The variant as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan itself.
 /// </param>
 public sealed partial record Rehearsal(string Name, string If)
 {
-    /// <summary>What the head of a brief's scenario file tells its reader.</summary>
+    /// <summary>The advice in the header of a brief's scenario file.</summary>
     internal const string Advice = "To change a scenario, copy the file and use 'flowsim run'.";
 
-    /// <summary>What operators choose here, as a condition that the headline names; empty for nothing.</summary>
+    /// <summary>The operators' choice in this variant, as a condition for the headline; empty if there is none.
+    /// </summary>
     public string Choice { get; init; } = "";
 
     internal UpgradePlan Upgrade { get; init; } = new("");
@@ -28,7 +29,7 @@ public sealed partial record Rehearsal(string Name, string If)
     /// <summary>The <c>processing</c> section; null for the profile's.</summary>
     internal YamlNode? Costs { get; init; }
 
-    /// <summary>The only seed; null for as many as the order says.</summary>
+    /// <summary>The only seed; null to use the order's number of seeds.</summary>
     public ulong? Seed { get; init; }
 
     public required SimDuration Length { get; init; }
@@ -36,7 +37,7 @@ public sealed partial record Rehearsal(string Name, string If)
     internal static Rehearsal AsPlanned(UpgradePlan upgrade, SimDuration length) =>
         new("as-planned", "") { Upgrade = upgrade, Length = length };
 
-    /// <summary>The same with another plan, and with some more time to observe it.</summary>
+    /// <summary>A copy with another upgrade plan and, optionally, a longer run.</summary>
     internal Rehearsal Variant(string name, string condition, UpgradePlan upgrade, SimDuration longer = default) =>
         this with { Name = name, If = condition, Upgrade = upgrade, Length = Length + longer };
 
@@ -44,14 +45,12 @@ public sealed partial record Rehearsal(string Name, string If)
     public static string ImageOf(SemanticVersion version) =>
         "v" + Regex.Replace(version.ToString().ToLowerInvariant(), "[^a-z0-9]+", "-").Trim('-');
 
-    /// <summary>A length as scenarios have it.</summary>
+    /// <summary>Formats a duration for a scenario file.</summary>
     public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
 
     /// <summary>A scenario file with all rehearsals of an upgrade.</summary>
-    /// <param name="order">The upgrade.</param>
-    /// <param name="command">The command that asks for it.</param>
-    /// <param name="nodes">Where the node list lies, from the folder of the file.</param>
-    /// <param name="rehearsals">The rehearsals.</param>
+    /// <param name="command">The command line, for the file's header.</param>
+    /// <param name="nodes">The node list's path, relative to the scenario file.</param>
     public static string FileOf(BriefOrder order, string command, string nodes, IReadOnlyList<Rehearsal> rehearsals) =>
         BlockText.OfCommand(command, Advice, rehearsals.Select(rehearsal => rehearsal.Scenario(order, nodes)),
             "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
@@ -72,9 +71,9 @@ public sealed partial record Rehearsal(string Name, string If)
             : FormattableString.Invariant($"1..{(If.Length == 0 ? order.Seeds : order.FewerSeeds)}")),
         ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
 
-    /// <summary>An image per version; each node starts with its current one. Flavours are the same code.</summary>
-    /// <remarks>Nodes that revert have an image of their own, without the new rules: whether they diverge before that
-    /// depends on how long they have run, which a list does not say.</remarks>
+    /// <summary>One image per version; each node starts with its current one. Build flavours share an image.</summary>
+    /// <remarks>Nodes that revert start on a separate image without the new rules. Whether they diverge before the
+    /// revert depends on how long they have run, which the node list does not say.</remarks>
     private YamlMapping UpgradeOf(FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
@@ -99,52 +98,50 @@ public sealed partial record Rehearsal(string Name, string If)
     }
 }
 
-/// <summary>What the runs of a rehearsal came to.</summary>
-/// <param name="Rehearsal">The rehearsal.</param>
-/// <param name="Runs">Its runs.</param>
+/// <summary>The results of a rehearsal's runs.</summary>
 public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>In how many the network stopped: no more blocks, or two chains of them.</summary>
+    /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
     public int Halted => Runs.Count(IsHalted);
 
-    /// <summary>In how many blocks went on, but were no longer sealed when the run ended.</summary>
+    /// <summary>The number of runs that ended with finalization live but sealing halted.</summary>
     public int Unsealed => Runs.Count(run => !IsHalted(run) && run.UnsealedSince is not null);
 
-    /// <summary>How many did not come back by themselves.</summary>
+    /// <summary>The number of runs that did not recover.</summary>
     public int Stuck => Halted + Unsealed;
 
-    /// <summary>The same as a rate.</summary>
+    /// <summary>The rate of runs that did not recover.</summary>
     internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
 
-    /// <summary>For how many seconds new blocks stopped, in each run in which they did and came back.</summary>
-    /// <remarks>The metric leaves out the first 10 s of each gap.</remarks>
+    /// <summary>The seconds for which finalization stalled, in each run where it stalled and resumed.</summary>
+    /// <remarks>The metric excludes the first 10 s of each gap, so 10 s are added back.</remarks>
     public IReadOnlyList<double> Pauses =>
         [.. Runs.Where(run => !IsHalted(run)).Select(run => run[DivergenceMetrics.FinalityLost.Name] ?? 0)
             .Where(lost => lost > 0).Select(lost => lost + Layer.Tolerance.TotalSeconds)];
 
-    /// <summary>Starts of execution nodes that came to a wrong state.</summary>
+    /// <summary>The execution node processes whose state diverged.</summary>
     public IReadOnlyList<ProcessStart> Wrong => [.. Runs.SelectMany(WrongOf)];
 
-    /// <summary>In how many runs a verification node judged a block wrongly.</summary>
+    /// <summary>The number of runs in which a verification node reached an incorrect verdict.</summary>
     public int Misjudged => Runs.Count(run => run.Starts.Any(start =>
         start is { IsManifest: true, Role: Role.Verification }));
 
-    /// <summary>A figure over the runs; null if none has it.</summary>
+    /// <summary>The median over runs; null if no run has the metric.</summary>
     public Estimate? Half(MetricDefinition metric) => Median.Of(Of(metric), metric.Unit);
 
-    /// <summary>What nine of ten runs do not exceed, in words; all of fewer than ten.</summary>
+    /// <summary>The 90th percentile as text; the maximum if there are fewer than ten runs.</summary>
     public string MostText(MetricDefinition metric) =>
         RunQuantile.Of(Of(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Bound) : "";
 
-    /// <summary>What half of the runs do not exceed, in words.</summary>
+    /// <summary>The median as text.</summary>
     public string HalfText(MetricDefinition metric) =>
         Half(metric) is { } half ? Words.Pause(half.Value, half.Bound) : "";
 
-    /// <summary>Those of one run.</summary>
+    /// <summary>The diverged execution node processes of one run.</summary>
     public static IEnumerable<ProcessStart> WrongOf(Measurement run) =>
         run.Starts.Where(start => start is { IsManifest: true, Role: Role.Execution });
 
-    /// <summary>Whether blocks or seals had stopped for good when a run ended.</summary>
+    /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
     public static bool IsStuck(Measurement run) => IsHalted(run) || run.UnsealedSince is not null;
 
     private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;

@@ -3,12 +3,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The runbook's steps in words. Which steps a cause takes, and in which order, is up to
-/// <see cref="Runbook.StepsFor"/>, which simulated operators follow too.</summary>
+/// <summary>The wording of the runbook's steps. <see cref="Runbook.StepsFor"/> determines each cause's steps and their
+/// order, for simulated operators too.</summary>
 internal static class StepText
 {
-    /// <summary>What each step means that has a name.</summary>
-    /// <remarks>flow-go has no command by which a verification node looks at a chunk twice.</remarks>
+    /// <summary>The definitions of the named steps.</summary>
+    /// <remarks>flow-go has no command that makes a verification node verify a chunk again.</remarks>
     public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
     [
         .. Enum.GetValues<RunbookStep>().Select(Of).OfType<(string Name, string Text)>()
@@ -23,7 +23,7 @@ internal static class StepText
     public static string Then(IncidentCause cause) =>
         Runbook.StepsFor(cause).Any(step => Of(step) is not null) ? $" Steps: {Names(cause)}." : "";
 
-    /// <returns>Null for a step that a cause's own sentence describes, as it depends on the versions.</returns>
+    /// <returns>Null for a step whose wording depends on the versions; the cause's remedy describes it.</returns>
     private static (string Name, string Text)? Of(RunbookStep step) => step switch
     {
         RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,

@@ -7,17 +7,16 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>A cause, with the runs that it halted, or in which it cost a node.</summary>
-/// <param name="Cause">The cause.</param>
-/// <param name="Stopped">These runs, each with what was rehearsed.</param>
+/// <summary>A cause of failure, with the runs in which it halted the network or made a node diverge.</summary>
+/// <param name="Stopped">The affected runs, each with its rehearsal.</param>
 internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
 {
-    /// <summary>The diagnosis of a trial: long enough for a diverged node to halt the network first, if it does.
-    /// </summary>
+    /// <summary>The diagnosis time in a recovery trial: long enough for a halt caused by a diverged node to occur
+    /// first.</summary>
     private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
 
-    /// <summary>What can stop a network that changes in some way, with what did in its rehearsals. What is mended most
-    /// easily comes first.</summary>
+    /// <summary>The causes that threaten this strategy or occurred in its rehearsals, the easiest to repair first.
+    /// </summary>
     public static IReadOnlyList<Trouble> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
     {
         ILookup<Cause?, (Rehearsal, Measurement)> stopped = outcomes
@@ -32,11 +31,12 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
         ];
     }
 
-    /// <summary>How many runs stopped over something that is none of the causes.</summary>
+    /// <summary>The number of halted runs that match no known cause.</summary>
     public static int Unexplained(IReadOnlyList<Outcome> outcomes) => outcomes.Sum(outcome =>
         outcome.Runs.Count(run => Outcome.IsStuck(run) && Cause.Of(run) is null));
 
-    /// <summary>The first of the runs, in which operators follow the runbook; null if there is none.</summary>
+    /// <summary>The recovery trial: the first affected run, repeated with operators following the runbook. Null without
+    /// such a run.</summary>
     public Rehearsal? Trial() => Stopped is [var (rehearsal, run), ..]
         ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
@@ -44,16 +44,15 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
                 Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"))))
         : null;
 
-    /// <summary>The row of a table: what is seen, what is done, and what runs showed.</summary>
-    /// <param name="order">The upgrade.</param>
-    /// <param name="trial">What the trial came to; null for none.</param>
+    /// <summary>A table row: symptom, remedy and simulation evidence.</summary>
+    /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
     public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
     [
         Cause.Seen(order), Cause.Remedy(order),
         $"{Found(Cause is RefusingVerifiers ? order.Comparison?.Refusals : null)} {Tried(trial)}".Trim(),
     ];
 
-    /// <param name="compared">What the comparison of procedures showed of this cause; null for nothing.</param>
+    /// <param name="compared">What the comparison of procedures showed about this cause, if anything.</param>
     private string Found(string? compared)
     {
         if (Stopped.Count == 0) return compared ?? "In no run.";

@@ -3,11 +3,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>When operators restart their verification nodes in an HCU. In flow-go these do not stop by themselves.
-/// </summary>
+/// <summary>When operators restart their verification nodes in an HCU. In flow-go, these nodes do not stop
+/// automatically.</summary>
 /// <param name="Name">The set's name in the study.</param>
 /// <param name="Before">How long before the upgrade height the restarts begin.</param>
-/// <param name="After">How long after it they end.</param>
+/// <param name="After">How long after the height they end.</param>
 internal sealed record VerifierTiming(string Name, SimDuration Before, SimDuration After)
 {
     private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
@@ -16,7 +16,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// simulate.</summary>
     private static readonly SimDuration LongestSpread = SimDuration.FromSeconds(600);
 
-    /// <summary>Whether the period is so short that a script must watch the height, and that all nodes restart at once.
+    /// <summary>Whether the period is so short that scripts must watch the height and restart all nodes at once.
     /// </summary>
     public bool IsScripted => Before + After <= Burst;
 
@@ -25,7 +25,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
         : After == SimDuration.Zero ? $"in the last {Words.Time(Before)} before the height"
         : $"from {Words.Time(Before)} before the height to {Words.Time(After)} after it";
 
-    /// <summary>The timing as a study's key.</summary>
+    /// <summary>The timing as an <c>upgrade-study</c> setting.</summary>
     public YamlMapping Written =>
         Yaml.Mapping(("verifier-restarts", Yaml.Mapping(("before", Before), ("after", After))));
 

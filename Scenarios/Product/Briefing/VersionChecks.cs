@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The runbook's checks that follow from the nodes' current versions.</summary>
 internal static class VersionChecks
 {
-    /// <summary>Those that apply, the most urgent first.</summary>
+    /// <summary>The applicable checks, most urgent first.</summary>
     public static IEnumerable<(string Name, string Text)> Of(BriefOrder order, FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;

@@ -4,7 +4,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// </summary>
 /// <remarks>A network that is off schedule runs at the controller's limit until it is back on schedule.</remarks>
 /// <param name="Now">When the network was observed.</param>
-/// <param name="View">Its view then.</param>
+/// <param name="View">The view at that time.</param>
 /// <param name="FinalView">The epoch's final view.</param>
 /// <param name="TargetEnd">The epoch's target end time.</param>
 /// <param name="Target">The target view time.</param>

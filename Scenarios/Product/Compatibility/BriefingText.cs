@@ -24,8 +24,8 @@ internal static class BriefingText
     public static YamlList? Items(string? text) => (YamlList?)Parse(text, "[ ", " ]");
 }
 
-/// <remarks>Its YAML fragments are replaced by <see cref="Upgrade"/>, and <see cref="Processing"/> by
-/// <see cref="Costs"/>. They read and write these.</remarks>
+/// <remarks>The YAML string properties remain for compatibility. They wrap <see cref="Upgrade"/>, except that
+/// <see cref="Processing"/> wraps <see cref="Costs"/>.</remarks>
 public sealed partial record Rehearsal
 {
     public string Governance
@@ -107,11 +107,11 @@ public abstract partial class Cause
         };
     }
 
-    /// <summary>A scripted step in which some nodes get a version.</summary>
+    /// <summary>A scripted step that installs a version on the given nodes.</summary>
     protected static string Install(SemanticVersion version, IEnumerable<ProcessStart> at, string after = "0s") =>
         $"{{ act: install, image: {Rehearsal.ImageOf(version)}, after: {after}, of: {Named(at)} }}";
 
-    /// <summary>A choice of the nodes of some starts.</summary>
+    /// <summary>A YAML selector for the nodes of the given processes.</summary>
     protected static string Named(IEnumerable<ProcessStart> starts) =>
         Flow(UpgradePlan.Named(starts.Select(start => start.Node).Distinct(StringComparer.Ordinal)))!;
 }

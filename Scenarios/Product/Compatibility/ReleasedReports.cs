@@ -15,8 +15,8 @@ public sealed partial class Batch
 {
     public string File => options.File;
 
-    /// <summary>Simulates, and calls back for each scenario, which returns a line for every missed expectation.
-    /// </summary>
+    /// <summary>Simulates the runs and calls <paramref name="report"/> for each scenario; the callback returns a line
+    /// per missed expectation.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Make(IReadOnlyList<PlannedRun> chosen, Func<OnRecord, ResultsFolder, IReadOnlyList<string>> report,
         CancellationToken cancel)
@@ -68,7 +68,7 @@ public sealed partial class Batch
 // Replaced by the exporters in ReportFiles. Each returns the scenario's folder.
 public sealed partial class ResultsFolder
 {
-    /// <summary>The runs that <see cref="Batch.Make"/> is calling back for.</summary>
+    /// <summary>The runs currently passed to the callback of <see cref="Batch.Make"/>.</summary>
     internal OnRecord? Reported { get; set; }
 
     public string Write(
@@ -132,7 +132,8 @@ public static partial class Expected
 // Replaced by ScenarioResult.Problems.
 public static partial class CutShort
 {
-    /// <summary>A line for each fault that runs ended before, and one for epochs that were used up.</summary>
+    /// <summary>A line for each fault that was not reached before runs ended, and one if runs ran out of epochs.
+    /// </summary>
     public static IEnumerable<string> Lines(OnRecord on) =>
         ProblemSearch.OfEarlyEnds(on).Select(problem => ProblemText.Line(problem, on.Scenario.Sets.Count > 1));
 }

@@ -13,11 +13,10 @@ public static class Simulate
     /// <summary>Simulates every scenario on the calling thread, with the invariant checks on. It writes no file, uses
     /// no cache, and reads only files that the text names, relative to the working directory.</summary>
     /// <param name="yaml">The text of a scenario file.</param>
-    /// <param name="name">What messages and the result call the file.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <param name="name">The file name used in messages and in the result.</param>
     /// <returns>What <c>flowsim run --json</c> prints.</returns>
     /// <exception cref="ScenarioException">The text has an error; the message gives its line.</exception>
-    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     public static FileResult Yaml(string yaml, string name = "scenario.yaml", CancellationToken cancel = default)
     {
         var file = ScenarioFile.Of(name, yaml);

@@ -1,16 +1,14 @@
 namespace FlowSim.Scenarios.Tuning;
 
 /// <summary>Finds the sets to propose: first with flags only, then with the constants that need a release.</summary>
-/// <remarks>The flags-only search holds every constant at today's value. Its proposals are sets of their own, never the
-/// flags of a set that also changes a constant.</remarks>
-/// <param name="tuned">The scenario.</param>
-/// <param name="runs">Makes the trials.</param>
+/// <remarks>The flags-only search keeps every constant at the reference set's value. Its proposals are found
+/// separately, never by taking the flags of a set that also changes a constant.</remarks>
 internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
 {
     private readonly TuneBudget budget = new(tuned.Scenario);
 
-    /// <summary>Told after each generation of the leading set, and its mean difference from today's in margins.
-    /// </summary>
+    /// <summary>Called after each generation with the leading set and its mean differences from the reference set, in
+    /// margins.</summary>
     public Action<Point, IReadOnlyList<double>>? Leading { get; init; }
 
     private Point Home => tuned.Space.Home;
@@ -18,7 +16,7 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
     private int Left => budget.Trials - runs.Spent;
 
     /// <summary>The proposals with their names, the flags-only ones first.</summary>
-    /// <exception cref="ScenarioException">No node starts with any set of the ranges.</exception>
+    /// <exception cref="ScenarioException">Nodes reject every set in the ranges.</exception>
     public IReadOnlyList<(string Name, Point Set)> Find()
     {
         List<Point[]> tracks = [];
@@ -41,7 +39,7 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         return [.. tuned.NamesOf("tuned").Zip(Pruned(tracks, search))];
     }
 
-    /// <summary>Searches some parameters, and holds the others at today's values.</summary>
+    /// <summary>Searches the given parameters, keeping the others at the reference set's values.</summary>
     private (Search Search, Point[] Found) SearchIn(int[] free, int trials, Point[] start)
     {
         Point Whole(Point part) => new([.. Home.Levels.Select((level, at) =>

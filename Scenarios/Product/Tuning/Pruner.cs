@@ -3,29 +3,30 @@ namespace FlowSim.Scenarios.Tuning;
 /// <summary>Reverts the changes of a candidate whose effect is within the margin, and merges equivalent candidates.
 /// </summary>
 /// <remarks>This only selects what is proposed. Every reported value comes from fresh seeds.</remarks>
-/// <param name="home">Today's set.</param>
+/// <param name="home">The reference set.</param>
 /// <param name="order">The parameters in the order in which they are reverted: those that need a release first.</param>
-/// <param name="starts">Whether a node starts with a set.</param>
-/// <param name="make">Makes trials; one that was made before costs nothing.</param>
+/// <param name="starts">Whether a node accepts a set at startup.</param>
+/// <param name="make">Simulates trials; repeated ones are cached.</param>
 /// <param name="sample">The seeds to compare on, with weights that add up to 1.</param>
 internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Point> starts,
     Func<IReadOnlyList<(Point Set, int Seed)>, IReadOnlyList<Trial>> make,
     IReadOnlyList<(int Seed, double Weight)> sample)
 {
-    /// <summary>A mean loss of this many margins is never put down to noise: it may be rare harm.</summary>
+    /// <summary>A mean loss of this many margins is never attributed to noise, as it may come from rare failures.
+    /// </summary>
     private const double LargeLoss = 3;
 
     /// <summary>How many parameters a set changes.</summary>
     public int Changes(Point set) => order.Count(at => set.Levels[at] != home.Levels[at]);
 
-    /// <summary>The set without the changes that it does not need; today's set if it needs none.</summary>
+    /// <summary>The set without its unnecessary changes; the reference set if none is necessary.</summary>
     /// <remarks>Each step is compared with the original set too, so small losses cannot add up.</remarks>
     /// <param name="set">The candidate.</param>
     /// <param name="canAfford">Whether the budget allows one more set to be tried.</param>
     public Point Pruned(Point set, Func<bool> canAfford)
     {
         if (!Gains(set, home)) return home;
-        // Noise must not excuse the loss of the very gain for which the candidate was found.
+        // Cap the noise allowance, so that pruning cannot discard the gain for which the candidate was selected.
         double noise = Math.Clamp(Differences(set, home).Max(gain => gain.Mean) / 2, 1, LargeLoss);
         Point kept = set;
         for (Point? before = null; !kept.Equals(before);)
@@ -57,9 +58,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
 
     /// <summary>Whether a set meets the limits more often than another, or is better by more than the margin in some
     /// metric under some condition.</summary>
-    /// <param name="set">The set.</param>
-    /// <param name="other">The other set.</param>
-    /// <param name="noise">Up to so many margins, a gain within two standard errors does not count.</param>
+    /// <param name="noise">Gains within two standard errors are ignored, up to this many margins.</param>
     private bool Gains(Point set, Point other, double noise = 1)
     {
         int ownOut = TrialsOf(set).Count(trial => trial.IsOut), otherOut = TrialsOf(other).Count(trial => trial.IsOut);

@@ -1,12 +1,10 @@
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>A set of values, as a level of each parameter.</summary>
-/// <param name="levels">The levels, parameter by parameter.</param>
+/// <summary>A candidate parameter set: one level (value index) per parameter.</summary>
 public sealed class Point(IReadOnlyList<int> levels) : IEquatable<Point>
 {
     private readonly string name = string.Join(',', levels);
 
-    /// <summary>The levels, parameter by parameter.</summary>
     public IReadOnlyList<int> Levels { get; } = levels;
 
     public bool Equals(Point? other) => string.Equals(name, other?.name, StringComparison.Ordinal);
@@ -18,58 +16,57 @@ public sealed class Point(IReadOnlyList<int> levels) : IEquatable<Point>
     public override string ToString() => name;
 }
 
-/// <summary>Where a search looks.</summary>
+/// <summary>The search space.</summary>
 /// <param name="Levels">How many levels each parameter has.</param>
-/// <param name="Home">The set that the others are held against.</param>
-/// <param name="IsAllowed">Whether a node would start with a set.</param>
+/// <param name="Home">The reference set, with which all candidates are compared.</param>
+/// <param name="IsAllowed">Whether a node accepts a set at startup.</param>
 public sealed record Space(IReadOnlyList<int> Levels, Point Home, Predicate<Point> IsAllowed);
 
-/// <summary>What a set came to under one seed, in calm and under every condition.</summary>
-/// <param name="IsOut">Whether it broke a limit.</param>
-/// <param name="Aims">By each aim, in margins: the less, the better.</param>
+/// <summary>The result of one set with one seed, in the base case and under every condition.</summary>
+/// <param name="IsOut">Whether the set violated a limit, halted or forked.</param>
+/// <param name="Aims">The value of each objective, in equivalence margins; lower is better.</param>
 public sealed record Trial(bool IsOut, IReadOnlyList<double> Aims)
 {
-    /// <summary>The aims under each condition in turn, of which <see cref="Aims"/> are the means.</summary>
+    /// <summary>The objectives under each condition in turn; <see cref="Aims"/> has their means.</summary>
     internal IReadOnlyList<double> ByCondition { get; init; } = Aims;
 
-    /// <summary>Whether every aim is a measured value, and not the penalty of a halted run.</summary>
+    /// <summary>Whether every objective is a measured value rather than the penalty of a halted run.</summary>
     internal bool IsMeasured { get; init; } = true;
 }
 
-/// <summary>Finds the sets that are worth a closer look.</summary>
+/// <summary>An evolutionary search with racing, which selects candidate sets for confirmation.</summary>
 /// <remarks>
-/// <para>Each generation is a race. All of its sets meet one seed, the better ones go on to more, and the next
-/// generation stands around the last ones. Sets are compared by how much they differ from home under the same seeds, so
-/// that what these have in common cancels.</para>
-/// <para>Something rare may outweigh what most seeds say, and a few seeds miss it. So every generation has new seeds,
-/// and those under which a set fared quite otherwise than usual stay: all later sets meet some of them, and they count
-/// for as many as they are of all.</para>
+/// <para>Each generation is a race: all its sets run with one new seed, the better ones advance to more seeds, and the
+/// next generation is sampled around the survivors. Sets are compared by their paired differences from the reference
+/// set, so that noise from the seed cancels.</para>
+/// <para>Rare events may dominate the mean, and a few seeds miss them. So every generation draws new seeds, and seeds
+/// that gave an outlier ("telling" seeds) are kept. All later sets run with some of these, weighted by their share of
+/// all seeds.</para>
 /// </remarks>
-/// <param name="space">Where to look.</param>
-/// <param name="make">Makes trials: a set under a seed, counted from 0.</param>
-/// <param name="told">Hears after each generation of the sets that are left, the best first.</param>
+/// <param name="make">Simulates trials, each a set with a zero-based seed index.</param>
+/// <param name="told">Called after each generation with the surviving sets, best first.</param>
 public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)>, IReadOnlyList<Trial>> make,
     Action<IReadOnlyList<Point>>? told = null)
 {
-    /// <summary>Fewer trials are no search.</summary>
+    /// <summary>The minimum number of trials for a search.</summary>
     public const int Fewest = 200;
 
     /// <summary>Trials of the smallest generation.</summary>
     internal const int Smallest = 90;
 
-    /// <summary>Sets of a generation; the first has twice as many.</summary>
+    /// <summary>Sets per generation; the first has twice as many.</summary>
     private const int Size = 40;
 
-    /// <summary>New seeds of a generation.</summary>
+    /// <summary>New seeds per generation.</summary>
     internal const int Block = 10;
 
-    /// <summary>So many seeds at most that tell something rare.</summary>
+    /// <summary>The maximum number of outlier seeds in a race.</summary>
     private const int MostTelling = 6;
 
-    /// <summary>From so many deviations on a difference is quite another one than usual.</summary>
+    /// <summary>The outlier threshold, in median absolute deviations.</summary>
     private const double Otherwise = 8;
 
-    /// <summary>How many new seeds a stage has, how many telling ones, and how many sets go on.</summary>
+    /// <summary>Per stage of a race: the numbers of new seeds, outlier seeds and survivors.</summary>
     private static readonly (int New, int Telling, int Left)[] Stages =
         [(1, 1, 12), (4, 2, 5), (Block, MostTelling, 4)];
 
@@ -79,13 +76,14 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     private int seen;
     private ulong drawn;
 
-    /// <summary>Sets that enter the first generation beside home, such as the best of an earlier search.</summary>
+    /// <summary>Sets that join the reference set in the first generation, such as the best of an earlier search.
+    /// </summary>
     internal IReadOnlyList<Point> Start { get; init; } = [];
 
     private int Aims => known[(space.Home, 0)].Aims.Count;
 
-    /// <summary>The sets that are left when the trials are used up, the best first.</summary>
-    /// <param name="most">So many trials at most.</param>
+    /// <summary>Runs the search and returns the surviving sets, best first.</summary>
+    /// <param name="most">The budget of trials.</param>
     public IReadOnlyList<Point> Find(int most)
     {
         IReadOnlyList<Point> left = [space.Home, .. Start];
@@ -113,13 +111,13 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
         return left;
     }
 
-    /// <summary>By how much a set differs from home by each aim, over the seeds that both met.</summary>
+    /// <summary>A set's mean difference from the reference set in each objective, over their common seeds.</summary>
     public IReadOnlyList<double> Means(Point set) => Means(set,
         [.. known.Keys.Where(one => one.Set.Equals(set)).Select(one => one.Seed).Order()]);
 
-    /// <summary>Seeds on which the finalists were run, with the weight of each in a mean. Those that showed something
-    /// rare are among them, and weigh as much as their share of all seeds.</summary>
-    /// <param name="most">At most so many seeds.</param>
+    /// <summary>Seeds on which the finalists were run, each with its weight in a mean. Outlier seeds are included,
+    /// weighted by their share of all seeds.</summary>
+    /// <param name="most">The maximum number of seeds.</param>
     internal IReadOnlyList<(int Seed, double Weight)> Sample(int most)
     {
         int[] rare = [.. telling.Take(Math.Min(MostTelling, most / 3))];
@@ -133,7 +131,7 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
         ];
     }
 
-    /// <summary>How many new sets a generation may have, so that all of its stages fit in.</summary>
+    /// <summary>How many new sets a generation may have, so that all its stages fit the budget.</summary>
     private int SizeWithin(int trials)
     {
         int rare = Math.Min(telling.Count, MostTelling), later = Stages[^1].Left;
@@ -154,12 +152,12 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
         for (int i = 0; i < missing.Length; i++) known.Add(missing[i], made[i]);
     }
 
-    /// <summary>By an aim, a set less home under one seed.</summary>
+    /// <summary>A set's objective minus the reference set's, with one seed.</summary>
     private double Difference(Point set, int seed, int aim) =>
         known[(set, seed)].Aims[aim] - known[(space.Home, seed)].Aims[aim];
 
-    /// <summary>The mean difference from home by each aim. Telling seeds count for as many as they are of all.
-    /// </summary>
+    /// <summary>The mean difference from the reference set in each objective. Outlier seeds are weighted by their share
+    /// of all seeds.</summary>
     private double[] Means(Point set, IReadOnlyList<int> seeds)
     {
         double share = (double)telling.Count / Math.Max(seen + Block, 1);
@@ -171,7 +169,8 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
         })];
     }
 
-    /// <summary>Takes turns: the best all round, which the fewest others beat, then the best by each aim.</summary>
+    /// <summary>Ranks sets by picking in turn the least Pareto-dominated one, then the best in each objective.
+    /// </summary>
     private List<Point> InOrder(IReadOnlyList<Point> sets, int[] seeds)
     {
         (Point Set, bool IsOut, double[] Means)[] all = [.. sets.Select(set =>
@@ -201,7 +200,7 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     private static bool Beats(double[] one, double[] other) =>
         one.Zip(other).All(aim => aim.First <= aim.Second) && one.Zip(other).Any(aim => aim.First < aim.Second);
 
-    /// <summary>Finds the seeds under which a set fared quite otherwise than usual.</summary>
+    /// <summary>Records the seeds with which a set's difference is an outlier.</summary>
     private void Learn(IReadOnlyList<Point> left)
     {
         foreach (Point set in left)
@@ -220,7 +219,7 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
 
     private static double Middle(double[] numbers) => numbers.Order().ElementAt(numbers.Length / 2);
 
-    /// <summary>Sets all over the space: each parameter takes each part of its range as often.</summary>
+    /// <summary>A Latin hypercube sample of the search space.</summary>
     private List<Point> Spread(int count, HashSet<Point> tried)
     {
         int[][] columns = [.. space.Levels.Select(levels =>
@@ -232,7 +231,8 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
         ];
     }
 
-    /// <summary>Sets around others: a mix of two, mostly with a step in some parameter. Steps get shorter.</summary>
+    /// <summary>Offspring of the survivors: a crossover of two, usually mutated in some parameter. The step size
+    /// shrinks with each generation.</summary>
     private List<Point> Around(IReadOnlyList<Point> left, int count, int generation, HashSet<Point> tried)
     {
         List<Point> next = [];

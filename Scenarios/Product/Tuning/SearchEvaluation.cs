@@ -9,14 +9,12 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>From the confirmation runs of a search to its result. It also tests the chosen sets one step away in each
-/// parameter, and under the model variants.</summary>
-/// <param name="tuned">The scenario.</param>
+/// <summary>Evaluates the confirmation runs of a search. It also tests the chosen sets one step away in each parameter,
+/// and under the model variants.</summary>
 /// <param name="proposals">The scenario with the proposals as sets.</param>
 /// <param name="found">The proposals.</param>
 /// <param name="source">Supplies the runs of the tests.</param>
-/// <param name="isWatched">Whether the oracles watch them.</param>
-/// <param name="cancel">Stops soon.</param>
+/// <param name="isWatched">Whether invariant checks are on.</param>
 internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
     IReadOnlyList<(string Name, Point Set)> found, IRunSource source, bool isWatched, CancellationToken cancel)
 {
@@ -53,7 +51,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         bool hasDefault = judged.Decisive == 0;
         judged = judged.WithDefaultMetric();
         ParameterSet today = on.Scenario.Sets[0];
-        // Without a run of today's set there is nothing to compare with; the problems say why.
+        // Without a run of the reference set there is nothing to compare with; the result's problems give the reason.
         if (!Same(judged.Study.Sets[0], today.Name)) return result with { Kind = StudyKind.Tune };
         TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
@@ -101,7 +99,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// <summary>A set that the search found; null for one that the scenario lists.</summary>
     private Point? PointOf(string set) => found.FirstOrDefault(one => Same(one.Name, set)).Set;
 
-    /// <summary>Some sets in the base case, as assumed and under each model variant.</summary>
+    /// <summary>Evaluates sets in the base case, under the assumed model and each model variant.</summary>
     private IReadOnlyList<JudgedThere> UnderVariants(string[] sets)
     {
         Scenario scenario = proposals.Scenarios[0];
@@ -118,8 +116,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return on.Runs.Count == 0 ? [] : on.Robustness.Worlds;
     }
 
-    /// <summary>The step to a neighbouring value that harms most. A step back to today's set says nothing new.
-    /// </summary>
+    /// <summary>The most harmful step to a neighbouring value. A step back to the reference set is skipped as
+    /// uninformative.</summary>
     private ParameterStep? WorstStep(Point set, JudgedStudy judged)
     {
         (string Parameter, string Value, Point Set)[] steps =

@@ -10,11 +10,11 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Makes the trials of a search as ordinary runs, in calm and under every condition.</summary>
-/// <remarks>Runs on record are not made again, so that an interrupted search goes on where it was.</remarks>
+/// <summary>Simulates a search's trials as ordinary runs, in the base case and under every condition.</summary>
+/// <remarks>Cached runs are reused, so an interrupted search resumes.</remarks>
 public sealed partial class TrialRuns
 {
-    /// <summary>What a run counts, in margins, whose chain did not go on.</summary>
+    /// <summary>The penalty, in margins, for a run that halted or forked.</summary>
     private const double Broken = 1_000;
 
     private readonly TunedScenario tuned;
@@ -26,11 +26,10 @@ public sealed partial class TrialRuns
     private readonly Dictionary<(Point Set, int Seed), Trial> known = [];
     private readonly Dictionary<string, (string Digest, Measurement Measurement)?> made = new(StringComparer.Ordinal);
 
-    /// <param name="tuned">The scenario.</param>
-    /// <param name="options">Where runs are kept, and how many are made at a time.</param>
-    /// <param name="firstSeed">The seed that the search counts as 0.</param>
-    /// <param name="progress">Hears of every run.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <param name="options">The cache location and the number of workers.</param>
+    /// <param name="firstSeed">The seed with index 0 in the search.</param>
+    /// <param name="progress">Notified of every run.</param>
+    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     public TrialRuns(
         TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
         : this(tuned, Cached(options, progress), options.IsWatched, cancel) => this.firstSeed = firstSeed;
@@ -43,12 +42,11 @@ public sealed partial class TrialRuns
         aims = [.. tuned.Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)];
     }
 
-    /// <summary>The distinct runs so far, in trials. It does not depend on what was cached.</summary>
+    /// <summary>The budget spent on distinct runs, in trials. Cached runs count too.</summary>
     internal int Spent => (made.Count + tuned.Scenario.Conditions.Count) / (1 + tuned.Scenario.Conditions.Count);
 
-    /// <summary>Makes each set under its seed.</summary>
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    /// <exception cref="WorkFailedException">FlowSim made a mistake, or lost a worker.</exception>
+    /// <summary>Simulates each set with its seed.</summary>
+    /// <exception cref="WorkFailedException">An internal error occurred, or a worker was lost.</exception>
     public IReadOnlyList<Trial> Make(IReadOnlyList<(Point Set, int Seed)> asked)
     {
         (Point, int)[] missing = [.. asked.Where(one => !known.ContainsKey(one)).Distinct()];
@@ -68,7 +66,7 @@ public sealed partial class TrialRuns
             [.. asked.Select(one => (NameOf(Array.IndexOf(sets, one.Set)), SeedOf(one.Seed)))];
         ILookup<(string Set, ulong Seed), PlannedRun> plan = Plan.Of(file, isWatched)
             .ToLookup(run => (run.Set.Name, run.Spec.Seed));
-        // What a set is held against stands beside it; these runs are mostly on record.
+        // Also simulate the reference set and the sets that limits refer to; these runs are mostly cached.
         string[] others = [.. tuned.Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
             .Append(tuned.Scenario.Sets[0].Name).Distinct(StringComparer.Ordinal)];
         Simulate(file, [.. wanted.Concat(others.SelectMany(set => seeds.Select(seed => (set, seed))))
@@ -86,7 +84,7 @@ public sealed partial class TrialRuns
         new(RecordStore.In(options.Out, _ => { }), options with { Engine = QueueKind.Wheel }, progress);
 
     /// <summary>The runs in which more nodes were faulty than the protocol tolerates.</summary>
-    /// <exception cref="WorkFailedException">FlowSim made a mistake, or lost a worker.</exception>
+    /// <exception cref="WorkFailedException">An internal error occurred, or a worker was lost.</exception>
     internal static FinishedRun[] Violated(IReadOnlyList<FinishedRun> finished) =>
         finished.FirstOrDefault(done => done.Failure is { IsResult: false }) is { } failed
             ? throw new WorkFailedException(failed.Failure!)
@@ -102,7 +100,7 @@ public sealed partial class TrialRuns
             made.Add(run.Id, source.Find(run) is { } record ? (record.Digest, record.Compact().Measurement) : null);
     }
 
-    /// <summary>A set under a seed: by each aim its mean over calm and all conditions.</summary>
+    /// <summary>The trial of one set and seed: each objective's mean over the base case and all conditions.</summary>
     private Trial TrialOf(PlannedRun[] worlds, Func<string, Scenario, Measurement?> made)
     {
         bool isOut = false;

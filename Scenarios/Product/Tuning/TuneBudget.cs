@@ -10,35 +10,34 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>What becomes of the runs that a search may take.</summary>
-/// <param name="Scenario">The scenario.</param>
+/// <summary>Divides a search's budget of runs among its stages.</summary>
 public sealed record TuneBudget(Scenario Scenario)
 {
-    /// <summary>So many sets are proposed at most.</summary>
+    /// <summary>The maximum number of proposals.</summary>
     public const int Found = 4;
 
-    /// <summary>At most so many sets are run under varied assumptions: today's and one for each track.</summary>
+    /// <summary>The maximum number of sets run under model variants: the reference set and one per track.</summary>
     public const int Closer = 3;
 
-    /// <summary>Seeds on which a set meets its neighbours.</summary>
+    /// <summary>Seeds for comparing a set with its neighbours.</summary>
     public const int StepSeeds = 4;
 
-    /// <summary>Seeds of a world in which an assumption is otherwise.</summary>
+    /// <summary>Seeds per model variant.</summary>
     public const int WorldSeeds = 10;
 
-    /// <summary>Calm and the conditions.</summary>
+    /// <summary>The number of conditions, including the base case.</summary>
     public int Worlds => 1 + Scenario.Conditions.Count;
 
     /// <summary>Runs that confirm the proposals on fresh seeds.</summary>
     public int Fresh => Confirmed * (Worlds + Scenario.Challenge.Count);
 
-    /// <summary>Runs that test the recommendations with one step in a parameter, and under varied assumptions.
-    /// </summary>
+    /// <summary>Runs for the robustness tests: one step in each parameter, and the model variants.</summary>
     public int Doubts => Tracks.Sum(varied => 2 * varied + 1) * StepSeeds * Worlds
         + Math.Min(Closer, Tracks.Count + Scenario.Sets.Count)
             * Scenario.Assumed.Sum(one => one.Instead.Count) * Math.Min(WorldSeeds, Scenario.Seeds.Count);
 
-    /// <summary>Trials of the search and of pruning: a set under a seed, in calm and under all conditions.</summary>
+    /// <summary>Trials for searching and pruning. A trial is one set with one seed, in the base case and all
+    /// conditions.</summary>
     public int Trials => Math.Max(FewestTrials, (Scenario.Tune!.Runs - Fresh - Doubts) / Worlds);
 
     /// <summary>The smallest budget that is accepted. It leaves out the runs of <c>challenge</c>, which released
@@ -52,12 +51,13 @@ public sealed record TuneBudget(Scenario Scenario)
         + FormattableString.Invariant($"{Trials * Worlds:N0} to search, {Fresh:N0} to confirm on ")
         + FormattableString.Invariant($"{Scenario.Seeds.Count} fresh seeds, {Doubts:N0} for robustness");
 
-    /// <summary>How many parameters each search varies: the flags, then all if there is a constant among them.
-    /// </summary>
+    /// <summary>The number of parameters that each track varies. One track searches the flags; if there are constants,
+    /// another searches all parameters.</summary>
     internal IReadOnlyList<int> Tracks => [.. ((int[])[Scenario.Tune!.Ranges.Count(range => range.IsFlag),
         Scenario.Tune.Ranges.Count]).Where(varied => varied > 0).Distinct()];
 
-    /// <summary>Sets beside today's that limits refer to. They are run on every seed of the search.</summary>
+    /// <summary>The number of sets, other than the first, that limits refer to. They are run with every seed of the
+    /// search.</summary>
     internal int References => Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
         .Except([Scenario.Sets[0].Name], StringComparer.Ordinal).Count();
 
@@ -76,12 +76,11 @@ public sealed record TuneBudget(Scenario Scenario)
 
     private int FewestTrials => Tracks.Count * Generation + PrunedSets * StepSeeds;
 
-    /// <summary>The part of some trials that is left for candidates.</summary>
+    /// <summary>How many of the given trials remain for candidates after those of <see cref="References"/>.</summary>
     internal int WithoutReferences(int trials) => (int)((long)trials * Search.Smallest / Generation);
 
-    /// <summary>How long that takes here, and how many runs fit into other times.</summary>
-    /// <param name="plan">The plan of the file; the first set is run once in every world, to measure it.</param>
-    /// <param name="workers">How many runs are made at a time.</param>
+    /// <summary>Estimates the search's duration on this machine, and the budgets that fit other durations.</summary>
+    /// <param name="plan">The file's plan; its first set is timed once in each condition and variant.</param>
     public string Time(IReadOnlyList<PlannedRun> plan, int workers)
     {
         PlannedRun[] each = [.. plan.Where(run => run.Set.Name.Equals(Scenario.Sets[0].Name, StringComparison.Ordinal)
@@ -100,7 +99,7 @@ public sealed record TuneBudget(Scenario Scenario)
             run, OracleCatalogue.All(run.Spec), Seams.Default, CancellationToken.None));
     }
 
-    /// <summary>A number with two digits that count, no larger.</summary>
+    /// <summary>Rounds down to two significant digits.</summary>
     private static long Round(double number)
     {
         long ten = 1;
@@ -108,8 +107,9 @@ public sealed record TuneBudget(Scenario Scenario)
         return (long)(number / ten) * ten;
     }
 
-    /// <summary>Refuses a search that has too few runs, or no aim.</summary>
-    /// <exception cref="ScenarioException">It has.</exception>
+    /// <summary>Validates the search.</summary>
+    /// <exception cref="ScenarioException">The budget is too small, or an objective has no preferred direction.
+    /// </exception>
     public void Refuse()
     {
         foreach (YamlScalar aim in Scenario.Decides)

@@ -9,25 +9,22 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Runs a scenario with a search: finds sets, and shows them under fresh seeds.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="output">Gets progress and results.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>Runs a scenario's parameter search, and confirms the proposals with fresh seeds.</summary>
+/// <param name="output">Receives progress and results.</param>
+/// <param name="error">Receives errors.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
 public sealed class TuneCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>Told how far the runs are; null for nobody.</summary>
+    /// <summary>An optional progress callback.</summary>
     public Action<string>? Progressed { get; init; }
 
-    /// <summary>The page that was written; null for none.</summary>
+    /// <summary>The path of the HTML report; null if none was written.</summary>
     public string? PageFile { get; private set; }
 
-    /// <summary>Searches to the end, or until the token is cancelled.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="scenario">One of its scenarios, which has a search.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <param name="scenario">A scenario of the file with a <c>tune</c> section.</param>
+    /// <param name="cancel">Cancels the search; finished runs stay cached.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
+    /// <exception cref="ScenarioException">The input is invalid; nothing was written.</exception>
     public int Run(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         TuneBudget budget = new(scenario);
@@ -55,7 +52,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
             + $"{ScenarioException.OneLine(Quote.Argument(Path.GetFileName(options.File)))}\n"
             + "# Each search overwrites this file; edit a copy.\n"
             + tuned.Proposing(found, options.File, path))));
-        // What is there instead may be the proposals of an earlier search.
+        // If the write failed, the file may still contain an earlier search's proposals.
         if (folder.HasFailed) return ExitCode.InputOutputFailure;
         var proposals = ScenarioFile.Load(path);
         Batch batch = new(proposals, options with { File = path }, output, error, columns)

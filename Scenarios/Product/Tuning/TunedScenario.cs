@@ -6,11 +6,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>A scenario with a search, written out as scenarios with other sets.</summary>
-/// <remarks>So every stage of a search is an ordinary file, and what it finds can be run by all commands.</remarks>
+/// <summary>A scenario with a <c>tune</c> section. It generates scenarios that contain the candidate sets.</summary>
+/// <remarks>Every stage of a search is thus an ordinary scenario file, and any command can run the proposals.</remarks>
 public sealed partial class TunedScenario
 {
-    /// <summary>What a search has no use for: it is asked of the sets that are found.</summary>
+    /// <summary>Keys that are dropped during the search; they apply only to the sets that it finds.</summary>
     private static readonly string[] OfReports = ["challenge", "expect", "sweep"];
 
     private readonly PackedFiles files;
@@ -19,9 +19,8 @@ public sealed partial class TunedScenario
     private readonly IReadOnlyList<(TunedRange Range, IReadOnlyList<string> Values)> parameters;
     private ScenarioException? refusal;
 
-    /// <param name="file">The file as it was read.</param>
-    /// <param name="scenario">One of its scenarios, which has a search.</param>
-    /// <exception cref="ScenarioException">No node would start with any set of the ranges.</exception>
+    /// <param name="scenario">A scenario of the file with a <c>tune</c> section.</param>
+    /// <exception cref="ScenarioException">Nodes reject every set in the ranges.</exception>
     public TunedScenario(ScenarioFile file, Scenario scenario)
     {
         Scenario = scenario;
@@ -39,16 +38,14 @@ public sealed partial class TunedScenario
         Flags = [.. Enumerable.Range(0, parameters.Count).Where(at => parameters[at].Range.IsFlag)];
     }
 
-    /// <summary>The scenario.</summary>
     public Scenario Scenario { get; }
 
-    /// <summary>Where to search.</summary>
     public Space Space { get; }
 
     /// <summary>The parameters that are flags; the others are constants, which only a release changes.</summary>
     internal IReadOnlyList<int> Flags { get; }
 
-    /// <summary>Why nodes refuse the set that was tried last of those they refuse; null for none.</summary>
+    /// <summary>The error of the most recently rejected set; null if none was rejected.</summary>
     public ScenarioException? Refusal => refusal;
 
     /// <summary>What a set changes, for instance <c>KI 0.06 (now 0.6)</c>.</summary>
@@ -59,10 +56,11 @@ public sealed partial class TunedScenario
            select $"{NameOf(at)} {ValueOf(set, at)} (now {ValueOf(Space.Home, at)})",
     ];
 
-    /// <summary>The names of those parameters.</summary>
+    /// <summary>The changed parameters whose values are at an end of their range.</summary>
     internal IReadOnlyList<string> NamesAtEnds(Point set) => [.. Ends(set).Select(NameOf)];
 
-    /// <summary>Sets that are one step off in one parameter; in one flag if the set changes no constant.</summary>
+    /// <summary>The neighbours that differ by one step in one parameter; only in flags if the set changes no constant.
+    /// </summary>
     internal IEnumerable<(string Parameter, string Value, Point Set)> Steps(Point set) =>
         from at in NeedsRelease(set) ? Enumerable.Range(0, parameters.Count) : Flags
         from step in (int[])[-1, 1]
@@ -75,8 +73,7 @@ public sealed partial class TunedScenario
     /// <summary>The scenario with the proposals after its own sets.</summary>
     internal ScenarioFile WithProposals(IReadOnlyList<(string Name, Point Set)> sets) => FileOf(Extended(sets));
 
-    /// <summary>Whether a set of the scenario differs from today's in its epoch, protocol or processing times.
-    /// </summary>
+    /// <summary>Whether a set differs from the reference set in its epoch, protocol or processing times.</summary>
     internal bool ChangesMoreThanParameters(string set)
     {
         int at = Scenario.Sets.Select(one => one.Name).ToList().IndexOf(set);
@@ -86,15 +83,14 @@ public sealed partial class TunedScenario
         static string Rest(WrittenSet one) => LoneScenario.TextOf(BesideParameters(one, Yaml.Mapping()));
     }
 
-    /// <summary>The scenario with other sets after its own, under other seeds.</summary>
+    /// <summary>The scenario with candidate sets appended, and with the given seeds.</summary>
     public ScenarioFile With(IReadOnlyList<Point> sets, IReadOnlyList<ulong> seeds) => FileOf(OfReports.Aggregate(
             Extended([.. NamesOf("tried").Zip(sets)]),
             (scenario, key) => scenario.With(key, null))
         .With("seeds", Yaml.List([.. seeds.Select(seed =>
             Yaml.Word(seed.ToString(CultureInfo.InvariantCulture)))])));
 
-    /// <summary>The file that proposes sets, as its user could have written it.</summary>
-    /// <param name="sets">The sets with their names.</param>
+    /// <summary>The text of an ordinary scenario file with the proposed sets.</summary>
     /// <param name="from">The user's file.</param>
     /// <param name="to">The file to write.</param>
     public string Proposing(IReadOnlyList<(string Name, Point Set)> sets, string from, string to) =>
@@ -116,7 +112,7 @@ public sealed partial class TunedScenario
             && ((string[])[inRange[0], inRange[^1]]).Contains(ValueOf(set, at), StringComparer.Ordinal)
         select at;
 
-    /// <summary>Adds what a set says beside its name and parameters.</summary>
+    /// <summary>Adds a set's sections other than its name and parameters.</summary>
     private static YamlMapping BesideParameters(WrittenSet set, YamlMapping made) => made.With(set.Sections);
 
     private string NameOf(int parameter) => parameters[parameter].Range.Setting.Field.Key;
@@ -131,7 +127,7 @@ public sealed partial class TunedScenario
         Root = Encoding.UTF8.GetBytes(LoneScenario.TextOf(scenario)),
     }));
 
-    /// <summary>The first set with other values.</summary>
+    /// <summary>A copy of the reference set with a candidate's values.</summary>
     private YamlMapping SetOf(string name, Point set)
     {
         YamlMapping made = BesideParameters(home, Yaml.Mapping(("name", Yaml.Word(name))));
@@ -149,14 +145,14 @@ public sealed partial class TunedScenario
         return made;
     }
 
-    /// <remarks>What home has may lie outside a range; no other set does.</remarks>
+    /// <remarks>Only the reference set may have values outside the ranges.</remarks>
     private bool IsAllowed(Point set) => IsAllowed(set, Enumerable.Range(0, parameters.Count));
 
     /// <summary>Whether the parameters that vary are within their ranges, and a node starts with the set.</summary>
     internal bool IsAllowed(Point set, IEnumerable<int> varied) =>
         (set.Equals(Space.Home) || varied.All(at => parameters[at].Range.Holds(ValueOf(set, at)))) && Starts(set);
 
-    /// <summary>Whether a node starts with a set.</summary>
+    /// <summary>Whether a node accepts a set at startup.</summary>
     internal bool Starts(Point set)
     {
         try
