@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-// The documents of release 19dbc6b9 named these types, which were in this assembly. Its binaries still find them.
+// Release 19dbc6b9 documented these types in this assembly. The forwards keep binaries built against it working.
 [assembly: TypeForwardedTo(typeof(FlowSim.Scenarios.Briefing.Playbook))]
 [assembly: TypeForwardedTo(typeof(FlowSim.Scenarios.Evidence.Benching.Bench))]
 [assembly: TypeForwardedTo(typeof(FlowSim.Scenarios.Evidence.Validation.FigureFamilies))]

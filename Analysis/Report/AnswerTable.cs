@@ -5,23 +5,20 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table beside the answer of a judged study.</summary>
+/// <summary>The table that accompanies a comparison's answer.</summary>
 public static partial class AnswerTable
 {
-    /// <summary>The metrics that it shows of two sets: what decides, and what they differ in most.</summary>
+    /// <summary>The metrics shown for two sets: the primary ones, then the largest differences.</summary>
     public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
         [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];
 }
 
-/// <summary>A judged study for a terminal: the sets stand below each other, so that it is as wide for ten as for two.
-/// </summary>
-/// <remarks>The number of runs stands in the heading, and in a cell only where it differs. What else
-/// <see cref="CompareTable"/> says of a figure is in the files.</remarks>
+/// <summary>A comparison table for terminals: sets are rows, so its width is independent of their number.</summary>
+/// <remarks>The run count is in the heading, and in a cell only where it differs. The files have
+/// <see cref="CompareTable"/>'s other details.</remarks>
 public static class StackedTable
 {
-    /// <summary>The table of some metrics.</summary>
-    /// <param name="judged">The study.</param>
-    /// <param name="isShown">Which metrics; what is left out changes no verdict.</param>
+    /// <param name="isShown">Selects the metrics; omitting one changes no verdict.</param>
     public static SummaryTable Of(JudgedStudy judged, Predicate<MetricDefinition> isShown)
     {
         int seeds = judged.Study.Seeds;
@@ -50,7 +47,7 @@ public static class StackedTable
         : shown.All(metric => metric.Metric.CountsCases) ? "per run"
         : "median unless marked";
 
-    /// <summary>Unit, margin and good direction of a metric, and a row per set.</summary>
+    /// <summary>A row with the metric's unit, margin and preferred direction, then one per set.</summary>
     private static IEnumerable<IReadOnlyList<string>> RowsOf(JudgedMetric metric, int seeds)
     {
         MetricDefinition of = metric.Metric;
@@ -78,10 +75,8 @@ public static class StackedTable
         : difference.ToCellText(of.Decimals, isDifference: true)
             + Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true) + RunsText(difference, seeds);
 
-    /// <summary>A figure, with what its runs left out.</summary>
-    /// <param name="figure">The figure.</param>
-    /// <param name="metric">Of what.</param>
-    /// <param name="seeds">Seeds of the study; fewer runs are told.</param>
+    /// <summary>A set's value, with its censoring.</summary>
+    /// <param name="seeds">The study's seeds; a smaller run count is printed.</param>
     private static string FigureText(SetFigure figure, MetricDefinition metric, int seeds)
     {
         if (figure.Estimate is not { } estimate) return "-";

@@ -24,8 +24,8 @@ internal sealed class ArmLabels
             .ToDictionary(one => one.Set, one => one.Label, StringComparer.Ordinal);
     }
 
-    /// <summary>The same as <see cref="Labelled"/> with <see cref="NotInFlowGo"/> in the names that need it; null if
-    /// none does, or if the answer compares no sets.</summary>
+    /// <summary><see cref="Labelled"/>, with <see cref="NotInFlowGo"/> appended where it applies; null if it applies to
+    /// no set, or if the answer compares no sets.</summary>
     public ScenarioResult? Marked() =>
         result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, Committees: null }
             && !result.Sets.All(result.IsInFlowGo)
@@ -93,7 +93,7 @@ internal sealed class ArmLabels
 
     private string[] Of(IEnumerable<string> sets) => [.. sets.Select(Of)];
 
-    /// <summary>For the two fields of a result that are prose already.</summary>
+    /// <summary>Relabels sets inside the two free-text fields of a result.</summary>
     private string InProse(string text) =>
         labels.Aggregate(text, (said, arm) => said.Replace(arm.Key, arm.Value, StringComparison.Ordinal));
 

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table of an upgrade study: a row per arm, with what decides and its price.</summary>
+/// <summary>The table of an upgrade study: a row per arm, with primary metrics and operational costs.</summary>
 internal static class ArmTable
 {
     private static readonly (string Metric, string Heading)[] Usual =
@@ -16,7 +16,6 @@ internal static class ArmTable
         (WindowMetrics.Paused.Name, "paused"), (WindowMetrics.Operators.Name, "operator"),
     ];
 
-    /// <param name="result">The study.</param>
     /// <param name="isExplained">Whether a table follows whose notes explain the mark of lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
@@ -64,13 +63,11 @@ internal static class ArmTable
                 ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 
-    /// <summary>What follows a window metric in a table if halts make it a lower bound.</summary>
+    /// <summary>The asterisk after a window metric that halts make a lower bound.</summary>
     public static string Mark(MetricEstimate? one) =>
         one?.Estimate?.Censoring is Bound.AtLeast && MetricCatalogue.Named(one.Metric).IsOfWindow ? "*" : "";
 
     /// <summary>A mean with its censoring; a share of nodes or runs has its counts too.</summary>
-    /// <param name="result">The study.</param>
-    /// <param name="metric">The metric.</param>
     /// <param name="set">The arm.</param>
     /// <param name="condition">The condition; null for the base case.</param>
     /// <param name="isStarred">Whether a note explains <see cref="Mark"/>.</param>

@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of an upgrade study: which arm is best, by how much, and at what price.</summary>
+/// <summary>The statement of an upgrade study: which arm is best, by how much, and its drawbacks.</summary>
 internal sealed class ArmText(ScenarioResult result)
 {
     private readonly DivergenceResult divergence = result.Divergence!;
@@ -18,10 +18,9 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
-    /// <summary>Whether the rates themselves are the answer until there is a verdict.</summary>
+    /// <summary>Whether the divergence rates serve as the answer while there is no verdict.</summary>
     private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
 
-    /// <summary>The metric that the answer is about.</summary>
     public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
 
     public Statement Of(bool isShort)
@@ -82,7 +81,8 @@ internal sealed class ArmText(ScenarioResult result)
         if (HasRowsByCondition(isShort)) yield return ArmTable.Of(result, isExplained);
     }
 
-    /// <summary>With chances they are details, unless they hold another primary metric or condition.</summary>
+    /// <summary>With condition probabilities, short output omits these rows unless they add a primary metric or
+    /// condition.</summary>
     private bool HasRowsByCondition(bool isShort) =>
         !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric))
         || downtime.LeftOut().Any();
@@ -99,7 +99,7 @@ internal sealed class ArmText(ScenarioResult result)
         _ => Invariant($"{value:F1}"),
     };
 
-    /// <summary>The same of an estimate, marked if it is censored.</summary>
+    /// <summary>Formats an estimate, marked if it is censored.</summary>
     public static string Value(string metric, IntervalEstimate estimate) =>
         Digits.Censored(Value(metric, estimate.Value), estimate.Censoring);
 
@@ -112,12 +112,13 @@ internal sealed class ArmText(ScenarioResult result)
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
-    /// <summary>A price is told if it is more than chance, and any additional halt or incorrect seal is.</summary>
+    /// <summary>A window metric's drawback is reported only if significant; additional halts and incorrect seals always
+    /// are.</summary>
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
 
-    /// <summary>Whether the outcome has no leading arm, so that it is worded like that of any comparison.</summary>
+    /// <summary>Whether no arm leads, so that the ordinary comparison wording applies.</summary>
     private static bool IsRankedAsUsual(Decision decision) =>
         decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
         || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0;
@@ -190,7 +191,7 @@ internal sealed class ArmText(ScenarioResult result)
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
 
-    /// <summary>Whether halts keep the best arms from being compared.</summary>
+    /// <summary>Whether halts censor the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
 
     private string Advice() => IsCensored(result.Decision!)

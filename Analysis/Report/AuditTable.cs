@@ -3,12 +3,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>An audit as a table: what is promised beside what was measured.</summary>
+/// <summary>An audit as a table of nominal and measured coverage and error rates.</summary>
 public static class AuditTable
 {
     private const double LeastCoverage = Median.Confidence;
 
-    /// <summary>The table of a world.</summary>
     public static SummaryTable Of(Audit audit) => new(
         FormattableString.Invariant($"{audit.Scenario}: {audit.Studies} studies drawn from {audit.Runs} seeds"),
         ["what", "nominal", "measured", "worst"],
@@ -27,7 +26,7 @@ public static class AuditTable
                 + FormattableString.Invariant($"{audit.MostSeeds}th, in any metric and set"),
         ]);
 
-    /// <summary>What is promised and not kept, by more than chance.</summary>
+    /// <summary>The coverage and error rates that miss their nominal level by more than sampling error.</summary>
     public static IEnumerable<string> Broken(Audit audit)
     {
         foreach (Coverage of in audit.Coverages)

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The statement of a scenario that varies the committee size: which sizes meet the limits.</summary>
 internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
 {
-    /// <summary>The sets that differ only in size, each line by rising size.</summary>
+    /// <summary>Groups of sets that differ only in committee size, each in ascending order.</summary>
     private readonly CommitteeResult[][] lines =
     [
         .. committees.GroupBy(one => one.Settings, StringComparer.Ordinal)
@@ -21,8 +21,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     /// <summary>One or two limits by name; otherwise <c>the limits</c>.</summary>
     private string Limits => committees[0].Limits is { Count: 1 or 2 } few ? Joined(few, "and") : "the limits";
 
-    /// <summary>The primary metrics, or else the finality latency; then those whose limits some run breaks. At least
-    /// two.</summary>
+    /// <summary>The primary metrics (default: finality latency), then those whose limits some run breaks. At least two.
+    /// </summary>
     private string[] Metrics
     {
         get
@@ -34,7 +34,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         }
     }
 
-    /// <summary>How a set stands to the limits, for a cell or a badge; empty without limits and problems.</summary>
+    /// <summary>Whether a set meets the limits, as cell or badge text; empty without limits and problems.</summary>
     public static string Standing(CommitteeResult set) =>
         set.Exclusion is { } place ? ResultTables.PlaceText(place) : set.MeetsLimits is true ? "meets limits" : "";
 
@@ -74,8 +74,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     private static CommitteeResult[] Met(IEnumerable<CommitteeResult> sets) =>
         [.. sets.Where(one => one.MeetsLimits is true)];
 
-    /// <summary>Wordings of which sizes meet the limits, the fullest first. For instance <c>the limit lost-views ≤ 9
-    /// per 1000 is met with 50 consensus nodes; broken with 94</c>.</summary>
+    /// <summary>Alternative wordings of which sizes meet the limits, longest first. For instance <c>the limit
+    /// lost-views ≤ 9 per 1000 is met with 50 consensus nodes; broken with 94</c>.</summary>
     private string[] Support(CommitteeResult[] line)
     {
         CommitteeResult[] met = Met(line);
@@ -141,7 +141,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                 + Invariant($"{limits}; the largest has {met.Max(one => one.ConsensusNodes)} consensus nodes.");
     }
 
-    /// <summary>Without limits: a halt, or else the first metric by size.</summary>
+    /// <summary>The answer without limits: any halt, otherwise the first metric by committee size.</summary>
     private string Trend()
     {
         if (committees.Where(one => one.Exclusion is SetPlace.Halts).ToArray() is [_, ..] halted)

@@ -5,13 +5,13 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Real times of a long study, and what its time compression means for the reader.</summary>
+/// <summary>Formats a long study's real times and the caveats of time compression.</summary>
 public static class CompressionText
 {
-    /// <summary>Follows a figure that compression may bias.</summary>
+    /// <summary>Follows a value that compression may bias.</summary>
     public const string Mark = "†";
 
-    /// <summary>Times from this one on are written in hours.</summary>
+    /// <summary>The threshold for printing times in hours.</summary>
     public static readonly SimDuration HoursFrom = SimDuration.FromSeconds(7_200);
 
     /// <summary>For instance <c>716 s</c> or <c>26.5 h</c>.</summary>
@@ -27,23 +27,22 @@ public static class CompressionText
             + Number(until) + (inHours ? " h" : " s");
     }
 
-    /// <summary>The end of the line that gives a study's size; empty without compression.</summary>
+    /// <summary>The suffix of the study-size line; empty without compression.</summary>
     internal static string Size(DivergenceResult result) =>
         result.Compression is { Factor: var factor } ? Invariant($", time compressed {factor}x") : "";
 
-    /// <summary>The mark of a figure, with a space before it; empty if it needs none.</summary>
+    /// <summary>A space and <see cref="Mark"/> if compression may bias the value; otherwise empty.</summary>
     internal static string MarkOf(DivergenceResult result, TimedFigure figure) =>
         result.Compression?.Marked.Contains(figure) == true ? $" {Mark}" : "";
 
-    /// <summary>What follows the name of a metric that is a duration on the simulated clock; empty for others.
-    /// </summary>
+    /// <summary>The suffix for metrics that are simulated durations; empty for others.</summary>
     internal static string ClockOf(ScenarioResult result, string metric) =>
         result.TimeCompression is not null && MetricCatalogue.Named(metric) is { Unit: "s" } time
         && !(time.IsOfWindow && result.Divergence?.Arms.Any(arm => arm.Recovery is not null) is true)
             ? " (simulated)"
             : "";
 
-    /// <summary>What the marks in a table mean, and what it lacks.</summary>
+    /// <summary>Table notes on marked and withheld values.</summary>
     internal static IEnumerable<string> Notes(TimeCompression compression, bool hasRunbook = false)
     {
         yield return $"{Mark} Possibly biased, as the protocol's own times are not compressed. " + (hasRunbook
@@ -53,7 +52,7 @@ public static class CompressionText
             yield return "Stalls are withheld, because downtimes were shortened. 'time-compression: 1' measures them.";
     }
 
-    /// <summary>Says that the output of a single run is not on the real clock.</summary>
+    /// <summary>Warns that a single run's output is in compressed time.</summary>
     public static string Clock(TimeCompression compression) =>
         Invariant($"Times, heights and views here are simulated. Multiply a time by {compression.Factor} for the ")
         + "real time, which the answer and divergence-cases.csv show.";

@@ -49,7 +49,7 @@ internal static class ContrastText
                 + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
 
-    /// <summary>The difference of those values, for instance <c>+1.24 s; paired +1.20 s, 90% CI 1.10 to 1.31</c>.
+    /// <summary>The difference between the sets, for instance <c>+1.24 s; paired +1.20 s, 90% CI 1.10 to 1.31</c>.
     /// </summary>
     public static string Gap(Contrast contrast)
     {
@@ -65,9 +65,8 @@ internal static class ContrastText
     public static string Word(Contrast contrast) => Verdict(contrast.Verdict, contrast.Difference?.Value,
         contrast.MeanDifference ?? 0, count: "");
 
-    /// <summary>How many pairs contradict a verdict and what that allows, or what so few seeds can miss.</summary>
-    /// <param name="contrast">What the answer rests on; null for nothing.</param>
-    /// <param name="seeds">The seeds of the study.</param>
+    /// <summary>How many pairs contradict a verdict, with an upper bound; otherwise what the seeds can miss.</summary>
+    /// <param name="contrast">The comparison behind the answer; null for none.</param>
     public static string Evidence(Contrast? contrast, int seeds)
     {
         string means = contrast is { IsOfMostRuns: true }
@@ -128,13 +127,12 @@ internal static class ContrastText
 /// <summary>The drawbacks of a result as sentences.</summary>
 internal static class DrawbackText
 {
-    /// <summary>So many drawbacks of a set get a sentence each on a screen; the others are named in one.</summary>
+    /// <summary>Short output gives this many drawbacks per set a sentence each; the rest share one.</summary>
     private const int MostTold = 2;
 
-    /// <summary>A screen has the drawbacks of so many sets.</summary>
+    /// <summary>The most sets whose drawbacks short output lists.</summary>
     private const int MostSets = 3;
 
-    /// <summary>The sentences for all sets that have a drawback.</summary>
     public static IEnumerable<string> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks, bool isShort)
     {
         string[] untold = [.. drawbacks.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)
@@ -142,7 +140,7 @@ internal static class DrawbackText
         foreach (var set in drawbacks.Where(one => !untold.Contains(one.Contrast.Set, StringComparer.Ordinal))
             .GroupBy(one => (one.Contrast.Set, one.Contrast.Reference)))
         {
-            // Rare harm is in no table of medians, so it always gets its sentence.
+            // Medians hide rare harm, so it always gets a sentence.
             Drawback[] told = [.. set.Where((one, i) => !isShort
                 || (i < MostTold && one.Kind is not DrawbackKind.LargeChange)
                 || (one.Kind is DrawbackKind.RareHarm

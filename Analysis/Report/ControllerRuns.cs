@@ -5,10 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The single runs that the controller chart shows, in the HTML report and as a figure.</summary>
+/// <summary>The individual runs in the controller chart, both in HTML and as a plot.</summary>
 public sealed class ControllerRuns
 {
-    /// <summary>So many views are told apart in a chart of a few hundred pixels.</summary>
+    /// <summary>The initial view count, which a few hundred pixels can resolve.</summary>
     internal const int ViewsAtFirst = 300;
 
     /// <summary>The quantities of the chart: view time, schedule error, and the P, I and D terms.</summary>
@@ -31,17 +31,17 @@ public sealed class ControllerRuns
     internal IReadOnlyList<ulong> Seeds { get; }
 
     /// <summary>The runs of a scenario; null if none has views.</summary>
-    /// <param name="runs">The runs, the baseline's first, with what was simulated where that is known.</param>
+    /// <param name="runs">The runs, baseline first, each with its specification if known.</param>
     /// <param name="chosen">The seed to show first; null for any.</param>
     public static ControllerRuns? Of(IEnumerable<(Measurement Run, RunSpec? Spec)> runs, ulong? chosen = null) =>
         runs.Where(one => one.Run.Views.Rows.Count > 0).Select(one => new ControllerRun(one.Run, one.Spec)).ToArray()
             is { Length: > 0 } known ? new ControllerRuns(known, chosen) : null;
 
-    /// <summary>The run of each set under a seed.</summary>
+    /// <summary>Each set's run with this seed.</summary>
     internal ControllerRun[] With(ulong seed) => [.. bySeed[seed]];
 
-    /// <summary>The views that a chart opens on: those before the first halt, else those around the first fault that
-    /// begins in the run, else the first ones.</summary>
+    /// <summary>The chart's initial view range: before the first halt, else around the first fault that begins during
+    /// the run, else the start.</summary>
     internal (ulong From, ulong Until) WindowOf(ulong seed)
     {
         ControllerRun[] runs = With(seed);
@@ -56,13 +56,13 @@ public sealed class ControllerRuns
     }
 }
 
-/// <summary>A fault, in the views that it overlaps. One that never ends reaches far beyond the run.</summary>
+/// <summary>A fault and the views that it overlaps. A permanent fault extends far beyond the run.</summary>
 internal sealed record FaultSpan(ulong From, ulong Until, string Text);
 
 /// <summary>The view in which a run stopped making progress, and how.</summary>
 internal sealed record HaltMark(ulong View, string Text);
 
-/// <summary>One run with its faults and its halt placed among its views.</summary>
+/// <summary>One run, with its faults and halt mapped to views.</summary>
 internal sealed class ControllerRun(Measurement run, RunSpec? spec)
 {
     public Measurement Run => run;

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What conditions cost, as a table with a row per set, and as a file.</summary>
+/// <summary>The impact of conditions on each set, as a table and as CSV.</summary>
 public static class CostTable
 {
     public static readonly IReadOnlyList<Column<(CostStudy Study, string Condition, CostThere Set)>> Columns =
@@ -28,10 +28,8 @@ public static class CostTable
     /// <inheritdoc cref="JudgedThere.Calm"/>
     public const string Calm = JudgedThere.Calm;
 
-    /// <summary>The table.</summary>
-    /// <param name="study">The study.</param>
-    /// <param name="shortlist">Which sets keep to the limits; null without limits.</param>
-    /// <param name="isShort">Whether it is for a screen: without intervals.</param>
+    /// <param name="shortlist">Which sets meet the limits; null without limits.</param>
+    /// <param name="isShort">Whether to omit the confidence intervals.</param>
     public static SummaryTable Of(CostStudy study, Shortlist? shortlist, bool isShort)
     {
         int decimals = study.Metric.Decimals;
@@ -76,7 +74,7 @@ public static class CostTable
         row => new Estimated(row.Set.Figure.Set, row.Condition, row.Set.Figure.Estimate?.Bound, row.Study.Metric),
         row => row.Set.Cost?.Bound);
 
-    /// <summary>The best first, and those last that break a limit.</summary>
+    /// <summary>Sorts the best set first, and sets that break a limit last.</summary>
     internal static IEnumerable<SetCosts> InOrder(CostStudy study, Shortlist? shortlist)
     {
         if (shortlist is null) return study.Sets;
@@ -88,7 +86,7 @@ public static class CostTable
     internal static SetStanding StandingOf(Shortlist shortlist, SetCosts set) =>
         shortlist.Sets.Single(one => string.Equals(one.Set, set.Calm.Set, StringComparison.Ordinal));
 
-    /// <summary>Whether the interval of a cost holds 0.</summary>
+    /// <summary>Whether the difference's confidence interval includes 0.</summary>
     internal static bool MayBeChance(Estimate? cost) =>
         cost is { Value: not 0, HasInterval: true, Low: <= 0, High: >= 0 };
 }

@@ -22,12 +22,12 @@ internal static class CountText
     public static string Short(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
         Invariant($"{Mean(figure, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
 
-    /// <summary>What the end of the run left open of a count, to append to it; mostly nothing.</summary>
+    /// <summary>A suffix that says how the run's end censored a count; usually empty.</summary>
     public static string Censoring(SetFigure figure, MetricDefinition metric) =>
         (figure.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
         + (IsUndetected(figure, metric) ? $"; {NotDetected}{Followed(figure.FollowUp)}" : "");
 
-    /// <summary>The same as notes, for tables without room in their cells.</summary>
+    /// <summary>Table notes for undetected failures, where cells lack the room.</summary>
     public static IEnumerable<string> UndetectedNotes(IEnumerable<JudgedMetric> metrics) =>
         from metric in metrics
         from figure in metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
@@ -66,7 +66,7 @@ internal static class CountText
 
     private static string Range(Estimate share) => $"{Percent(share.Low)} to {Percent(share.High)}%";
 
-    /// <summary>Two significant digits of the distance from 0 % or 100 %, so that only those two read as such.
+    /// <summary>A percentage with two significant digits of its distance from 0 or 100, so rounding yields neither.
     /// </summary>
     private static string Percent(double share)
     {

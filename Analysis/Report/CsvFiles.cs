@@ -9,10 +9,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The CSV files of a scenario: their columns are promised to whoever reads them with a program.</summary>
+/// <summary>Writes a scenario's CSV files, whose columns are a stable interface.</summary>
 public class CsvFiles
 {
-    /// <summary>Those of today.</summary>
+    /// <summary>The writers of the current format.</summary>
     public static readonly CsvFiles Today = new();
 
     /// <summary><c>runs.csv</c></summary>
@@ -39,21 +39,17 @@ public class CsvFiles
     public virtual void Scores(TextWriter text, GridStudy grid) => GridCsv.WriteScores(text, grid);
 }
 
-/// <summary>The one dialect of CSV files: comma, point, line feed, in every locale.</summary>
+/// <summary>The CSV dialect in every locale: comma separator, decimal point, line feed.</summary>
 public static class CsvFormat
 {
-    /// <summary>Writes a header and a line for each row, and leaves the text open. In a report each line ends with
-    /// the names of the scenario file and the program.</summary>
+    /// <summary>Writes a header and the rows, and leaves the writer open. In a report each line ends with the scenario
+    /// file's name and the build.</summary>
     public static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
         Write(text, columns, columns.Count, columns.Count, rows);
 
-    /// <summary>The same for a table that gained columns after a release, whose columns all keep their positions.
-    /// </summary>
-    /// <param name="text">Gets it.</param>
-    /// <param name="columns">All columns.</param>
-    /// <param name="beforeOrigin">How many of them precede <c>file</c> and <c>program</c>.</param>
+    /// <summary>Writes a table that gained columns after a release, keeping the released columns' positions.</summary>
+    /// <param name="beforeOrigin">How many columns precede <c>file</c> and <c>program</c>.</param>
     /// <param name="beforeClock">How many precede <c>time-compression</c>: those that 0.2.0 had.</param>
-    /// <param name="rows">The rows.</param>
     internal static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, int beforeOrigin,
         int beforeClock, IEnumerable<TRow> rows) =>
         WriteBare(text,
@@ -63,12 +59,9 @@ public static class CsvFormat
                 .. columns.Skip(beforeClock), .. (text as ReportText)?.Gaps<TRow>() ?? [],
             ], rows);
 
-    /// <summary>The same for a table of estimates, which ends with their qualifiers.</summary>
-    /// <param name="text">Gets it.</param>
-    /// <param name="columns">All other columns.</param>
-    /// <param name="released">How many of them precede <c>file</c>, and how many <c>time-compression</c>.</param>
-    /// <param name="rows">The rows.</param>
-    /// <param name="about">What a row's estimate is of.</param>
+    /// <summary>Writes a table of estimates, followed by their qualifier columns.</summary>
+    /// <param name="released">How many columns precede <c>file</c>, and how many <c>time-compression</c>.</param>
+    /// <param name="about">Identifies a row's estimate.</param>
     /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
     internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
         (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> rows, Func<TRow, Estimated> about,
@@ -112,8 +105,8 @@ public static class CsvFormat
         }
     }
 
-    /// <summary>The figure of a run. A bound is no number, so that nobody takes the mean of bounds for one of figures.
-    /// </summary>
+    /// <summary>Formats a run's value. Censored values are non-numeric, so that scripts cannot average them as exact
+    /// ones.</summary>
     public static string Figure(Bounded? value) => value switch
     {
         null => "",
@@ -124,9 +117,8 @@ public static class CsvFormat
         _ => throw new InvalidOperationException($"{value} has no text"),
     };
 
-    /// <summary>All digits of a number; what was not measured is empty. An interval of which the end of runs left one
-    /// side only has no upper end, <c>inf</c>, or no lower one, <c>open</c>: a spreadsheet takes -inf for a formula.
-    /// </summary>
+    /// <summary>A number at full precision; empty if unmeasured. A one-sided censored interval has <c>inf</c> as its
+    /// upper end or <c>open</c> as its lower end, since spreadsheets read -inf as a formula.</summary>
     private static string Number(double? value) => value switch
     {
         null or double.NaN => "",
@@ -136,14 +128,12 @@ public static class CsvFormat
     };
 }
 
-/// <summary>What the estimate in a row is of, from which its qualifiers follow.</summary>
-/// <param name="Set">Its parameter set.</param>
-/// <param name="Condition">Its condition; null for the base case.</param>
-/// <param name="Censoring">Whether it is a bound.</param>
-/// <param name="Metric">Its metric; null for a rate.</param>
+/// <summary>The properties of a row's estimate that determine its qualifiers.</summary>
+/// <param name="Condition">Null for the base case.</param>
+/// <param name="Metric">Null for a rate.</param>
 internal readonly record struct Estimated(string Set, string? Condition, Bound? Censoring, MetricDefinition? Metric)
 {
-    /// <summary>Its scenario, in a file with several; otherwise null.</summary>
+    /// <summary>Set only in a file with several scenarios.</summary>
     public string? Scenario { get; init; }
 
     /// <summary>For a rate, whether it depends on the protocol's own times.</summary>
@@ -153,14 +143,14 @@ internal readonly record struct Estimated(string Set, string? Condition, Bound? 
         Metric is null ? IsTimed || compression.ExceedsRule : Qualification.IsBiased(compression, Metric);
 }
 
-/// <summary>A column of a table: what it is called, what it means, and what a row has there. That is a text, a whole
-/// number, or a figure, which may be lacking; the compiler takes the constructor that fits.</summary>
+/// <summary>A table column: name, description and cell accessor. Cells are text, integers or optional measurements;
+/// overload resolution selects the constructor.</summary>
 public sealed class Column<TRow>
 {
-    /// <param name="name">Its heading, with the unit in brackets.</param>
-    /// <param name="meaning">What stands in it, for the reference; empty if its name and the column before say so.
+    /// <param name="name">The heading, with the unit in brackets.</param>
+    /// <param name="meaning">The description for the reference page; empty if the name and the previous column suffice.
     /// </param>
-    /// <param name="text">What a row has there; null for nothing.</param>
+    /// <param name="text">A row's cell; null for an empty one.</param>
     public Column(string name, string meaning, Func<TRow, string?> text) =>
         (Name, Meaning, Text) = (name, meaning, row => text(row) ?? "");
 
@@ -184,16 +174,16 @@ public sealed class Column<TRow>
 
     public string Meaning { get; }
 
-    /// <summary>What a file of texts has there.</summary>
+    /// <summary>A row's cell as CSV text.</summary>
     public Func<TRow, string> Text { get; }
 
-    /// <summary>The number, where all rows have a whole one; otherwise null.</summary>
+    /// <summary>A row's cell in an integer column; null for other columns.</summary>
     public Func<TRow, long>? Whole { get; }
 
-    /// <summary>The number, or the bound that is known of it; null where rows have texts or whole numbers.</summary>
+    /// <summary>A row's measurement or its censored bound; null for text and integer columns.</summary>
     public Func<TRow, double?>? Figure { get; }
 
-    /// <summary>The columns that say of which run a row is.</summary>
+    /// <summary>The columns that identify a row's run.</summary>
     public static IReadOnlyList<Column<TRow>> OfRun(Func<TRow, RunKey> key) =>
     [
         new("scenario", "The scenario.", row => key(row).Scenario),
@@ -202,27 +192,25 @@ public sealed class Column<TRow>
     ];
 }
 
-/// <summary>The text of a report on its way to a file. It says of which scenario file it is, and which program made it.
-/// </summary>
-/// <param name="stream">Gets UTF-8; stays open.</param>
+/// <summary>A report writer that records which scenario file and build produced the report.</summary>
+/// <param name="stream">Receives UTF-8; stays open.</param>
 /// <param name="file">The name of the scenario file.</param>
-/// <param name="program">The program with its build.</param>
+/// <param name="program">The program's name and build.</param>
 public sealed class ReportText(Stream stream, string file, string program)
     : StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true)
 {
-    /// <summary>The time compression of its scenario; null for none.</summary>
     public TimeCompression? Compression { get; init; }
 
-    /// <summary>The results that its rows are from.</summary>
+    /// <summary>The results that the rows come from.</summary>
     public IReadOnlyList<ScenarioResult> Results { get; init; } = [];
 
     /// <summary>What the file lacks because another build did not store it.</summary>
     public IReadOnlyList<NotStored> NotStored { get; init; } = [];
 
-    /// <summary>Ends a page of tables.</summary>
+    /// <summary>Writes the Markdown footer.</summary>
     public void Sign(string scenario) => Write($"\nScenario {scenario} of {Quote.Markdown(file)}, by {program}\n");
 
-    /// <summary>The last columns of each of its tables.</summary>
+    /// <summary>The provenance columns of every table.</summary>
     internal IReadOnlyList<Column<TRow>> Origin<TRow>() =>
         [new("file", "", _ => file), new("program", "", _ => program)];
 

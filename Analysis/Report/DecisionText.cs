@@ -38,7 +38,7 @@ internal static class DecisionText
             .Distinct(StringComparer.Ordinal),
     ];
 
-    /// <summary>The decision in at most 25 words. It compares with the baseline, if the ranking does not.</summary>
+    /// <summary>The decision in at most 25 words, always relating it to the baseline.</summary>
     public static string Answer(ScenarioResult result, Decision decision) =>
         OutageText.LeavingRoom(result, VersusBaseline(result, decision) ?? WithBaseline(result, decision));
 
@@ -49,7 +49,7 @@ internal static class DecisionText
             ? [$"Which set is best is still open: {InconclusiveText.Reasons(result, decision)[0]}."]
         : [Ranking(result, decision)[0]];
 
-    /// <summary>The sets that share first place, those that still may, and what would decide.</summary>
+    /// <summary>The sets that tie for first place or may yet, and how to separate them.</summary>
     public static IEnumerable<string> Contention(ScenarioResult result, Decision decision)
     {
         if (decision.Best.Count > 1)
@@ -70,15 +70,15 @@ internal static class DecisionText
                 .MaxBy(one => one.Size)
             : null;
 
-    /// <summary>Of the eligible sets that beat the baseline, those with the best place.</summary>
+    /// <summary>The best-ranked eligible sets that beat the baseline.</summary>
     private static string[] Improvers(ScenarioResult result, Decision decision) =>
     [
         .. decision.Ranking.Where(set => set.IsEligible && decision.Beats(set.Set, result.Sets[0]))
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
-    /// <summary>Wordings of the comparison with the baseline; null if the ranking is one, or none is possible.
-    /// </summary>
+    /// <summary>Wordings of the comparison with the baseline; null if the ranking already makes it, or none is
+    /// possible.</summary>
     private static string[]? VersusBaseline(ScenarioResult result, Decision decision)
     {
         string baseline = result.Sets[0];
@@ -114,7 +114,8 @@ internal static class DecisionText
         ];
     }
 
-    /// <summary>The same if no eligible set beats a baseline that is not shown to meet the limits.</summary>
+    /// <summary>Wordings for a baseline that is neither shown to meet the limits nor beaten by an eligible set.
+    /// </summary>
     private static string[]? VersusIneligible(ScenarioResult result, Decision decision)
     {
         string baseline = result.Sets[0];
@@ -147,7 +148,7 @@ internal static class DecisionText
         ];
     }
 
-    /// <summary>Wordings of the outcome, the fullest first.</summary>
+    /// <summary>Alternative wordings of the outcome, longest first.</summary>
     private static string[] Ranking(ScenarioResult result, Decision decision) => decision.Outcome switch
     {
         DecisionOutcome.Winner => decision.Winners.Count > 1 ? Tie(result, decision) : Winner(result, decision),
@@ -162,8 +163,8 @@ internal static class DecisionText
         var outcome => throw new InvalidOperationException($"{outcome} has no text"),
     };
 
-    /// <summary>Wordings of a verdict with its evidence. While the typical run has no outage, and there are too few
-    /// seeds for means, the sentence gives the effect and calls no set better.</summary>
+    /// <summary>Wordings of a verdict with its evidence. If outages are rare and seeds too few to compare means, they
+    /// give the effect but call no set better.</summary>
     private static string[] Compared(
         ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
     {
@@ -247,7 +248,7 @@ internal static class DecisionText
                 $" vs {gain.Reference}");
         }
 
-        // Of two sets the sentence describes the change from the baseline, as the table does.
+        // With two sets, describe the change from the baseline, as the table does.
         bool isKept = Same(result.Sets[0], winner);
         if (isKept) gain = gain.Reversed;
         return Compared(result, $"{gain.Set} is {(isKept ? "worse" : "better")} than {gain.Reference}", "it", gain);

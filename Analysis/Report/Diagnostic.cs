@@ -5,21 +5,21 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What a detector found in one scope.</summary>
 internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 {
-    /// <summary>What sentences call its set; null for the name in the scope.</summary>
+    /// <summary>The set's display name; null for the name in the scope.</summary>
     public string? Name { get; init; }
 
     public ResultStatus Status { get; init; }
 
-    /// <summary>What its sentence adds to the counts of runs, or the whole sentence if it has no such counts.</summary>
+    /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Whether the answer is about it anyway, which makes it a note.</summary>
+    /// <summary>Whether the answer already reports this finding, which demotes it to a note.</summary>
     public bool IsInAnswer { get; init; }
 }
 
 /// <summary>All findings of one code, as every format prints them.</summary>
 /// <param name="Code">The code; empty for a line that a caller wrote.</param>
-/// <param name="Severity">Where it goes.</param>
+/// <param name="Severity">Determines where the finding is printed.</param>
 /// <param name="Text">One plain sentence, or a few.</param>
 internal sealed record Diagnostic(string Code, FindingSeverity Severity, string Text)
 {
@@ -30,10 +30,10 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
     /// <summary>Whether it affects the exit code.</summary>
     public bool Fails => Occurrences.Any(one => one.Status is not ResultStatus.Ok);
 
-    /// <summary>Whether the answer is about it anyway.</summary>
+    /// <summary>Whether the answer already reports this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
 
-    /// <summary>The word before its sentence.</summary>
+    /// <summary>The severity prefix.</summary>
     public string Kind => Severity switch
     {
         FindingSeverity.Error => "Error",
@@ -52,9 +52,9 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
         Occurrences = found,
     };
 
-    /// <summary>The same as data, one finding for each occurrence.</summary>
+    /// <summary>This diagnostic as data, one finding per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    /// <param name="setOf">The set that a label stands for.</param>
+    /// <param name="setOf">Maps a label to its set.</param>
     public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
         from rule in FindingCatalogue.All
         where rule.Code.Equals(Code, StringComparison.Ordinal)
@@ -66,18 +66,18 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
         };
 }
 
-/// <summary>The diagnostics of a result, divided as a first screen shows them.</summary>
-/// <param name="Errors">These precede the answer.</param>
-/// <param name="First">These follow it.</param>
-/// <param name="Rest">These are counted there, and listed with the details.</param>
+/// <summary>A result's diagnostics, split by their position in the summary.</summary>
+/// <param name="Errors">Printed before the answer.</param>
+/// <param name="First">Printed after the answer.</param>
+/// <param name="Rest">Counted in the summary, and listed with the details.</param>
 internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diagnostic[] Rest)
 {
-    /// <summary>As many as there are critical codes, so that none of those is ever among the rest.</summary>
+    /// <summary>Equals the number of critical codes, so no critical finding is hidden.</summary>
     public const int MostWarnings = 3;
 
     public int MoreWarnings => Rest.Count(one => one.Severity is not FindingSeverity.Note);
 
-    /// <param name="all">The diagnostics, the gravest first.</param>
+    /// <param name="all">The diagnostics, most severe first.</param>
     public static FirstScreen Of(IReadOnlyList<Diagnostic> all)
     {
         Diagnostic[] errors = [.. all.Where(one => one.Severity is FindingSeverity.Error)];

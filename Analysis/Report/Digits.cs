@@ -35,30 +35,29 @@ internal sealed class Digits
     {
     }
 
-    /// <summary>What a sentence calls the metric.</summary>
+    /// <summary>The metric's name in prose.</summary>
     public string Called => metric.Called;
 
-    /// <summary>The same as the subject of a sentence, with "is" or "are".</summary>
+    /// <summary>The metric's name, followed by "is" or "are".</summary>
     public string Subject => SubjectOf(metric);
 
-    /// <summary>What a row calls it: with the unit, unless cells have that.</summary>
+    /// <summary>The row label, with the unit unless the cells show it.</summary>
     public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
 
-    /// <summary>The same for values that stand beside a difference between sets.</summary>
+    /// <summary>The row label where sets are compared.</summary>
     public string ComparedLabel => Absolute + Label;
 
-    /// <summary>What precedes its name where sets are compared by absolute value.</summary>
+    /// <summary>The name's prefix where sets are compared by absolute value.</summary>
     public string Absolute => metric.Criterion.Good is Good.Zero ? "absolute " : "";
 
-    /// <summary>What an axis calls it: always with the unit.</summary>
+    /// <summary>The axis label, always with the unit.</summary>
     public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({ShownUnit})";
 
-    /// <summary>The same for a difference.</summary>
     public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{Called} (pp)" : Axis)}";
 
     public bool IsOfWindow => metric.IsOfWindow;
 
-    /// <summary>What a chart shows of it.</summary>
+    /// <summary>The statistic and interval that charts show.</summary>
     public string Summary => IsOfWindow ? "mean, 95% CI" : "median, 90% CI";
 
     private bool IsShare => metric.Unit is "share";
@@ -85,7 +84,7 @@ internal sealed class Digits
     /// <summary>A value with its unit, for a sentence.</summary>
     public string Text(double value) => Number(value) + Unit;
 
-    /// <summary>The same of an estimate that may be censored.</summary>
+    /// <summary>A possibly censored estimate, for a sentence.</summary>
     public string Text(IntervalEstimate estimate) =>
         InWords(Text(estimate.Value) + (estimate.Statistic is Statistic.Mean ? " per run" : ""), estimate.Censoring);
 
@@ -109,12 +108,12 @@ internal sealed class Digits
 
     /// <summary>One value minus another as both are printed, so that the three add up. For instance <c>+0.41 s</c>.
     /// </summary>
-    /// <remarks>The median of paired differences is another number, and is always labelled as paired.</remarks>
+    /// <remarks>The median of paired differences can differ, and is always labelled as paired.</remarks>
     public string Gap(IntervalEstimate? value, IntervalEstimate? reference) => value is null || reference is null ? "-"
         : new Bounded(value.Value * Scale, value.Censoring).LessText(
             new Bounded(reference.Value * Scale, reference.Censoring), decimals, IsShare ? " pp" : CellUnit);
 
-    /// <summary>The same without a unit, for values with so many decimals.</summary>
+    /// <summary>The difference of two printed values, without a unit.</summary>
     public static string Gap(Estimate? value, Estimate? reference, int decimals) =>
         value is null || reference is null ? "-" : value.LessText(reference, decimals);
 
@@ -131,7 +130,7 @@ internal sealed class Digits
     public static string Censored(string value, Bound censoring) =>
         Bounded.Sign(censoring) + value + (censoring is Bound.InPart ? " until halt" : "");
 
-    /// <summary>The same with its interval, under a heading that gives the level.</summary>
+    /// <summary>A cell with its confidence interval; the heading gives the level.</summary>
     public string CellWithInterval(IntervalEstimate? estimate, bool isSigned = false) => Cell(estimate, isSigned)
         + (estimate is { Censoring: Bound.None } && Range(estimate) is { } range ? $" ({range})" : "");
 
@@ -139,15 +138,14 @@ internal sealed class Digits
     public string? Interval(IntervalEstimate estimate) => estimate.Censoring is Bound.None
         && Range(estimate) is { } range ? Invariant($"{100 * estimate.Level:0}% CI {range}") : null;
 
-    /// <summary>Where a contrast or an estimate holds: nothing for the base case of a study without conditions.
-    /// </summary>
+    /// <summary>The phrase that names a condition; empty in a study without conditions.</summary>
     public static string Under(string? condition, ScenarioResult result) =>
         condition is null || (result.Conditions is [var only] && only.Equals(condition, StringComparison.Ordinal)) ? ""
         : condition is JudgedThere.Calm ? " in the base case"
         : result.Conditions.Contains(condition, StringComparer.Ordinal) ? $" under condition '{condition}'"
         : $" under {condition}";
 
-    /// <summary>The same of a metric's value. An expected downtime that is weighted by chances has no condition.
+    /// <summary>The condition phrase for a metric. Probability-weighted downtime spans conditions and gets none.
     /// </summary>
     public static string Under(string? condition, ScenarioResult result, string metric) =>
         IsWeighted(result, metric) && condition is JudgedThere.Calm ? "" : Under(condition, result);
@@ -158,10 +156,11 @@ internal sealed class Digits
     public static bool IsWeighted(ScenarioResult result, string metric) =>
         result.Downtime is not null && metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal);
 
-    /// <summary>A metric with its verb.</summary>
+    /// <summary>The metric's name, followed by "is" or "are".</summary>
     public static string SubjectOf(MetricDefinition metric) => $"{metric.Called} {(IsPlural(metric) ? "are" : "is")}";
 
-    /// <summary>The number of a metric's name is that of its last word before any preposition or participle.</summary>
+    /// <summary>Whether a metric's name is plural, judged by its last word before any preposition or participle.
+    /// </summary>
     public static bool IsPlural(MetricDefinition metric) => metric.Called.Split(' ').TakeWhile((word, i) => i == 0
         || !(Prepositions.Contains(word) || word.EndsWith("ed", StringComparison.Ordinal)))
         .Last() is [.., not 's', 's'];

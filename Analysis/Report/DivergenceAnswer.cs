@@ -5,13 +5,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A divergence result as a statement: size, failures, answer, table, drawbacks, limits.</summary>
 public static class DivergenceAnswer
 {
-    /// <summary>The statement.</summary>
-    /// <param name="result">The result.</param>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static Statement Of(DivergenceResult result, bool isShort) =>
         Of(result) with { Diagnostics = DiagnosticsOf(result, isShort) };
 
-    /// <summary>The findings of a divergence result without its scenario. The answer has the divergence itself.
+    /// <summary>The findings of a divergence result without its scenario, except those that the answer reports.
     /// </summary>
     internal static Diagnostic[] DiagnosticsOf(DivergenceResult result, bool isShort) =>
     [

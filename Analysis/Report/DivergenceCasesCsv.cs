@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary><c>divergence-cases.csv</c>: a row per case, from which every rate can be recounted.</summary>
 public static class DivergenceCasesCsv
 {
-    /// <summary>The columns of 0.2.0.</summary>
+    /// <summary>The number of columns in 0.2.0.</summary>
     private const int Released = 18;
 
     public static readonly IReadOnlyList<Column<WindowedCase>> Columns =
@@ -77,7 +77,7 @@ public static class DivergenceRatesCsv
     /// </summary>
     public const string GroupsFile = "divergence-groups.csv";
 
-    /// <summary>The columns of 0.2.0.</summary>
+    /// <summary>The number of columns in 0.2.0.</summary>
     private const int Released = 16;
 
     public static readonly IReadOnlyList<Column<RateRow>> Columns =
@@ -113,7 +113,7 @@ public static class DivergenceRatesCsv
             row => row.Kind?.RepeatsUpgrades == true),
     ];
 
-    /// <summary>What <see cref="GroupsFile"/> has after those.</summary>
+    /// <summary>The additional columns of <see cref="GroupsFile"/>.</summary>
     public static readonly IReadOnlyList<Column<RateRow>> GroupColumns =
         DivergenceCasesCsv.GroupColumns<RateRow>(row => row.Kind!.Group);
 

@@ -4,12 +4,11 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A row of case rates, as tables, charts and plots show it.</summary>
-/// <param name="Role">The role.</param>
-/// <param name="Kinds">Its kinds; several only if none of them has a divergence or a stuck node.</param>
-/// <param name="Groups">The groups of its one kind that it covers; empty for all cases.</param>
+/// <param name="Kinds">The case kinds; several only if none has a divergence or a stuck node.</param>
+/// <param name="Groups">The groups covered within a single kind; empty for all cases.</param>
 internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
 {
-    /// <summary>Whether the rows of its groups follow.</summary>
+    /// <summary>Whether per-group rows follow this row.</summary>
     public bool IsSplit { get; init; }
 
     public string KindLabel => string.Join(", ", Kinds.Select(DivergenceTable.Label));
@@ -25,14 +24,14 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     /// <summary>For instance <c>restore: new image, old state</c>.</summary>
     public string Label => GroupLabel is { } group ? KindLabel + PlainTable.GroupMark + group : KindLabel;
 
-    /// <summary>The rates that it sums up in an arm.</summary>
+    /// <summary>The rates that this row pools in an arm.</summary>
     public KindRate[] PartsIn(DivergenceArm arm) =>
     [
         .. Kinds.Select(arm.Of(Role)!.Of).OfType<KindRate>().SelectMany(rate => Groups.Length == 0 ? [rate]
             : rate.Groups.Where(part => Groups.Contains(part.Group!.Value))),
     ];
 
-    /// <summary>Its rate in an arm; null without cases.</summary>
+    /// <summary>This row's rate in an arm; null without cases.</summary>
     public KindRate? In(DivergenceArm arm) => PartsIn(arm) switch
     {
         [] => null,
@@ -45,12 +44,12 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     };
 }
 
-/// <summary>Chooses the rows of case rates, and words their groups and zeros.</summary>
+/// <summary>Selects the rows of case rates, and labels their groups and structural zeros.</summary>
 internal static class DivergenceRows
 {
     public const string ByConstruction = "by construction";
 
-    /// <summary>What stands for old-version cases that the row of upgrades counts too.</summary>
+    /// <summary>The cell text for old-version cases that the upgrade row also counts.</summary>
     public const string SeeUpgrade = "see upgrade";
 
     /// <summary>The roles and their rows, the main role first. The answer has other roles only where a node diverged or

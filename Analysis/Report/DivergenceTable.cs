@@ -12,10 +12,10 @@ public static class DivergenceTable
     internal const string Censored =
         "Values with * are lower bounds: a halt, or the end of the run or window, cut the observation short.";
 
-    /// <summary>With more arms than these, each has a row instead of a column.</summary>
+    /// <summary>Above this many arms, each gets a row instead of a column.</summary>
     private const int MostColumns = 6;
 
-    /// <summary>Intervals from fewer runs than these span nearly everything.</summary>
+    /// <summary>With fewer runs, confidence intervals are too wide to be useful.</summary>
     private const int FewestRuns = 3;
 
     private const string None = "-";
@@ -141,7 +141,7 @@ public static class DivergenceTable
         ["Rates by role and kind of case are in divergence.md.",
             .. HasLowerBounds(result.Arms) ? [Censored] : (string[])[]]);
 
-    /// <summary>Whether a halt cut short a run of some arms.</summary>
+    /// <summary>Whether a halt censored a run in any of the arms.</summary>
     internal static bool HasLowerBounds(IEnumerable<DivergenceArm> arms) =>
         arms.Any(arm => arm.Halts.Any(halt => halt.CutsWindowShort));
 
@@ -156,7 +156,7 @@ public static class DivergenceTable
             ? Structural(role.Exposed)
             : Cell(result, role.Exposed);
 
-    /// <remarks>A row leaves its stuck cases to the rows of its groups.</remarks>
+    /// <remarks>A split row shows its stuck cases in its per-group rows.</remarks>
     private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
     {
         if (rate is null) return None;
@@ -181,7 +181,7 @@ public static class DivergenceTable
 
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");
 
-    /// <summary>Whole percent, with decimals where that would round to none or to all.</summary>
+    /// <summary>Whole percent; values within one point of 0 or 100 get decimals.</summary>
     internal static string Percent(double share) =>
         (100 * share).ToString(Invariant($"F{DecimalsOf(share)}"), CultureInfo.InvariantCulture);
 

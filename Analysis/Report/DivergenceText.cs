@@ -9,13 +9,13 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The sentences of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceText
 {
-    /// <summary>A short report names no more arms than these in one statement.</summary>
+    /// <summary>The most arms that a short report names in one statement.</summary>
     private const int MostNamed = 4;
 
     /// <summary>For instance <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
     public static string Size(DivergenceResult result) => Size(result, result.Arms.Count > 1 ? Arms(result) : null);
 
-    /// <summary>The same with other words for the arms; null for none.</summary>
+    /// <summary>The study's size with a custom phrase for the arms; null omits them.</summary>
     internal static string Size(DivergenceResult result, string? arms)
     {
         int seeds = result.Arms.Max(arm => arm.Runs + arm.ForkedRuns);
@@ -25,8 +25,7 @@ public static class DivergenceText
             + CompressionText.Size(result);
     }
 
-    /// <summary>Halts first, then all else that a reader must know before any rate.</summary>
-    /// <param name="result">The result.</param>
+    /// <summary>The errors and warnings that precede the rates, halts first.</summary>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
         [.. DivergenceAnswer.DiagnosticsOf(result, isShort).Select(one => one.Line)];
@@ -133,15 +132,14 @@ public static class DivergenceText
             _ => throw new InvalidOperationException($"{by} has no text"),
         }), "or");
 
-    /// <summary>What speaks against arms whatever their runs show.</summary>
+    /// <summary>The arms' inherent drawbacks, independent of any run.</summary>
     public static IEnumerable<string> Drawbacks(DivergenceResult result) => result.Arms
         .Where(arm => arm.Drawback is not null)
         .Select(arm => arm.Drawback!).Distinct(StringComparer.Ordinal);
 
-    /// <summary>The window, what was left out, and what the scenario assumes.</summary>
+    /// <summary>Notes on the measurement window, excluded cases and the scenario's assumptions.</summary>
     public static IEnumerable<string> Limits(DivergenceResult result) => Limits(result, hasKinds: true);
 
-    /// <param name="result">The result.</param>
     /// <param name="hasKinds">Whether the rates by kind of case are shown.</param>
     internal static IEnumerable<string> Limits(DivergenceResult result, bool hasKinds)
     {
@@ -205,7 +203,7 @@ public static class DivergenceText
         string.Concat(DivergenceAnswer.DiagnosticsOf(result, isShort: true).Select(one => $"{one.Code}; "))
         + ByArm(result);
 
-    /// <summary>The same without the failures.</summary>
+    /// <summary>A one-line summary of diverged nodes by arm.</summary>
     internal static string ByArm(DivergenceResult result)
     {
         Role[] roles = [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events > 0)
@@ -254,7 +252,7 @@ public static class DivergenceText
     internal static string Qualified(DivergenceArm arm) =>
         arm.Name + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo);
 
-    /// <summary>The kind of case that more than half of a role's divergences belong to.</summary>
+    /// <summary>Names the case kind behind more than half of a role's divergences, if any.</summary>
     private static string Cause(RoleDivergence role)
     {
         KindRate? most = role.Kinds.MaxBy(kind => kind.Diverged.Events);

@@ -5,10 +5,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table of a study with chances: each arm's expected downtime, and the outages behind it.</summary>
+/// <summary>Each arm's expected downtime, weighted by condition probabilities, and the outages behind it.</summary>
 internal static class DowntimeTable
 {
-    /// <param name="result">The study.</param>
     /// <param name="isExplained">Whether a table follows whose notes explain outages and downtime.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained)
     {

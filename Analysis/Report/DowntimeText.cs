@@ -8,8 +8,8 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What a study says about expected downtime: the best arm on flow-go as it is, what a change to flow-go
-/// would save, and the chances at which the leader changes.</summary>
+/// <summary>Sentences on expected downtime: the best arm on unmodified flow-go, what changing flow-go would save, and
+/// the break-even probabilities.</summary>
 internal sealed class DowntimeText(ScenarioResult result)
 {
     private static readonly string Metric = WindowMetrics.Downtime.Name;
@@ -20,7 +20,7 @@ internal sealed class DowntimeText(ScenarioResult result)
 
     public static string Percent(double chance) => Invariant($"{100 * chance:0.####}%");
 
-    /// <summary>The answer of a study with one arm; null without chances.</summary>
+    /// <summary>The answer of a single-arm study; null without condition probabilities.</summary>
     public string? OfOneArm() => result.Downtime is null ? null
         : $"The expected downtime is {Value(result.Sets[0])} per upgrade.";
 
@@ -44,8 +44,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             : $"With today's flow-go, {Best} {(beaten.Length == others.Length ? "is best" : "leads")}: {values}";
     }
 
-    /// <summary>What follows <see cref="Today"/>: the arms that it does not rule out, and the best change to flow-go.
-    /// </summary>
+    /// <summary>Details after <see cref="Today"/>: the arms not ruled out, and the best change to flow-go.</summary>
     public IEnumerable<string> Changes()
     {
         string[] open = [.. InFlowGo.Ranking.Skip(1).Where(one => one.IsEligible && result.IsInFlowGo(one.Set)
@@ -68,7 +67,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             : $"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.";
     }
 
-    /// <summary>The conditions without a chance, beside others that have one.</summary>
+    /// <summary>Names the conditions that the expected downtime omits for lack of a probability.</summary>
     public IEnumerable<string> LeftOut()
     {
         if (result.Downtime is not { } terms) yield break;
@@ -78,7 +77,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             yield return $"The expected downtime leaves out {Joined(names, "and")}; write a 'chance' to include it.";
     }
 
-    /// <summary>The arms that cannot lead, as they fail more often in a way that costs no downtime.</summary>
+    /// <summary>Names the arms barred from leading by more frequent failures that cause no downtime.</summary>
     public IEnumerable<string> Failures() =>
         from failure in result.Decision!.FailsMore.GroupBy(one => one.Metric, one => one.Set, StringComparer.Ordinal)
         let today = result.BestInFlowGo is not { } present ? [] : failure.Where(set =>
@@ -88,7 +87,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             + (Same(failure.Key, RecoveryMetrics.CalledOff.Name) ? "was called off" : "sealed an incorrect result")
             + " more often.";
 
-    /// <summary>For each chance, where the leader changes, or that it does not.</summary>
+    /// <summary>For each condition, the probability at which the leader changes, if any.</summary>
     public IEnumerable<string> BreakEvens()
     {
         if (result.Downtime is not { } terms || !terms.Contests.Any(contest => contest.Arms.Count > 1)) yield break;

@@ -6,12 +6,12 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The drawbacks of the sets that an answer recommends, in one line.</summary>
 internal static class DrawbackSummary
 {
-    /// <summary>As many as fit the width, at least one, and the number of the others; null for none.</summary>
+    /// <summary>As many drawbacks as fit the width (at least one), and a count of the rest; null for none.</summary>
     public static string? Of(ScenarioResult result, int width)
     {
         if (result.Decision is not { } decision) return null;
         string[] sets = DecisionText.Recommended(result, decision);
-        // The gravest of every set comes before the second of any.
+        // List every set's worst drawback before any set's second.
         (int Rank, string Set, string Text)[] all =
             [.. sets.SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text))).OrderBy(one => one.i)];
         if (all.Length == 0) return null;

@@ -4,12 +4,11 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The sentences of an estimate from the schedule.</summary>
+/// <summary>Sentences for divergence estimates computed from the schedule.</summary>
 public static class EstimateText
 {
     /// <summary>The estimate of an arm with its causes.</summary>
-    /// <param name="estimate">The estimate.</param>
-    /// <param name="arm">What the arm is called.</param>
+    /// <param name="arm">The arm's display name.</param>
     public static string Line(ScheduleEstimate estimate, string arm) =>
         $"Estimate for {arm}, from the schedule and without halts: {Percent(estimate.Share)} of execution nodes diverge"
         + estimate.Causes switch
@@ -19,11 +18,11 @@ public static class EstimateText
             var all => $" ({string.Join(", ", all.Select(one => $"{Events(one.Cause)} {Percent(one.Share)}"))}).",
         };
 
-    /// <summary>The deciding input in the answer of a study; nothing where no estimate applies.</summary>
+    /// <summary>Names the most influential input, for the answer; empty without an estimate.</summary>
     internal static IEnumerable<string> Deciding(ScenarioResult result) =>
         InAnswer(result).Select(Deciding).OfType<string>();
 
-    /// <summary>What that line's estimate is.</summary>
+    /// <summary>Notes that state the estimates behind the answer.</summary>
     internal static IEnumerable<string> Notes(ScenarioResult result) =>
         InAnswer(result).Select(one => $"{Line(one, one.Set)} 'flowsim sensitivity --estimate' ranks its inputs.");
 

@@ -6,12 +6,11 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What the entries under <c>expect</c> say. Without a primary metric they are the scenario's question.
-/// </summary>
+/// <summary>Reports the scenario's <c>expect</c> entries. Without a primary metric they form the answer.</summary>
 internal static class ExpectationText
 {
-    /// <summary>The first expectation that is missed, or as many as fit of those that hold, in the order of the file.
-    /// Null if they are not the question, or hold only up to a halt.</summary>
+    /// <summary>The first missed expectation, or as many met ones as fit, in file order. Null if expectations are not
+    /// the answer, or hold only until a halt.</summary>
     public static string? Answer(ScenarioResult result)
     {
         ExpectationResult[] all = [.. result.Expectations.Where(one => one.Runs > 0)];
@@ -39,7 +38,7 @@ internal static class ExpectationText
         ]);
     }
 
-    /// <summary>Whether the expectations hold; nothing without any, or if the answer is the only one.</summary>
+    /// <summary>Whether the expectations hold; empty if there are none, or the answer covers the only one.</summary>
     public static IEnumerable<string> Tally(ScenarioResult result)
     {
         IReadOnlyList<ExpectationResult> all = result.Expectations;

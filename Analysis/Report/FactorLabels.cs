@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What sliders and axes call the keys that a sweep can vary.</summary>
+/// <summary>Slider and axis labels for the keys that a sweep can vary.</summary>
 public static class FactorLabels
 {
     /// <summary>The label of a key; the key itself if it has none.</summary>

@@ -10,24 +10,24 @@ public sealed record FindingRule
         Func<FindingText, string> say, string meaning) =>
         (Code, Severity, Detect, Say, Meaning) = (code, severity, detect, say, meaning);
 
-    /// <summary>Its stable name.</summary>
+    /// <summary>The finding's stable identifier.</summary>
     public string Code { get; }
 
     public FindingSeverity Severity { get; }
 
-    /// <summary>Its entry in the manual, as Markdown in <c>docs/reference</c>.</summary>
+    /// <summary>The Markdown description for <c>docs/reference</c>.</summary>
     public string Meaning { get; }
 
     internal Func<ScenarioResult, IEnumerable<Occurrence>> Detect { get; }
 
-    /// <summary>One sentence for all its occurrences.</summary>
+    /// <summary>Builds one sentence for all occurrences.</summary>
     internal Func<FindingText, string> Say { get; }
 
-    /// <summary>How it ranks a scenario among those of its file.</summary>
+    /// <summary>Ranks the scenario in its file's overview.</summary>
     internal Concern Concern { get; init; } = Concern.Other;
 }
 
-/// <summary>Every kind of finding, the gravest first. A new one takes a row here and a detector.</summary>
+/// <summary>Every kind of finding, most severe first. A new kind needs a row here and a detector.</summary>
 public static class FindingCatalogue
 {
     public static readonly IReadOnlyList<FindingRule> All =
@@ -135,7 +135,7 @@ public static class FindingCatalogue
             "Another build's runs lack data that this one reports. `cause` is the value of `notStored`."),
     ];
 
-    /// <summary>The findings of a result: a warning for each code, the gravest first.</summary>
+    /// <summary>A result's findings: one diagnostic per code, most severe first.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="isShort">Whether a sentence names only its first few sets.</param>
     internal static Diagnostic[] Of(ScenarioResult result, bool isShort) =>

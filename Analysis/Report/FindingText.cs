@@ -5,7 +5,6 @@ using static FlowSim.Analysis.Report.DivergenceText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Builds the sentence for the occurrences of one code.</summary>
-/// <param name="result">The result.</param>
 /// <param name="all">The occurrences; at least one.</param>
 /// <param name="isShort">Whether only the first few are named.</param>
 internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrence> all, bool isShort)
@@ -16,7 +15,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
-    /// <summary>The same for some of the occurrences.</summary>
+    /// <summary>A builder for a subset of the occurrences.</summary>
     public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
 
     /// <summary>For instance <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
@@ -24,7 +23,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public string InRuns(string lead, string? advice = null) =>
         $"{lead} {Places()}{(advice is null ? "" : $"; {advice}")}.";
 
-    /// <summary>Where and when they occurred, with their details. A detail that all share is given once.</summary>
+    /// <summary>Where and when the finding occurred. A detail that all occurrences share is given once.</summary>
     public string Places()
     {
         bool isShared = all.Select(one => one.Detail).Distinct(StringComparer.Ordinal).Count() == 1;
@@ -39,8 +38,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
         return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");
     }
 
-    /// <summary>For occurrences that are sentences of their own.</summary>
-    /// <param name="all">Whether a short report has every one too.</param>
+    /// <summary>Joins occurrences whose details are full sentences.</summary>
+    /// <param name="all">Whether to list all even in a short report.</param>
     public string Each(bool all = false)
     {
         string[] sentences = [.. All.Select(one => one.Detail!).Distinct(StringComparer.Ordinal)];
@@ -53,7 +52,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
         Invariant($"in {one.Evidence.Runs} of {Count(one.Evidence.OfRuns ?? 0, "run")}")
         + (NameOf(result, one) is { } set ? $" of {set}" : "") + Where(result, one.Scope);
 
-    /// <summary>Its set; null if there is no other to tell it from.</summary>
+    /// <summary>The occurrence's set name; null if the result has only one set.</summary>
     public static string? NameOf(ScenarioResult result, Occurrence one) =>
         result.Sets.Count > 1 ? one.Name ?? one.Scope.Set : null;
 
@@ -64,7 +63,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
             : cause.Screening!.Strata.Count > 1 ? $" predicted to lose {lost} execution nodes"
             : "");
 
-    /// <summary>Some details as one; null without any.</summary>
+    /// <summary>Joins distinct details; null if there are none.</summary>
     public static string? Details(params IEnumerable<string?> details) =>
         string.Join("; ", details.OfType<string>().Distinct(StringComparer.Ordinal)) is { Length: > 0 } text
             ? text

@@ -5,12 +5,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A grid as tables: cases down, strategies across.</summary>
+/// <summary>A grid as tables: a row per case, a column per strategy.</summary>
 public static partial class GridTables
 {
     private const string None = "-";
 
-    /// <summary>All of them.</summary>
     public static IReadOnlyList<SummaryTable> Of(GridStudy grid) =>
     [
         .. grid.Scoreboard.Count > 0 ? (IEnumerable<SummaryTable>)[Scores(grid)] : [],

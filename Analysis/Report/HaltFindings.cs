@@ -12,8 +12,8 @@ internal static class HaltFindings
 
     private const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
 
-    /// <remarks>A divergence result knows more about the halts of its arms than the problems that repeat them.
-    /// </remarks>
+    /// <remarks>Halts come from the divergence result where it has them, since it has more detail than the problem
+    /// list.</remarks>
     public static IEnumerable<Occurrence> Halts(ScenarioResult result) =>
     [
         .. from problem in result.Problems
@@ -47,7 +47,7 @@ internal static class HaltFindings
         })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
     }
 
-    /// <summary>The longest outage of each scope, by what stalled.</summary>
+    /// <summary>The longest outage of each scope, per stalled layer.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
         let outages = sample.Runs.Select(RunFindings.OutagesOf).ToArray()

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What a release cost, in sentences and a table shared by the terminal, Markdown and HTML.</summary>
+/// <summary>A release's performance impact, as sentences and a table for terminal, Markdown and HTML.</summary>
 internal static class ImpactText
 {
     /// <summary>A divergence statement with the impact of the rollout, if the result has one.</summary>
@@ -31,7 +31,7 @@ internal static class ImpactText
     public static bool Leads(DivergenceResult result) => ImpactCsv.HasRows(result)
         && result.Arms.All(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow + arm.Halts.Count == 0);
 
-    /// <summary>The first of the arms with the least divergence, as that disturbs the measures.</summary>
+    /// <summary>The first arm with the least divergence, since divergence distorts the impact measures.</summary>
     public static DivergenceArm? Shown(IEnumerable<DivergenceArm> arms) =>
         arms.Where(arm => arm.Impact?.Measures.Count > 0)
             .MinBy(arm => (double)arm.Impact!.DivergedRuns / arm.Impact.Measures[0].Before.N);
@@ -145,7 +145,6 @@ public static class ImpactCsv
             row => row.Arm.Impact!.HaltedRuns + row.Arm.Impact.ShortRuns),
     ];
 
-    /// <summary>Whether a result has any rows.</summary>
     public static bool HasRows(DivergenceResult result) => result.Arms.Any(arm => arm.Impact?.Measures.Count > 0);
 
     public static void Write(TextWriter text, DivergenceResult result) => CsvFormat.WriteQualified(

@@ -6,10 +6,10 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Why a decision or a contrast has no verdict, and what would give one.</summary>
+/// <summary>Explains why a decision or contrast has no verdict, and how to get one.</summary>
 internal static class InconclusiveText
 {
-    /// <summary>Wordings of why a decision is inconclusive, the fullest first.</summary>
+    /// <summary>Alternative wordings of why a decision is inconclusive, longest first.</summary>
     public static string[] Reasons(ScenarioResult result, Decision decision)
     {
         if (Obstacle(result, decision) is { } obstacle) return [obstacle];

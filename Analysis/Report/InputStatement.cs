@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What <c>flowsim sensitivity</c> says of an upgrade study's own inputs.</summary>
 internal static class InputStatement
 {
-    /// <summary>The part that needs no runs. Its answer is empty where no estimate applies.</summary>
+    /// <summary>The statement from estimates alone, without runs. Its answer is empty if no estimate applies.</summary>
     public static Statement Of(ScenarioResult result, VariedInputs inputs)
     {
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];
@@ -25,15 +25,12 @@ internal static class InputStatement
         };
     }
 
-    /// <summary>A statement of simulated variants with those of the inputs.</summary>
-    /// <param name="simulated">The statement.</param>
-    /// <param name="result">Its result.</param>
-    /// <param name="inputs">The inputs.</param>
-    /// <param name="isUrgent">Whether its answer reports a halt or a reversal, and so stays first.</param>
+    /// <summary>Merges the statement on simulated variants with that on estimated inputs.</summary>
+    /// <param name="isUrgent">Whether the simulated answer reports a halt or a reversal, and so stays first.</param>
     public static Statement Added(Statement simulated, ScenarioResult result, VariedInputs inputs, bool isUrgent)
     {
         Statement estimated = Of(result, inputs);
-        // The simulated answer does not know the inputs that were only estimated.
+        // The simulated answer does not cover inputs that were only estimated.
         return isUrgent || inputs.Estimated.Count == 0 || estimated.Answer.Length == 0 ? simulated.Then(estimated)
             : (estimated with { Size = simulated.Size })
                 .Then(simulated with { Answer = $"Among the simulated variants: {simulated.Answer}" });

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What limits say about parameter sets.</summary>
+/// <summary>Sentences and cells on whether parameter sets meet the limits.</summary>
 internal static class LimitText
 {
     private const int MostNamed = 3;
@@ -20,7 +20,7 @@ internal static class LimitText
             ? " Failure counts and upgrade metrics use the mean's 95% CI."
             : "");
 
-    /// <summary>Which sets meet the limits; null if none does, which the decision says itself.</summary>
+    /// <summary>Names the sets that meet the limits; null if none does, which the decision reports.</summary>
     public static string? Answer(ScenarioResult result, Decision decision)
     {
         string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
@@ -38,7 +38,7 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>In one line, the sets that break a limit unless all do, and the rivals of a leader.</summary>
+    /// <summary>One line with the sets that break a limit (unless all do) and the leader's remaining rivals.</summary>
     public static IEnumerable<string> OthersOf(ScenarioResult result)
     {
         string?[] parts = result.Decision is not { } decision ? [] :
@@ -94,13 +94,13 @@ internal static class LimitText
         };
     }
 
-    /// <summary>What would confirm the limits.</summary>
+    /// <summary>Advice on how to confirm the limits.</summary>
     public static string Advice(ScenarioResult result) => result.Limits.Any(limit =>
         limit is { State: LimitState.Unconfirmed, Estimate.Censoring: Bound.None })
         ? result.Seeds < Median.Fewest ? Invariant($"use at least {Median.Fewest} seeds") : "add seeds"
         : "the limited metrics are censored or not measured";
 
-    /// <summary>A set's limits, the gravest first.</summary>
+    /// <summary>A set's limit results, most severe first.</summary>
     public static IEnumerable<LimitResult> Of(ScenarioResult result, string set) =>
         result.Limits.Where(limit => limit.Set.Equals(set, StringComparison.Ordinal));
 
@@ -116,8 +116,8 @@ internal static class LimitText
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
     }
 
-    /// <summary>A set's relation to the limits, for a cell.</summary>
-    /// <param name="limits">Its limits, the gravest first.</param>
+    /// <summary>Whether a set meets the limits, as cell text.</summary>
+    /// <param name="limits">The set's limit results, most severe first.</param>
     /// <param name="isShort">Whether to name only the first.</param>
     public static string Cell(IReadOnlyList<LimitResult> limits, bool isShort)
     {

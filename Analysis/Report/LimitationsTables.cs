@@ -5,19 +5,17 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A cell of a table whose columns are upgrade mechanisms.</summary>
-/// <param name="Text">Its text.</param>
-/// <param name="Tone">Its colour.</param>
-/// <param name="Run">The run that shows it; null for none.</param>
-/// <param name="Story">What that run shows.</param>
+/// <param name="Run">The run that demonstrates the value; null for none.</param>
+/// <param name="Story">A description of that run.</param>
 internal sealed record MechanismCell(string Text, Tone Tone, ShownBy? Run, string Story);
 
-/// <summary>A row of such a table, with what its label means.</summary>
+/// <summary>A row of the mechanism table, with its label's explanation.</summary>
 internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<MechanismCell> Cells);
 
 /// <summary>The rows of the limitations table and of the lists of orderings, for all formats.</summary>
 internal static class LimitationsTables
 {
-    /// <summary>What a mechanism does that removes each limitation, and the limitation itself.</summary>
+    /// <summary>Each limitation, worded once as removed and once as present.</summary>
     public static readonly IReadOnlyList<(string Removed, string Present)> Limitations =
     [
         ("covers all roles", "nothing stops an outdated node of some role"),
@@ -54,7 +52,7 @@ internal static class LimitationsTables
         ];
     }
 
-    /// <summary>The orderings that have a wanted outcome under some mechanism.</summary>
+    /// <summary>The orderings whose outcome matches the predicate under some mechanism.</summary>
     public static IReadOnlyList<MechanismRow> Orderings(
         LimitationsResult result, Func<OrderingOutcome, bool> isWanted) =>
     [

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.LimitationsTables;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says which limitations a mechanism has, and what repairs it.</summary>
+/// <summary>States which limitations an upgrade mechanism has, and which repair removes them.</summary>
 internal static class LimitationsText
 {
     public static Statement Of(ScenarioResult scenario, LimitationsResult result, bool isShort)
@@ -91,7 +91,7 @@ internal static class LimitationsText
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 
-    /// <summary>A screen has room for the unsafe orderings of one role.</summary>
+    /// <summary>Lists only one role's unsafe orderings, to fit a screen.</summary>
     private static SummaryTable Unsafe(MechanismResult mechanism)
     {
         OrderingResult[] all = mechanism.With(OrderingOutcome.Diverges);

@@ -61,7 +61,6 @@ public static class MapTable
     /// <summary>The interval of a share in per cent, for instance <c>39–78 %</c>.</summary>
     public static string RangeText(Estimate share) => $"{Percent(share.Low)}–{Percent(share.High)} %";
 
-    /// <summary>A share in per cent.</summary>
     public static string Percent(double share) => (share * 100).ToString("0", CultureInfo.InvariantCulture);
 
     private static string MedianText(MapCell cell, int decimals)

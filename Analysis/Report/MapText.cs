@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a map: up to which level its outcome holds.</summary>
+/// <summary>The statement of a map: up to which factor level the outcome holds.</summary>
 internal static class MapText
 {
     /// <summary>A cell holds if at least this share of its runs meets the outcome.</summary>
@@ -27,7 +27,7 @@ internal static class MapText
         };
     }
 
-    /// <summary>The cells with a counted run, in lines along the factor that has an order.</summary>
+    /// <summary>The cells with counted runs, grouped into series along the ordered factor.</summary>
     public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
 
@@ -42,7 +42,7 @@ internal static class MapText
 
     public static string Tight(string level) => level.Replace(" %", "%", StringComparison.Ordinal);
 
-    /// <summary>The first two neighbouring levels of which one holds and the other does not.</summary>
+    /// <summary>Describes the first adjacent levels between which the outcome starts or stops holding.</summary>
     private static string Boundary(MapResult map, IEnumerable<MapCellResult> line)
     {
         MapCellResult[] cells = [.. line];

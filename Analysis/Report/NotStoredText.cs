@@ -3,18 +3,16 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How reports say what another build did not store.</summary>
+/// <summary>Reports data that is missing from another build's stored runs.</summary>
 public static class NotStoredText
 {
     /// <summary>The gaps that affect a report file.</summary>
-    /// <param name="gaps">Those of the runs.</param>
-    /// <param name="file">The file's name.</param>
     public static NotStored[] In(IEnumerable<NotStored> gaps, string file) =>
     [
         .. gaps.Where(gap => gap switch
         {
             NotStored.ControllerTerms => file is "views.csv",
-            // That file has no rows then.
+            // Without stored views, views.csv has no rows.
             NotStored.Views => file is "views.csv" or "summary.md" or "result.json",
             NotStored.DivergenceCases or NotStored.CaseStates => file is not "views.csv",
             _ => true,
@@ -43,7 +41,7 @@ public static class NotStoredText
         _ => throw new ArgumentOutOfRangeException(nameof(gaps)),
     })];
 
-    /// <summary>The value of the column <c>not-stored</c>: the names that JSON has, separated by spaces.</summary>
+    /// <summary>The <c>not-stored</c> cell: the gaps' JSON names, separated by spaces.</summary>
     internal static string Cell(IEnumerable<NotStored> gaps) =>
         string.Join(' ', gaps.Select(gap => JsonNamingPolicy.KebabCaseLower.ConvertName(gap.ToString())));
 }

@@ -9,12 +9,12 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The risks of a study that is stratified by unsafe orderings. The total always precedes its parts.</summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
-    /// <summary>With more strategies, a screen has the strata of one and the totals of all.</summary>
+    /// <summary>With more strategies, short output shows one strategy's strata and the totals of all.</summary>
     private const int MostTables = 3;
 
     private readonly OrderingScreening screening = result.Screening!;
 
-    /// <summary>Those with a result, the screened one first.</summary>
+    /// <summary>The strategies with a result, the screened one first.</summary>
     public string[] Strategies { get; } = [.. result.Risks.Select(risk => risk.Strategy)
         .Distinct(StringComparer.Ordinal)
         .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];
@@ -52,22 +52,22 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     public StratumRisk Total(string strategy, RiskOutcome outcome) => result.Find(strategy, Stratum.Total, outcome)!;
 
-    /// <summary>The strata without the outcome; null if all have it.</summary>
+    /// <summary>The pooled strata in which the outcome never occurred; null for none.</summary>
     public StratumRisk? Rest(string strategy, RiskOutcome outcome) =>
         result.Find(strategy, Stratum.WithoutOutcome, outcome);
 
     public StratumRisk[] Parts(string strategy, RiskOutcome outcome) =>
         [.. result.Risks.Where(risk => (risk.Strategy, risk.Outcome) == (strategy, outcome))];
 
-    /// <summary>Whether the strata without the outcome may add more than all others show, so that the estimate must
-    /// not pass for the total.</summary>
+    /// <summary>Whether the strata without an event may add more risk than was observed, so that only an upper bound
+    /// may be reported.</summary>
     public bool IsOnlyBounded(StratumRisk total) => Rest(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
 
     /// <summary>For instance <c>below 5.1%</c>, or <c>12%</c>.</summary>
     public string SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : Amount(total.Risk.Value);
 
-    /// <summary>The strata with the outcome, for instance <c>5 or more execution nodes</c>; null if they include
-    /// upgrades that lose none.</summary>
+    /// <summary>Names the strata with the outcome, such as <c>5 or more execution nodes</c>; null if they include
+    /// upgrades that lose no node.</summary>
     public string? Losing(StratumRisk total) =>
         Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost
         && total.Strategy.Equals(screening.Strategy, StringComparison.Ordinal)
@@ -76,8 +76,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     public static string Below(StratumRisk risk) => $"below {Amount(risk.Risk.High!.Value, Math.Ceiling)}";
 
-    /// <summary>For instance <c>0.022%</c>. Totals and their parts have one unit, so that they can be compared.
-    /// </summary>
+    /// <summary>For instance <c>0.022%</c>. Totals and their parts share one unit, for comparison.</summary>
     public static string Amount(double share, Func<double, double>? round = null) =>
         $"{TwoDigits(100 * share, round ?? Math.Round)}%";
 
@@ -85,7 +84,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         ? Invariant($"{Math.Floor(1e4 * share) / 100}%")
         : Amount(share);
 
-    /// <summary>For instance <c>0.022% (0.01 to 0.038)</c>, or a bound without an event.</summary>
+    /// <summary>For instance <c>0.022% (0.01 to 0.038)</c>; only the upper bound if no event occurred.</summary>
     public static string WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk)
         : $"{Amount(risk.Risk.Value)} ({TwoDigits(100 * risk.Risk.Low!.Value, Math.Floor)} to "
             + $"{TwoDigits(100 * risk.Risk.High!.Value, Math.Ceiling)})";
@@ -126,7 +125,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
             [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, $"an incorrect seal{SealMark}")])
         {
-            // Without any event, the total is that bound.
+            // Without any event, the total already is the upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
             if (Rest(strategy, outcome) is not { } rest)
             {

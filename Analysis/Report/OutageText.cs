@@ -3,19 +3,18 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says in how many runs a scenario's random outages occurred. Runs without one say nothing about them.
-/// </summary>
+/// <summary>Reports how many runs had a random outage; the other runs give no evidence about outages.</summary>
 internal static class OutageText
 {
     /// <summary>Whether the scenario has random outages, and the typical run has none.</summary>
     public static bool AreRare(ScenarioResult result) =>
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
 
-    /// <summary>The first of some wordings of an answer that leaves room for the count.</summary>
+    /// <summary>The first wording of an answer that still fits with the outage count appended.</summary>
     public static string LeavingRoom(ScenarioResult result, string[] wordings) =>
         wordings.FirstOrDefault(text => Statement.Fits(Extended(result, text))) ?? Statement.Fitting(wordings);
 
-    /// <summary>A statement with the count in its answer, or right after it.</summary>
+    /// <summary>Adds the outage count to a statement's answer, or right after it.</summary>
     public static Statement WithOutages(this Statement statement, ScenarioResult result)
     {
         if (result is not { SeedsWithOutage: not null, Runs: > 0 }) return statement;

@@ -26,7 +26,7 @@ internal static class ProblemFindings
         Detail = problem.Detail?.TrimEnd('.'),
     };
 
-    /// <remarks>A divergence result by itself has no problems, but knows its forked runs.</remarks>
+    /// <remarks>A standalone divergence result has no problem list, so forks then come from its arms.</remarks>
     public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
         ? Where(result, ProblemKind.Fork).Select(Of)
         : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, one) =>

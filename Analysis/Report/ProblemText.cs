@@ -6,7 +6,6 @@ namespace FlowSim.Analysis.Report;
 public static class ProblemText
 {
     /// <summary>For instance <c>Warning: Finalization stopped in 5 of 5 runs of longer, at 60 s. [halt]</c></summary>
-    /// <param name="problem">The problem.</param>
     /// <param name="namesSet">Whether there are several sets to tell apart.</param>
     public static string Line(ResultProblem problem, bool namesSet) => FindingCatalogue.Of(
         ResultText.Frame(namesSet ? [problem.Set ?? "", ""] : []) with { Problems = [problem] }, isShort: false)[0]

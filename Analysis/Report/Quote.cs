@@ -16,7 +16,7 @@ public enum MarkdownPlace
     Cell,
 }
 
-/// <summary>Keeps users' text literal in what FlowSim writes. There is one function per target.</summary>
+/// <summary>Escapes user-supplied text for each output format.</summary>
 public static class Quote
 {
     /// <summary>One word for a POSIX shell, quoted only if it needs to be.</summary>
@@ -86,7 +86,8 @@ public static class Quote
         return char.IsAsciiDigit(text[1]);
     }
 
-    /// <remarks>Characters that are markup only in pairs or before a name stay readable where they are not.</remarks>
+    /// <remarks>Characters that are markup only in pairs or before a name are escaped only there, for readability.
+    /// </remarks>
     private static bool IsMarkup(string text, int i) => text[i] switch
     {
         '\\' or '`' or '*' or '_' or '[' or ']' or '<' or '>' or '|' or '#' => true,

@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A rare cause's result as a statement. Every count in it names its stratum.</summary>
+/// <summary>The statement of a rare-cause study. Every count names its stratum.</summary>
 public static class RareCauseText
 {
     /// <summary>From this many events, the ends of a 95% CI are within about a factor of two.</summary>
@@ -24,7 +24,7 @@ public static class RareCauseText
         _ => OneIn(probability),
     };
 
-    /// <summary>How schedules were stratified, and for which strategies that gains nothing.</summary>
+    /// <summary>Describes how schedules were stratified, and for which strategies screening gains nothing.</summary>
     public static IEnumerable<string> Sentences(OrderingScreening screening)
     {
         if (screening.Strategy is { } strategy)
@@ -38,7 +38,7 @@ public static class RareCauseText
         foreach (string sentence in OrderingRiskText.WithoutGain(screening)) yield return sentence;
     }
 
-    /// <summary>Two probabilities in the same form.</summary>
+    /// <summary>A probability range with both ends in the same notation.</summary>
     internal static string Range(double low, double high) => low < 0.01 && high < 0.1
         ? $"{OneIn(low)} to {OneIn(high)}"
         : $"{TwoDigits(100 * low, Math.Floor)}% to {TwoDigits(100 * high, Math.Ceiling)}%";
@@ -73,7 +73,7 @@ public static class RareCauseText
         $"{(role is Role.Execution or Role.Access ? "an" : "a")} {NameOf(role)} node "
         + (kind == CaseKind.Restore ? "is restored" : "restarts");
 
-    /// <remarks>Where nodes diverge without the cause too, a small joint risk must not pass for a safe strategy.
+    /// <remarks>If nodes also diverge without the cause, a small joint risk must not suggest that the strategy is safe.
     /// </remarks>
     private static string Answer(RareCauseResult result, string[] strategies)
     {
@@ -97,7 +97,7 @@ public static class RareCauseText
         string Size(StratumRisk risk) => SizeOf(result, risk);
     }
 
-    /// <summary>A strategy's name, which says if flow-go lacks it.</summary>
+    /// <summary>A strategy's name, marked if flow-go lacks it.</summary>
     internal static string Qualified(RareCauseResult result, string strategy) => result.Samples
         .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name.Equals(strategy, StringComparison.Ordinal))
         .Select(DivergenceText.Qualified).FirstOrDefault(strategy);
@@ -107,7 +107,7 @@ public static class RareCauseText
         : result.IsTruncated ? "unknown"
         : $"below {Chance(risk.Risk.High!.Value)}";
 
-    /// <summary>The number of upgrades per which the risks of a stratum are given.</summary>
+    /// <summary>The denominator in which a stratum's risks are given, as in "per 1,000 upgrades".</summary>
     internal static double Per(RareCauseResult result, Stratum stratum)
     {
         double per = 100;

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How often which class of starts goes wrong, set by set: strategies against rejoin classes.</summary>
+/// <summary>Divergence rates of process starts, by set and rejoin class.</summary>
 public static class RatesTable
 {
     /// <summary>The caveat of every rate whose denominator is process starts.</summary>
@@ -75,7 +75,7 @@ public static class RatesTable
     }
 }
 
-/// <summary>When something was, over several runs.</summary>
+/// <summary>Formats the range of an event's times over several runs.</summary>
 public static class TimeRange
 {
     /// <summary>For instance <c>40 to 45 s</c>, or <c>40 s</c> if it was the same second in all.</summary>

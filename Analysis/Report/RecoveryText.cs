@@ -11,12 +11,12 @@ internal static class RecoveryText
 {
     private const string Repaired = "nodes repaired", Downtime = "mean downtime";
 
-    /// <summary>The rows that some arms have something for; none without a runbook.</summary>
+    /// <summary>The recovery rows that apply to any arm; none without a runbook.</summary>
     public static IEnumerable<(string Label, Func<DivergenceArm, string> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
         Figures(arms).Select(figure => ($"runs: {figure.Heading}",
             new Func<DivergenceArm, string>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
 
-    /// <summary>The same as columns, without those that a table of many arms has no room for.</summary>
+    /// <summary>The recovery columns for a table of many arms, reduced to fit.</summary>
     public static (string Heading, Func<ArmRecovery, string> Cell)[] Columns(ScenarioResult result) =>
     [
         .. Figures(result.Divergence?.Arms ?? []).Where(figure => figure.Heading is not Repaired
@@ -36,7 +36,7 @@ internal static class RecoveryText
     private static bool Decides(ScenarioResult result) =>
         result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal);
 
-    /// <summary>What the figures mean; nothing without a runbook.</summary>
+    /// <summary>Defines outage and downtime; empty without a runbook.</summary>
     public static string[] Legend(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.Recovery is not null)
         ? ["Outage: a run's stalls of sealing that needed a recovery; the assumed diagnosis is most of their length. "
             + "Downtime: all its stalls of sealing, each less the first 10 s."]

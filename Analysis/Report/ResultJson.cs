@@ -13,7 +13,7 @@ public static partial class ResultJson
 {
     private static readonly JsonSerializerOptions Options = new(Records.Default.Options)
     {
-        // It is never embedded in HTML, and people read it too.
+        // The JSON is never embedded in HTML, and should stay readable.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         Converters =
         {
@@ -27,8 +27,7 @@ public static partial class ResultJson
         result with { Scenarios = [.. result.Scenarios.Select(ResultText.WithAnswer)] },
         (JsonTypeInfo<FileResult>)Options.GetTypeInfo(typeof(FileResult))) + "\n";
 
-    /// <summary>Writes the enumerations that results have. A factory would need reflection in the native build.
-    /// </summary>
+    /// <summary>Writes any enum in kebab-case. A converter factory would need reflection in the native build.</summary>
     private sealed class Names : JsonConverter<Enum>
     {
         public override bool CanConvert(Type typeToConvert) => typeToConvert.IsEnum;

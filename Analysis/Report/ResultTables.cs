@@ -6,16 +6,17 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The few numbers beside an answer. One or two sets have a row per metric, more have a row per set.</summary>
+/// <summary>The short tables that accompany an answer: a row per metric for up to two sets, otherwise a row per set.
+/// </summary>
 internal static class ResultTables
 {
-    /// <summary>Rows on a screen; primary metrics are never cut.</summary>
+    /// <summary>The row limit of short output; primary metrics are never cut.</summary>
     public const int MostRows = 9;
 
-    /// <summary>Rows beside a table of divergence rates.</summary>
+    /// <summary>The row limit when divergence rates are also shown.</summary>
     private const int FewRows = 4;
 
-    /// <summary>Why two metrics of the same stage differ.</summary>
+    /// <summary>Explains why a stage's 'time to' and 'latency' metrics differ.</summary>
     public const string TwoClocks = "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
         + "it starts once the transaction's collection is ready for inclusion in a block.";
 
@@ -155,7 +156,7 @@ internal static class ResultTables
         }
     }
 
-    /// <summary>The estimate that differences between sets refer to, in the place of the signed one.</summary>
+    /// <summary>Replaces the signed estimate with the one that sets are compared by.</summary>
     public static MetricEstimate? AsCompared(MetricEstimate? one) => one is null || one.Compared == one.Estimate ? one
         : one with { Estimate = one.Compared, SkewedMean = null };
 

@@ -5,19 +5,17 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The one wording of a result, shared by the terminal, Markdown, HTML and JSON.</summary>
+/// <summary>The single source of a result's wording for terminal, Markdown, HTML and JSON.</summary>
 public static class ResultText
 {
-    /// <summary>The statement of a result.</summary>
-    /// <param name="result">The result.</param>
-    /// <param name="isShort">Whether long lists of failures and sets are cut, as for a screen.</param>
+    /// <param name="isShort">Whether to truncate long lists of failures and sets.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Diagnostic[] diagnostics = FindingCatalogue.Of(labelled, isShort);
         Statement statement = Body(labelled, isShort);
-        // The answer is quoted alone, so there every name of a set carries its qualifier.
+        // The answer may be quoted alone, so each set name in it carries its qualifier.
         if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
         statement = statement.WithOutages(labelled).WithRules(labelled);
         return statement with
@@ -33,11 +31,11 @@ public static class ResultText
         };
     }
 
-    /// <summary>The same result with the first sentence of its statement, its findings and all qualifiers.</summary>
+    /// <summary>A copy of the result with its answer, findings and qualifiers filled in.</summary>
     public static ScenarioResult WithAnswer(ScenarioResult result) =>
         Qualification.Applied(result) with { Answer = Of(result).Answer, Findings = FindingsOf(result) };
 
-    /// <summary>The findings of a result, the gravest first.</summary>
+    /// <summary>A result's findings, most severe first.</summary>
     public static IReadOnlyList<ResultFinding> FindingsOf(ScenarioResult result)
     {
         ArmLabels labels = new(result);
@@ -53,7 +51,8 @@ public static class ResultText
             ? ByArm(divergence)
             : Of(result).Answer);
 
-    /// <summary>Its place in that summary, the lowest first: failures, halts, divergence, exposure, the rest.</summary>
+    /// <summary>The sort key in a file's summary, lowest first: failures, halts, divergence, exposure, the rest.
+    /// </summary>
     public static int Rank(ScenarioResult result) => Triage.Of(result).Rank;
 
     /// <summary>Without a primary metric, divergence is the question of a scenario with an upgrade.</summary>
@@ -61,7 +60,7 @@ public static class ResultText
         result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
             and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
 
-    /// <summary>An empty result, in which detectors can look at a part of a real one.</summary>
+    /// <summary>An empty result, for running detectors on part of a real one.</summary>
     internal static ScenarioResult Frame(IReadOnlyList<string> sets) => new()
     {
         Scenario = "",
@@ -74,7 +73,7 @@ public static class ResultText
         Sets = sets,
     };
 
-    /// <summary>An answer with what holds for all of its values, and with the outage of a lone set.</summary>
+    /// <summary>Appends to an answer the caveats on all its values, and a single set's longest outage.</summary>
     private static string Qualified(ScenarioResult result, string answer, Diagnostic[] diagnostics)
     {
         if (answer.Length == 0 || result.Runs == 0) return answer;

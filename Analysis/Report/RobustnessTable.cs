@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Every set in every world, as tables and as a file.</summary>
+/// <summary>Every set under every condition and model variant, as tables and CSV.</summary>
 public static partial class RobustnessTable
 {
     public static readonly IReadOnlyList<Column<(RobustnessStudy Study, string Set, SetThere There)>> Columns =
@@ -32,7 +32,7 @@ public static partial class RobustnessTable
     public static SummaryTable OfWorlds(RobustnessStudy study) =>
         RobustnessStatement.Cases(RobustnessText.ResultOf(study, null));
 
-    /// <summary>Writes a line per set and world.</summary>
+    /// <summary>Writes a row per set, condition and model variant.</summary>
     public static void WriteCsv(TextWriter text, RobustnessStudy study) => CsvFormat.WriteQualified(
         text, Columns, released: null,
         study.Sets.SelectMany(set => set.There.Select(there => (Study: study, set.Set, There: there))),
@@ -42,7 +42,7 @@ public static partial class RobustnessTable
 /// <summary>The sentences of a robustness study.</summary>
 public static partial class RobustnessText
 {
-    /// <summary>How many cases a set loses, and why it loses the first. It must lose one.</summary>
+    /// <summary>How many cases a set loses, and why it loses the first. Requires at least one loss.</summary>
     public static string Losses(RobustnessResult result, string set) => RobustnessStatement.Losses(result, set);
 
     internal static RobustnessResult ResultOf(RobustnessStudy study, string? set) => set is null

@@ -12,8 +12,8 @@ internal static class RuleRolloutText
     private const string UnknownMessage = "Here old nodes relay and ignore QC messages. flow-go rejects an unknown "
         + "message and reports its sender, so all nodes must know this one first.";
 
-    /// <summary>A statement with that first. It is the answer unless the scenario asks for a metric, or for sets that
-    /// may have different rules.</summary>
+    /// <summary>Adds the rollout verdict to a statement. It becomes the answer unless the scenario asks for a metric,
+    /// or compares sets whose rules may differ.</summary>
     public static Statement WithRules(this Statement statement, ScenarioResult result)
     {
         if (result.RuleRollouts is not { } all || result.Runs == 0) return statement;
@@ -39,7 +39,7 @@ internal static class RuleRolloutText
             };
     }
 
-    /// <summary>Whether the rates of execution nodes would add nothing.</summary>
+    /// <summary>Whether the rule rollout is the only question, so divergence rates would add nothing.</summary>
     private static bool AsksOnlyThis(ScenarioResult result) =>
         result is { Conditions.Count: 1, Limits.Count: 0, PrimaryMetrics.Count: 2 }
         && result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(WindowMetrics.PrimaryOfRules)

@@ -14,14 +14,13 @@ public static class RunFindings
     /// <summary>The code of seals without the required approvals.</summary>
     public const string UnapprovedSeals = "unapproved-seals";
 
-    /// <summary>Those findings of a run.</summary>
     public static IReadOnlyList<ResultFinding> Of(Measurement run) => ResultText.FindingsOf(
         ResultText.Frame([run.Key.Set]) with { Samples = [.. ScopedRuns.Of([run], condition: null)] });
 
     internal static int UnapprovedSealsOf(Measurement run) => (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 
-    /// <summary>The lengths in seconds of a run's longest outages that ended, and of a stall of finalization that
-    /// lasted to the end without counting as a halt, as it does in the grace period after a fault.</summary>
+    /// <summary>The durations in seconds of a run's longest ended outages, and of a finalization stall that lasted to
+    /// the end but is no halt, such as one within a fault's grace period.</summary>
     internal static (double? Finalization, double? Sealing, double? Open) OutagesOf(Measurement run)
     {
         // An outage that needed a recovery is reported as a halt.
@@ -36,8 +35,8 @@ public static class RunFindings
 
     private static double? AsOutage(double seconds) => seconds < EndedOutages.Shortest.TotalSeconds ? null : seconds;
 
-    /// <summary>Records before 0.4.0 have their stalls only with an upgrade, and otherwise one metric. Sealing stalls
-    /// whenever finalization does, so its stall counts only if it is longer by the length of an outage.</summary>
+    /// <summary>Records before 0.4.0 store stalls only with an upgrade, otherwise just the longest finalization gap.
+    /// Sealing stalls whenever finalization does, so it counts only if longer by a whole outage.</summary>
     private static (double, double) OfOlderRecord(Measurement run)
     {
         if (run.Upgrade is null)

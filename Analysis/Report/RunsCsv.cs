@@ -37,7 +37,7 @@ public static class RunsCsv
     private static readonly int Released = 1 + Columns.ToList().FindIndex(column =>
         column.Name.StartsWith("finality-lag-max ", StringComparison.Ordinal));
 
-    /// <summary>How many of the columns 0.2.0 had. What a table adds to them comes before all newer metrics.</summary>
+    /// <summary>The number of columns in 0.2.0. A table's extra columns go between these and newer metrics.</summary>
     public static readonly int ColumnsOf020 = 1 + Columns.ToList().FindIndex(column =>
         column.Name.Equals(SkippedActions.Count.Heading, StringComparison.Ordinal));
 
@@ -45,8 +45,8 @@ public static class RunsCsv
         CsvFormat.Write(text, Columns, Released, ColumnsOf020, runs);
 }
 
-/// <summary>Every figure of every run, a line each with its set's verdict: the form that plotting and statistics tools
-/// take.</summary>
+/// <summary>Every value of every run in long (tidy) format, with its set's verdict, for plotting and statistics tools.
+/// </summary>
 public static class ValuesCsv
 {
     public static readonly IReadOnlyList<Column<Figure>> Columns =
@@ -83,17 +83,15 @@ public static class ValuesCsv
                { Censoring = censoring[metric.Name].Bound };
     }
 
-    /// <summary>A figure of a run.</summary>
+    /// <summary>One metric value of one run.</summary>
     public readonly record struct Figure(RunKey Run, MetricDefinition Metric, Bounded Value, string Verdict)
     {
-        /// <summary>Its bound, also if only a halt during the upgrade makes it one.</summary>
+        /// <summary>The value's censoring, including that from a halt during the upgrade.</summary>
         internal Bound Censoring { get; init; }
     }
 }
 
-/// <summary>
-/// A file with a line per run and view kept; the stride says how many views one line stands for.
-/// </summary>
+/// <summary>A CSV file with a row per run and sampled view; the stride is the number of views per row.</summary>
 public static class ViewsCsv
 {
     /// <summary>How many of the columns 0.2.0 had. The others follow <c>file</c> and <c>program</c>.</summary>
@@ -133,14 +131,13 @@ public static class ViewsCsv
             + "HTML report plots this.", row => row.View.ViewTimeSeconds),
     ];
 
-    /// <summary>The rows of some runs.</summary>
     public static IEnumerable<(Measurement Run, ViewRow View)> Rows(IEnumerable<Measurement> runs) =>
         runs.SelectMany(run => run.Views.Rows.Select(view => (run, view)));
 
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
         CsvFormat.Write(text, Columns, ColumnsOf020, ColumnsOf020, Rows(runs));
 
-    /// <summary>The same with other columns in the place of those that 0.2.0 had.</summary>
+    /// <summary>Writes the file with the columns of 0.2.0 replaced.</summary>
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs,
         Func<IReadOnlyList<Column<(Measurement Run, ViewRow View)>>,
             IReadOnlyList<Column<(Measurement Run, ViewRow View)>>> replace)
@@ -150,8 +147,7 @@ public static class ViewsCsv
     }
 }
 
-/// <summary>A file with a line per run and start of a process; first starts only where they were exposed or wrong.
-/// </summary>
+/// <summary>A CSV file with a row per run and process start; first starts only if exposed or diverged.</summary>
 public static class DivergenceCsv
 {
     public static readonly IReadOnlyList<Column<(RunKey Run, ProcessStart Start)>> Columns =
@@ -187,14 +183,14 @@ public static class DivergenceCsv
         new("repaired-at [s]", "When its state was correct again.", row => row.Start.RepairedAtSeconds),
     ];
 
-    /// <summary>The starts of some runs that have something to tell.</summary>
+    /// <summary>The runs' notable process starts.</summary>
     internal static IEnumerable<(RunKey Run, ProcessStart Start)> Rows(IEnumerable<Measurement> runs) =>
         runs.SelectMany(run => run.Starts.Where(start => start.IsNotable).Select(start => (run.Key, start)));
 
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
         CsvFormat.Write(text, Columns, Rows(runs));
 
-    /// <summary>The name of a way to find out; empty for nobody.</summary>
+    /// <summary>A detector's name; empty if undetected.</summary>
     public static string NameOf(Detector by) => by switch
     {
         Detector.Checker => "checker",

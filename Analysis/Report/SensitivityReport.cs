@@ -15,7 +15,7 @@ public static partial class SensitivityText
         where reversal is not null
         select $"{scenario}: {reversal}";
 
-    /// <summary>A figure with its sign, if it is a difference.</summary>
+    /// <summary>A value, with a plus sign if it is a positive difference.</summary>
     public static string Number(VariedAnswer answer, Estimate figure)
     {
         string format = "F" + answer.Question.Metric.Decimals.ToString(CultureInfo.InvariantCulture);
@@ -24,7 +24,7 @@ public static partial class SensitivityText
     }
 }
 
-/// <summary>Every answer in every world as a file, a line each.</summary>
+/// <summary>A CSV file with a row per answer and model variant.</summary>
 public static class SensitivityCsv
 {
     public static readonly IReadOnlyList<Column<(string Scenario, VariedQuestion Asked, AnswerThere There)>> Columns =

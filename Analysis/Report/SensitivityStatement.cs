@@ -48,13 +48,13 @@ internal static class SensitivityStatement
         };
     }
 
-    /// <summary>The answers, the one that reports lead with first.</summary>
+    /// <summary>The answers in report order: reversed verdicts first.</summary>
     public static SensitivityAnswer[] InOrder(SensitivityResult sensitivity) => [.. sensitivity.Answers
         .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
         .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
         .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
 
-    /// <summary>A halt is a larger effect than any shift, and has none to show.</summary>
+    /// <summary>Reports any halt, which outweighs all shifts but has no measurable shift itself.</summary>
     private static string? Halted(ScenarioResult result)
     {
         if (result.Problems.Where(problem => problem.IsHalt).MinBy(problem => problem.Condition is null ? 0 : 1)
@@ -153,7 +153,7 @@ internal static class SensitivityStatement
             + (amounts.Interval(assumed) is { } interval ? $" ({interval})" : "")
             + $" and ranges from {Range(answer, null)} over all variants.";
         if (answer.Reference is null) yield break;
-        // Those that differ from the assumed model in whether they have a verdict.
+        // Variants that are conclusive where the assumed model is not, or vice versa.
         VariantEffect[] others = [.. answer.Variants.Where(one =>
             one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse)];
         if (others.Length == 0) yield break;

@@ -2,15 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How a shell takes one argument literally. The rules are data, which the HTML report applies too, so their
-/// patterns must mean the same in .NET and JavaScript.</summary>
-/// <remarks>The shells of a system share their spellings wherever possible: single quotes on Unix, double quotes on
-/// Windows. They differ only for words that have no common spelling, so a wrong guess of the shell rarely matters.
-/// </remarks>
-/// <param name="Forms">The spellings, the simplest first. The last one takes any word.</param>
+/// <summary>A shell's rules for quoting one argument. The HTML report applies them too, so their patterns must mean the
+/// same in .NET and JavaScript.</summary>
+/// <remarks>A system's shells share a quoting form wherever possible: single quotes on Unix, double quotes on Windows.
+/// So guessing the wrong shell matters only for the rare words without a common form.</remarks>
+/// <param name="Forms">The quoting forms, simplest first. The last accepts any word.</param>
 internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
 {
-    /// <summary>The environment variable that names the shell, and so replaces the guess.</summary>
+    /// <summary>The environment variable that overrides shell detection.</summary>
     public const string Setting = "FLOWSIM_SHELL";
 
     /// <summary>The end of a word. In .NET, <c>$</c> also matches before a final line break.</summary>
@@ -19,7 +18,7 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>A percent sign that cmd may take for the start of a variable.</summary>
     private const string Variable = "%(?=[A-Za-z_=][^%]*%)";
 
-    /// <summary>What PowerShell takes for a single quote.</summary>
+    /// <summary>The characters that PowerShell treats as single quotes.</summary>
     private const string Apostrophes = @"'\u2018-\u201b";
 
     /// <summary>zsh expands a leading <c>=</c>.</summary>
@@ -73,7 +72,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>The shell that started this process.</summary>
     public static ShellQuoting Current => field ??= Of(OperatingSystem.IsWindows(), Environment.GetEnvironmentVariable);
 
-    /// <summary>The shell that an environment names, or else the one that left its traces in it.</summary>
+    /// <summary>The shell that <see cref="Setting"/> names, or else the one inferred from other environment variables.
+    /// </summary>
     public static ShellQuoting Of(bool isWindows, Func<string, string?> variable)
     {
         bool Has(string name) => !string.IsNullOrEmpty(variable(name));
@@ -88,8 +88,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
         if (!isWindows) return Has("PSModulePath") ? UnixPowerShell : Posix;
         if (Has("MSYSTEM")) return GitBash;
 
-        // Every Windows process has PSModulePath. PowerShell adds the user's own folder, named after its edition. That
-        // comes before cmd's PROMPT, which a batch file that PowerShell starts also sets.
+        // Every Windows process has PSModulePath; PowerShell adds the user's folder, named after its edition. Check
+        // this before cmd's PROMPT, which batch files started from PowerShell also set.
         string[] modules = (variable("PSModulePath") ?? "").Split(';');
         if (modules.Any(path => path.EndsWith(@"\PowerShell\Modules", StringComparison.OrdinalIgnoreCase)))
             return PowerShell;
@@ -98,7 +98,7 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
         return Has("PROMPT") && !hasOwnModules ? Cmd : WindowsPowerShell;
     }
 
-    /// <summary>A word in its simplest spelling.</summary>
+    /// <summary>Quotes a word in the simplest form that fits.</summary>
     public string Spell(string word)
     {
         WordForm form = Forms.First(one => one.Unfit is null || !Regex.IsMatch(word, one.Unfit));
@@ -107,8 +107,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     }
 }
 
-/// <summary>One way to spell a word.</summary>
-/// <param name="Unfit">Matches the words that cannot be spelled so; null for none.</param>
+/// <summary>One way to quote a word.</summary>
+/// <param name="Unfit">Matches the words that this form cannot quote; null for none.</param>
 /// <param name="Mark">The quotation mark on both sides.</param>
 /// <param name="Escapes">Applied to the word in this order.</param>
 internal sealed record WordForm(string? Unfit, string Mark, params IReadOnlyList<WordEscape> Escapes);

@@ -21,7 +21,7 @@ internal static class SingleSetText
         };
     }
 
-    /// <summary>A broken limit is the answer. Without <c>decides</c>, the limits are the question in any case.
+    /// <summary>A broken limit is always the answer. Without <c>decides</c>, so are met or unconfirmed limits.
     /// </summary>
     private static string? Limits(ScenarioResult result, LimitResult? unmet) =>
         unmet is { State: LimitState.Broken }

@@ -21,7 +21,7 @@ public sealed record Statement(string Answer)
         init => Diagnostics = [.. value.Select(line => new Diagnostic("", FindingSeverity.Error, line))];
     }
 
-    /// <summary>Its findings, the gravest first.</summary>
+    /// <summary>The findings, most severe first.</summary>
     internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
     /// <summary>Sentences that complete the answer.</summary>
@@ -29,20 +29,20 @@ public sealed record Statement(string Answer)
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
-    /// <summary>What speaks against the answer. Each names its set.</summary>
+    /// <summary>Trade-offs of the answer, each naming its set.</summary>
     public IReadOnlyList<string> Drawbacks { get; init; } = [];
 
-    /// <summary>The limits of the evidence.</summary>
+    /// <summary>Caveats about the evidence.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>The first of some wordings that has at most 25 words, or else the last.</summary>
+    /// <summary>The first wording with at most 25 words, or else the last.</summary>
     /// <remarks>A shorter wording may drop amounts. It must keep every condition and bound.</remarks>
     internal static string Fitting(params IReadOnlyList<string> wordings) =>
         wordings.FirstOrDefault(Fits, wordings[^1]);
 
     internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
 
-    /// <summary>The same with a second statement after it, whose answer becomes a detail.</summary>
+    /// <summary>Appends a second statement, whose answer becomes a detail.</summary>
     internal Statement Then(Statement next) => this with
     {
         Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],
@@ -52,7 +52,7 @@ public sealed record Statement(string Answer)
     };
 }
 
-/// <summary>What a piece of text means for the reader. A terminal shows it as a colour.</summary>
+/// <summary>The emphasis of a piece of text, which terminals show as colour.</summary>
 public enum Tone
 {
     Plain,
@@ -67,6 +67,5 @@ public enum Tone
 /// <summary>A writer that can show tones.</summary>
 public interface IToneWriter
 {
-    /// <summary>Writes text in a tone.</summary>
     void Write(string text, Tone tone);
 }

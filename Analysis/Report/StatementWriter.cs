@@ -9,10 +9,8 @@ public static class StatementWriter
     private const int MostColumns = 100;
     private const string Indent = "  ";
 
-    /// <summary>Writes it as plain text; every paragraph ends with an empty line.</summary>
-    /// <param name="text">Gets it.</param>
-    /// <param name="statement">The statement.</param>
-    /// <param name="columns">The terminal's width; null if the output goes elsewhere.</param>
+    /// <summary>Writes a statement as plain text; every paragraph ends with an empty line.</summary>
+    /// <param name="columns">The terminal's width; null if output is redirected.</param>
     public static void WriteTerminal(TextWriter text, Statement statement, int? columns)
     {
         int width = Math.Min(columns ?? MostColumns, MostColumns);
@@ -46,7 +44,7 @@ public static class StatementWriter
         }
     }
 
-    /// <summary>The same as Markdown that ends with an empty line.</summary>
+    /// <summary>A statement as Markdown, ending with an empty line.</summary>
     public static string Markdown(Statement statement)
     {
         using StringWriter text = new(CultureInfo.InvariantCulture);
@@ -97,7 +95,7 @@ public static class StatementWriter
     private static string Literal(string text) => Quote.Markdown(text);
 }
 
-/// <summary>A table as aligned columns, in as many blocks as the width takes.</summary>
+/// <summary>A table as aligned columns, split into blocks that fit the width.</summary>
 internal static class PlainTable
 {
     /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
@@ -144,7 +142,7 @@ internal static class PlainTable
         }
     }
 
-    /// <summary>A row on several lines; the last has its cells.</summary>
+    /// <summary>Wraps a row's label over several lines, with the cells on the last.</summary>
     private static IEnumerable<string[]> WithWrappedLabel(string[] cells, int width)
     {
         string[] label = [.. StatementWriter.Wrapped(cells[0], width, "    ")];
@@ -158,7 +156,7 @@ internal static class PlainTable
         string? group = null, whole = null;
         foreach ((int i, IReadOnlyList<string> row) in table.Rows.Index())
         {
-            // A row that extends the label of a grouped row is a part of that row.
+            // A row whose label extends a grouped row's label is nested under it.
             if (whole is not null && row[0].StartsWith(whole, StringComparison.Ordinal))
             {
                 lines.Add(([$"    {row[0][whole.Length..]}", .. row.Skip(1)], table.ToneOf(i)));

@@ -6,10 +6,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A judged study as a file: a line per metric and set, the baseline's with no difference.</summary>
+/// <summary>A comparison as CSV: a row per metric and set. The baseline's rows have no difference.</summary>
 public static class CompareCsv
 {
-    /// <summary>What the columns of an interval hold for a mean count.</summary>
+    /// <summary>The caveat on interval columns for a mean count.</summary>
     internal const string CountCaveat = "For a mean count, do not use it as a 95% CI: it is an interval for the share "
         + "of runs with any if no run has more than 1, and otherwise a t interval with less than nominal coverage.";
 
@@ -117,11 +117,10 @@ public static class GridCsv
 
     public static void WriteScores(TextWriter text, GridStudy grid) => CsvFormat.Write(text, Scores, Rows(grid));
 
-    /// <summary>The rows of the scoreboard.</summary>
     internal static IEnumerable<(GridStudy Grid, GridScore Score)> Rows(GridStudy grid) =>
         grid.Scoreboard.Select(score => (grid, score));
 
-    /// <summary>A figure, the ends of its 95 % interval, and the number of runs behind it.</summary>
+    /// <summary>Columns for an estimate, its 95 % confidence limits and its run count.</summary>
     private static Column<(GridStudy, GridCell Cell)>[] Estimated(
         string name, string meaning, Func<GridCell, Estimate?> figure) =>
     [

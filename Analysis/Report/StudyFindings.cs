@@ -9,11 +9,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Detectors of what weakens a study's answer: its limits, its sample, and gaps in stored runs.</summary>
 internal static class StudyFindings
 {
-    /// <summary>Fewer seeds with a random outage than these say too little about outages.</summary>
+    /// <summary>The fewest seeds with a random outage that count as sufficient evidence.</summary>
     private const int FewestOutages = 5;
 
-    /// <summary>Each limit of a set once, under the condition where it is gravest. A set can meet a limit although
-    /// single runs break it, and the answer about a single set may concern something else.</summary>
+    /// <summary>Reports each set's limit once, under its worst condition. The answer may omit it: single runs can break
+    /// a met limit, and a single set's answer may concern something else.</summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Of(result, set))
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
@@ -53,7 +53,7 @@ internal static class StudyFindings
             Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result."))]
         : [];
 
-    /// <remarks>Without the scenario file, even the times of the halts may not be real ones.</remarks>
+    /// <remarks>Without the scenario file, even halt times may be in compressed time.</remarks>
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
         Gaps(result, gap => gap <= Result.NotStored.TimeCompression);
 

@@ -7,13 +7,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>
-/// A study as a table of texts, for a terminal or a page. Every figure carries its interval and n.
+/// <summary>A table of formatted text for a terminal or report. Every estimate carries its confidence interval and n.
 /// </summary>
-/// <param name="Title">Scenario and number of seeds; empty where that stands before.</param>
-/// <param name="Header">Column headings.</param>
+/// <param name="Title">Scenario and number of seeds; empty if already printed.</param>
 /// <param name="Rows">A row per metric.</param>
-/// <param name="Notes">How to read the figures.</param>
+/// <param name="Notes">Notes on how to read the values.</param>
 public sealed record SummaryTable(
     string Title, IReadOnlyList<string> Header, IReadOnlyList<IReadOnlyList<string>> Rows,
     IReadOnlyList<string> Notes)
@@ -40,10 +38,10 @@ public sealed record SummaryTable(
         return new SummaryTable(title, ["metric", "unit", .. study.Sets], rows, NotesOf(study));
     }
 
-    /// <summary>Columns that <see cref="WriteText"/> takes.</summary>
+    /// <summary>The width of <see cref="WriteText"/>'s output in characters.</summary>
     public int Width => Widths().Sum(width => width + 3) + 1;
 
-    /// <summary>Writes the same as a list, a line per cell, for terminals narrower than the table.</summary>
+    /// <summary>Writes the table as a list, a line per cell, for narrow terminals.</summary>
     public void WriteList(TextWriter text)
     {
         int width = Header.Skip(1).Max(heading => heading.Length);
@@ -80,7 +78,7 @@ public sealed record SummaryTable(
         foreach (string note in Notes) text.Write($"- {note}\n");
     }
 
-    /// <summary>What only some worlds have is listed where one of the sets has it.</summary>
+    /// <summary>A metric that only some scenarios have is listed only if a set measured it.</summary>
     public static bool IsListed(MetricComparison comparison) =>
         !comparison.Metric.IsOccasional || comparison.Sets.Any(figure => figure.Estimate is not null);
 
@@ -90,8 +88,8 @@ public sealed record SummaryTable(
         return [metric.Name, metric.Unit, .. comparison.Sets.Select(figure => FigureText(figure, metric))];
     }
 
-    /// <summary>A figure of a set, with what its interval does not show: how many runs were not measured, in how many
-    /// there was a case, and how far the worst run lies off.</summary>
+    /// <summary>A set's estimate, plus what its confidence interval hides: unmeasured runs, runs with a failure, and an
+    /// outlying worst run.</summary>
     public static string FigureText(SetFigure figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { } estimate) return NotMeasured;
@@ -111,8 +109,8 @@ public sealed record SummaryTable(
             : text;
     }
 
-    /// <summary>The worst run if it lies further outside the interval than that is wide, and that matters; otherwise
-    /// null.</summary>
+    /// <summary>The worst run, if its distance from the confidence interval exceeds both the interval's width and the
+    /// margin; otherwise null.</summary>
     internal static Bounded? FarOff(SetFigure figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { HasInterval: true, IsRange: true, Unfinished: 0 } estimate
@@ -125,7 +123,7 @@ public sealed record SummaryTable(
     private static List<string> NotesOf(Study study) =>
         [.. FigureNotes(study), .. LoadNotes(study), .. MagnitudeNotes(study)];
 
-    /// <summary>How to read a figure.</summary>
+    /// <summary>Notes on how to read the estimates.</summary>
     public static IEnumerable<string> FigureNotes(Study study)
     {
         yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
@@ -137,14 +135,14 @@ public sealed record SummaryTable(
         foreach (string note in AlikeNotes(study)) yield return note;
     }
 
-    /// <summary>What runs that all came out alike say.</summary>
+    /// <summary>The note for metrics that are identical in all runs.</summary>
     public static IEnumerable<string> AlikeNotes(Study study)
     {
         if (!study.Metrics.Any(metric => metric.Sets.Any(IsAlike))) yield break;
         yield return $"identical in all runs: there is no CI; {Missed.Text(study.Seeds)}";
     }
 
-    /// <summary>Which stage of which set does not keep up, so that waits grow with the length of the run.</summary>
+    /// <summary>Notes on overloaded stages, whose latencies grow with the run's length.</summary>
     public static IEnumerable<string> LoadNotes(Study study) =>
         from metric in study.Metrics
         where StageLoads.All.Contains(metric.Metric)
@@ -158,7 +156,7 @@ public sealed record SummaryTable(
     private static bool IsAlike(SetFigure figure) =>
         figure is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
 
-    /// <summary>How large a figure gets in the tail of runs, which its mean does not say.</summary>
+    /// <summary>Notes with tail quantiles of a metric's magnitude, which the mean hides.</summary>
     public static IEnumerable<string> MagnitudeNotes(Study study)
     {
         foreach ((MetricDefinition metric, SetFigure figure) in study.Metrics.SelectMany(
@@ -202,12 +200,10 @@ public sealed record SummaryTable(
     private static string Escaped(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);
 }
 
-/// <summary>A judged study as a table: per metric each set's figure, and the others against the baseline.</summary>
+/// <summary>A comparison table: per metric, each set's estimate and its difference from the baseline.</summary>
 public static class CompareTable
 {
-    /// <summary>The table of some metrics.</summary>
-    /// <param name="judged">The study.</param>
-    /// <param name="isShown">Which metrics; what is left out changes no verdict.</param>
+    /// <param name="isShown">Selects the metrics; omitting one changes no verdict.</param>
     public static SummaryTable Of(JudgedStudy judged, Predicate<MetricDefinition> isShown)
     {
         IReadOnlyList<string> sets = judged.Study.Sets;
@@ -228,7 +224,7 @@ public static class CompareTable
         $"{judged.Study.Scenario}: sets compared with {judged.Study.Sets[0]}, median [90% CI] "
         + $"({DivergenceText.Count(judged.Study.Seeds, "seed")})";
 
-    /// <summary>The verdict as reports print it, with what would decide an open one.</summary>
+    /// <summary>The printed verdict; if inconclusive, with the reason or the seeds needed.</summary>
     public static string VerdictText(JudgedMetric metric, Judged judged)
     {
         if (judged.Claim is Claim.Incomplete)
@@ -246,15 +242,14 @@ public static class CompareTable
         return FormattableString.Invariant($"{open}: about {more} more {(more == 1 ? "seed" : "seeds")}");
     }
 
-    /// <summary>The name of a verdict, as files have it: a few seeds speak for most runs only.</summary>
+    /// <summary>A verdict's name in files, prefixed with "mostly" if the seeds are too few to compare means.</summary>
     public static string Name(Judged judged) => judged.IsUnpaired ? "unpaired" : Name(judged.Claim, judged.IsOfMost);
 
-    /// <summary>The same of a verdict in another world.</summary>
+    /// <summary>The name of a verdict under a model variant.</summary>
     public static string Name(AnswerThere there) => Name(there.Claim ?? Claim.NotMeasured, there.IsOfMost);
 
     private static string Name(Claim claim, bool isOfMost) => (isOfMost ? "mostly " : "") + Name(claim);
 
-    /// <summary>The name of a claim.</summary>
     public static string Name(Claim claim) => claim switch
     {
         Claim.NotMeasured => "not measured",
@@ -285,7 +280,7 @@ public static class CompareTable
         return row;
     }
 
-    /// <summary>The value that differences refer to, where that is not the signed one.</summary>
+    /// <summary>The absolute value, if sets are compared by it.</summary>
     private static string Absolute(SetFigure figure, MetricDefinition of) =>
         figure.Absolute is { } median ? $"; absolute {median.ToValueText(of.Decimals)}" : "";
 

@@ -16,7 +16,7 @@ internal sealed class SweepText(ScenarioResult result)
 
     private string Called => MetricCatalogue.Named(metric).Called;
 
-    /// <summary>The line whose ends differ most.</summary>
+    /// <summary>The series with the largest end-to-end difference.</summary>
     private StudyArm[] Steepest =>
         lines.MaxBy(line => Ends(line)?.Difference is { } known ? Math.Abs(known.Value) : -1)!;
 

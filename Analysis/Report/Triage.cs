@@ -3,15 +3,14 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Why a scenario needs attention, the gravest reason first.</summary>
-/// <remarks>overview.js has a sentence for each number.</remarks>
+/// <summary>Why a scenario needs attention, most severe first.</summary>
+/// <remarks>overview.js has a sentence for each numeric value.</remarks>
 internal enum Concern
 {
-    /// <summary>Its status is not ok.</summary>
+    /// <summary>The scenario's status is not ok.</summary>
     Failure,
 
-    /// <summary>It had a halt or an outage. In a study, a map, a grid or under <c>may-halt</c>, that is a result.
-    /// </summary>
+    /// <summary>A halt or an outage. In a study, map or grid, or under <c>may-halt</c>, it is no failure.</summary>
     Halt,
 
     Divergence,
@@ -23,17 +22,16 @@ internal enum Concern
     Other,
 }
 
-/// <summary>A code in the overview of a file.</summary>
+/// <summary>A finding's label in a file's overview.</summary>
 /// <param name="Text">For instance <c>halt in 2 of 10 runs</c>.</param>
-/// <param name="Severity">What it amounts to.</param>
 internal sealed record TriageLabel(string Text, Concern Severity);
 
-/// <summary>Where a scenario stands in the overview of its file, in the terminal and in the HTML report.</summary>
-/// <param name="Findings">What it has, the gravest first; empty for nothing.</param>
-/// <param name="Labels">Its codes, the gravest first.</param>
+/// <summary>A scenario's rank and labels in its file's overview, in the terminal and the HTML report.</summary>
+/// <param name="Findings">The scenario's concerns, most severe first.</param>
+/// <param name="Labels">The findings' labels, most severe first.</param>
 internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<TriageLabel> Labels)
 {
-    /// <summary>Scenarios are listed in ascending order of this: by their gravest finding, then by the next.</summary>
+    /// <summary>The ascending sort key for scenarios: by most severe concern, then by the next.</summary>
     public int Rank => -Findings.Sum(finding => 1 << (Concern.Other - finding));
 
     /// <summary>Whether a check failed, or nodes diverged in a scenario that asks about something else. Any other

@@ -8,9 +8,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a parameter search: the values first.</summary>
-/// <param name="result">The result.</param>
-/// <param name="tune">Its search.</param>
+/// <summary>The statement of a parameter search, led by the parameter values.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
@@ -33,7 +31,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         ],
     };
 
-    /// <summary>The set to run, which may be today's; null if the answer recommends none.</summary>
+    /// <summary>The recommended set, possibly the baseline; null for none.</summary>
     public string? Recommended => tune.Overall switch
     {
         { Advice: TuneAdvice.Keep } => tune.Today,
@@ -95,14 +93,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         [
             .. from name in names
                from detail in (int[])[2, 1, 0]
-               // An amount is worth more than today's values, which the table has too.
+               // Drop the current values, which the table repeats, before dropping the effect size.
                where detail == 2 || warning.Length > 0 || !Same(name, names[0])
                select (choice.Advice is TuneAdvice.Change ? "Recommended: " : "")
                    + Sentence(choice, name, detail) + warning,
         ]);
     }
 
-    /// <summary>The advice about a set, from a bare one (0) to one with amounts (2).</summary>
+    /// <summary>The advice on a set, at a detail level from 0 (bare) to 2 (with effect sizes).</summary>
     private string Sentence(TuneChoice choice, string name, int detail)
     {
         Contrast? gain = Gain(choice);
@@ -150,7 +148,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private Drawback? Harm(string set) => result.Drawbacks.Where(one => one.IsHarm && Same(one.Contrast.Set, set))
         .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
 
-    /// <summary>More failures, and epochs that miss their schedule, belong in the first sentence.</summary>
+    /// <summary>The drawback for the answer itself: more failures, or epochs that miss their schedule.</summary>
     private string Warning(ProposedSet set) => Harm(set.Set) switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
@@ -202,7 +200,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             + Sentence(choice, Changes(tune.Find(choice.Set)), 2),
     };
 
-    /// <summary>Which set a choice is, how to apply it, and what to watch for.</summary>
+    /// <summary>Sentences on the chosen set: its name, how to apply it, and caveats.</summary>
     private IEnumerable<string> About(TuneChoice choice)
     {
         if (choice.Set is null) yield break;

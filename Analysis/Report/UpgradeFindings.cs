@@ -27,7 +27,7 @@ internal static class UpgradeFindings
     public static IEnumerable<Occurrence> Sporks(ScenarioResult result) =>
         InArms(result, arm => arm.Recovery?.Sporks ?? 0);
 
-    /// <summary>Arms of a study whose names do not say already that flow-go lacks something.</summary>
+    /// <summary>Arms whose verifiers stop at the height, unless already marked as not in flow-go.</summary>
     public static IEnumerable<Occurrence> StoppingVerifiers(ScenarioResult result) =>
         result.Divergence?.PlannedActivation is null ? []
             : InArms(result, arm => arm is { HasStoppingVerifiers: true, Drawback: null } ? arm.Runs : 0);
@@ -72,7 +72,8 @@ internal static class UpgradeFindings
             Detail = Count(arm.SkippedActions, "action"),
         });
 
-    /// <remarks>It names an affected run, because the one that ends the output may show a graver problem.</remarks>
+    /// <remarks>Names an affected run, because the run at the end of the output may show a different, worse problem.
+    /// </remarks>
     public static string SayPlanDeviations(FindingText text)
     {
         RunKey run = Arms(text.Result).First(arm => arm.Place.Scope == text.All[0].Scope).Arm.RunsWithSkippedAction[0];
@@ -104,7 +105,7 @@ internal static class UpgradeFindings
             Name = arm.Name.Split('@')[0],
         });
 
-    /// <summary>An occurrence for each arm in which some runs have it.</summary>
+    /// <summary>One occurrence per arm with affected runs.</summary>
     public static IEnumerable<Occurrence> InArms(ScenarioResult result, Func<DivergenceArm, int> runs,
         Func<DivergenceArm, Occurrence, Occurrence>? complete = null) =>
         from arm in Arms(result)
@@ -112,7 +113,7 @@ internal static class UpgradeFindings
         let one = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
         select complete?.Invoke(arm.Arm, one) ?? one;
 
-    /// <summary>An occurrence for each arm that has some cases, with their distinct nodes by role.</summary>
+    /// <summary>One occurrence per arm with matching cases, counting distinct nodes by role.</summary>
     private static IEnumerable<Occurrence> OfNodes(
         ScenarioResult result, Func<DivergenceArm, IEnumerable<WindowedCase>> cases,
         Func<WindowedCase, bool>? isLate = null) =>
@@ -132,7 +133,7 @@ internal static class UpgradeFindings
                 + (late > 0 ? Invariant($", {late} after the counted period") : ""),
         };
 
-    /// <summary>The detail for events that no rate counts.</summary>
+    /// <summary>The detail text for events after the window, which no rate counts.</summary>
     public static string Late(int runs) => $"after the counted period in {Count(runs, "run")}";
 
     private static Occurrence Late(Occurrence one, int runs) =>

@@ -9,8 +9,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>new</c>: a commented scenario file to begin with, for each kind of question.</summary>
-/// <remarks>The files lie in the folder Beginnings; the first line of each says what it answers.</remarks>
+/// <summary>The <c>new</c> command: writes a commented scenario template for a kind of question.</summary>
+/// <remarks>The templates are in the folder Beginnings; each one's first line states its question.</remarks>
 public static class NewVerb
 {
     /// <summary>The kinds of question; the main one comes first.</summary>
@@ -19,7 +19,6 @@ public static class NewVerb
 
     private static readonly string[] Templates = [.. Kinds, RuleTemplate.Kind];
 
-    /// <summary>The verb with its arguments.</summary>
     public static Command Of(TextWriter output)
     {
         Argument<string?> kind = new("KIND")
@@ -66,7 +65,7 @@ public static class NewVerb
 
         Create(kind, path, TemplateOf(kind).Bytes);
         string file = Quote.Argument(path);
-        // No comment follows a command: cmd and an interactive zsh would pass it on as arguments.
+        // Print no comment after a command: cmd and interactive zsh would treat it as arguments.
         output.Write($"Wrote {path}. Next:\n  check the file and list its runs:  flowsim plan {file}\n");
         output.Write(kind is "nightly"
             ? $"  save the results as the baseline:  flowsim check {file} --accept \"first baseline\"\n"
@@ -96,13 +95,12 @@ public static class NewVerb
     private static string QuestionOf(string kind) => TemplateOf(kind).Text.Split('\n')[0].TrimStart('#', ' ');
 }
 
-/// <summary>The verb <c>schema</c>: the format of scenario files for editors, printed or put where they look for it.
-/// </summary>
+/// <summary>The <c>schema</c> command: prints the JSON Schema of scenario files, or installs it for editors.</summary>
 internal static class SchemaVerb
 {
     private const string Name = "flowsim.schema.json";
 
-    /// <summary>What the language server of YAML looks for; Visual Studio Code, JetBrains, Vim and Emacs have it.
+    /// <summary>The YAML language server's modeline, supported by Visual Studio Code, JetBrains, Vim and Emacs.
     /// </summary>
     private const string Mark = "# yaml-language-server: $schema=";
 
@@ -152,8 +150,8 @@ internal static class SchemaVerb
     }
 }
 
-/// <summary>The verb <c>completion</c>: what a shell needs to complete command lines of <c>flowsim</c>.</summary>
-/// <remarks>The scripts ask the program itself, so that they know every flag of the installed version.</remarks>
+/// <summary>The <c>completion</c> command: prints shell completion scripts.</summary>
+/// <remarks>The scripts query <c>flowsim</c> itself, so they know the installed version's flags.</remarks>
 internal static partial class CompletionVerb
 {
     private const string Ask = "ask";
@@ -208,7 +206,7 @@ internal static partial class CompletionVerb
             if (wanted is Ask && parsed.GetValue(asked) is [var point, var line])
             {
                 int position = (int)CommandLine.Number("completion ask", point, 0, line.Length, 0);
-                // Without the program's name, whatever path it was called by.
+                // Skip the program name, which may be any path.
                 int name = line.IndexOf(' ', StringComparison.Ordinal) + 1;
                 foreach (string word in WordsFor(root, line[name..], position - name)) output.Write(word + "\n");
                 return ExitCode.Ok;
@@ -223,7 +221,7 @@ internal static partial class CompletionVerb
         return verb;
     }
 
-    /// <summary>Names of the scenarios in the file of a command line that is being typed.</summary>
+    /// <summary>Completes scenario names from the file on the command line.</summary>
     public static IEnumerable<CompletionItem> ScenariosIn(ParseResult typed)
     {
         string? file = typed.Tokens.Select(token => token.Value).FirstOrDefault(File.Exists);
@@ -235,7 +233,7 @@ internal static partial class CompletionVerb
         position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(one => one.Label)
             .Distinct(StringComparer.Ordinal);
 
-    /// <remarks>Names of sets and conditions stand further in.</remarks>
+    /// <remarks>Set and condition names are indented further, so they do not match.</remarks>
     [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]
     private static partial Regex Names();
 }

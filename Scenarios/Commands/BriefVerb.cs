@@ -7,10 +7,9 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>brief</c>.</summary>
+/// <summary>The <c>brief</c> command.</summary>
 internal static class BriefVerb
 {
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> nodes = new("NODES")
@@ -158,7 +157,7 @@ internal static class BriefVerb
                 $"--profile: '{name}' is not a built-in profile with all five roles; {Nearest.Allowed(name, worlds)}");
     }
 
-    /// <summary>The epoch in which the upgrade is; null if nobody says.</summary>
+    /// <summary>The epoch in which the upgrade takes place; null if not given.</summary>
     private static EpochAhead? EpochOf(BriefOrder order, DateTime? end, string? snapshot)
     {
         if (end is null && snapshot is null) return null;

@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Commands;
 [SuppressMessage("Interoperability", "SYSLIB1054", Justification = "Generated imports need unsafe code.")]
 internal static class ChildSignal
 {
-    /// <summary>Restores its default. Call it before the console is used, when the runtime installs its handlers.
-    /// </summary>
+    /// <summary>Resets and unblocks SIGCHLD. Call before the console's first use, when the runtime installs its
+    /// handlers.</summary>
     public static void Restore()
     {
         if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS()) return;
@@ -25,7 +25,7 @@ internal static class ChildSignal
         }
         catch (TypeLoadException)
         {
-            // The C library has another name here. The signal is nearly always in its default state anyway.
+            // libc has another name on this system. The signal is nearly always in its default state anyway.
         }
     }
 

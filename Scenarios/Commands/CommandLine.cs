@@ -14,8 +14,8 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verbs of <c>flowsim</c>. A mistake costs its user one line and exit code 2, never a stack
-/// trace.</summary>
+/// <summary>The commands of <c>flowsim</c>. A user error prints one line and exits with code 2, never a stack trace.
+/// </summary>
 public sealed class CommandLine
 {
     private readonly TextWriter output;
@@ -64,19 +64,19 @@ public sealed class CommandLine
         root.Options.OfType<HelpOption>().Single().Action = new Help(output, columns);
     }
 
-    /// <summary>The verbs, to describe or parse command lines without carrying them out.</summary>
+    /// <summary>The command tree, for describing or parsing command lines without running them.</summary>
     public static RootCommand Verbs => new CommandLine(TextWriter.Null, TextWriter.Null, null).root;
 
-    /// <summary>Carries out one command line.</summary>
-    /// <param name="args">Verb, arguments and options.</param>
-    /// <param name="output">Gets results.</param>
-    /// <param name="error">Gets mistakes.</param>
-    /// <param name="columns">Width of the terminal, where progress may rewrite its line; null elsewhere.</param>
+    /// <summary>Runs one command line.</summary>
+    /// <param name="output">Receives results.</param>
+    /// <param name="error">Receives error messages.</param>
+    /// <param name="columns">The terminal's width; null if output is redirected, where progress cannot rewrite its
+    /// line.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public static int Run(IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns = null) =>
         Run(args, output, error, columns, null);
 
-    /// <summary>The same, with another place than the output for the progress of <c>run</c>.</summary>
+    /// <summary>Runs one command line, with a separate destination for the progress of <c>run</c>.</summary>
     public static int Run(
         IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
@@ -115,7 +115,7 @@ public sealed class CommandLine
         }
         catch (IOException)
         {
-            // Nobody can be told; the exit code still says it.
+            // Standard error is unwritable; the exit code still reports the failure.
         }
 
         return code;
@@ -196,7 +196,7 @@ public sealed class CommandLine
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed)) with
             {
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
-                // A shard's output is its log, and a program that reads JSON gets no progress.
+                // A shard logs its progress to the output; with JSON, only a terminal gets progress.
                 ProgressOutput = parsed.GetValue(shard) is not null
                     || (parsed.GetValue(json.Option) && progress is { IsTerminal: false }) ? null : progress,
             };
@@ -336,8 +336,8 @@ public sealed class CommandLine
         return verb;
     }
 
-    /// <summary>A whole number given to an option, or what holds without it.</summary>
-    /// <exception cref="ScenarioException">It is none, or out of range.</exception>
+    /// <summary>Parses an option's integer value, or returns the default.</summary>
+    /// <exception cref="ScenarioException">The text is no integer, or out of range.</exception>
     public static long Number(string option, string? text, long least, long most, long otherwise)
     {
         try
@@ -350,8 +350,8 @@ public sealed class CommandLine
         }
     }
 
-    /// <summary>The names given to an option, or null.</summary>
-    /// <exception cref="ScenarioException">One is missing or stands twice.</exception>
+    /// <summary>Splits an option's comma-separated names; null if the option is absent.</summary>
+    /// <exception cref="ScenarioException">A name is empty or duplicated.</exception>
     public static IReadOnlyList<string>? Words(string option, string? list)
     {
         if (list is null) return null;

@@ -4,15 +4,15 @@ using System.Runtime.InteropServices;
 namespace FlowSim.Scenarios.Commands;
 
 /// <summary>The ANSI escape sequences that colour verdicts and rewrite the progress line.</summary>
-/// <remarks>Windows' own console window prints them as text, unless a program asks it not to.</remarks>
+/// <remarks>The Windows console prints them literally unless a program enables them.</remarks>
 [SuppressMessage("Interoperability", "SYSLIB1054", Justification = "Generated imports need unsafe code.")]
 internal static class EscapeSequences
 {
     private const int StandardOutput = -11;
     private const uint VirtualTerminalProcessing = 4;
 
-    /// <summary>Has the terminal of the standard output interpret them.</summary>
-    /// <returns>Whether it does.</returns>
+    /// <summary>Enables escape sequences on standard output.</summary>
+    /// <returns>Whether the terminal interprets them.</returns>
     public static bool TryEnable()
     {
         if (!OperatingSystem.IsWindows()) return true;

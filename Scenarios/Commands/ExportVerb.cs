@@ -8,19 +8,18 @@ using FlowSim.Scenarios.Upkeep;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>export</c> on the command line.</summary>
+/// <summary>The <c>export</c> command.</summary>
 internal static class ExportVerb
 {
     private const string Parquet = "parquet";
     private const string OpenMetrics = "openmetrics";
     private const string Perfetto = "perfetto";
 
-    /// <summary>Dashboards need some day.</summary>
+    /// <summary>The default start time, since dashboards need a calendar date.</summary>
     private static readonly DateTime SomeDay = new(2026, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
     private static readonly string[] Formats = [Parquet, OpenMetrics, Perfetto];
 
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error)
     {
         Argument<string> format = new("FORMAT") { Description = $"One of {string.Join(", ", Formats)}." };
@@ -100,7 +99,7 @@ internal static class ExportVerb
         return verb;
     }
 
-    /// <summary>So nothing is written over a scenario file, or over anything else that is no export.</summary>
+    /// <summary>Requiring the export's extension prevents overwriting a scenario file or other data.</summary>
     private static void RefuseEnding(string option, string path, string ending)
     {
         if (!path.EndsWith(ending, StringComparison.OrdinalIgnoreCase))

@@ -7,10 +7,10 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verbs that read a network's own data.</summary>
+/// <summary>The commands that read a real network's data.</summary>
 internal static class FittingVerbs
 {
-    /// <summary>Which worlds the network may be.</summary>
+    /// <summary>The <c>fit</c> command: calibrates a profile.</summary>
     public static Command Fit(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string[]> files = new("FILES")
@@ -64,7 +64,7 @@ internal static class FittingVerbs
         return verb;
     }
 
-    /// <summary>Its past days, played again.</summary>
+    /// <summary>The <c>relive</c> command: re-simulates a network's history.</summary>
     public static Command Relive(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string[]> files = new("FILES")

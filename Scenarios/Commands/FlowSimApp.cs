@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Commands;
 /// </summary>
 public static class FlowSimApp
 {
-    /// <summary>Runs one command with some rules. Return its result from <c>Main</c>, and print nothing before: worker
-    /// processes start the same program.</summary>
+    /// <summary>Runs one command with custom rules. Return the result from <c>Main</c>, and print nothing before:
+    /// worker processes start the same program.</summary>
     /// <param name="args">The program's arguments.</param>
     /// <param name="register">Registers the rules.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
@@ -31,15 +31,15 @@ public static class FlowSimApp
     internal static int Run(IReadOnlyList<string> args)
     {
         ChildSignal.Restore();
-        // No background collections: they would take a core from a worker.
+        // Disable background garbage collection, which would take a core from a worker.
         GCSettings.LatencyMode = GCLatencyMode.Batch;
-        // Also where the system's own encoding is another, and output goes to a file.
+        // Use UTF-8 regardless of the system encoding, even when redirected.
         Console.OutputEncoding = new UTF8Encoding(false);
         bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";
         bool hasEscapes = isTerminal && EscapeSequences.TryEnable();
         bool hasColours = hasEscapes && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
         TextWriter output = Console.Out;
-        // What a rule prints must not get into a worker's replies, or into JSON.
+        // A custom rule's console output must not corrupt worker replies or JSON.
         Console.SetOut(Console.Error);
         return CommandLine.Run(args, hasColours ? new Coloured(output) : output, Console.Error,
             isTerminal ? Math.Max(1, Console.WindowWidth) : null,

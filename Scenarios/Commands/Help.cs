@@ -7,7 +7,6 @@ using FlowSim.Scenarios.Workers;
 namespace FlowSim.Scenarios.Commands;
 
 /// <summary>What <c>--help</c> prints: the commands in groups, or one command with its options and examples.</summary>
-/// <param name="output">Gets the text.</param>
 /// <param name="columns">Width of the terminal; null in a pipe.</param>
 internal sealed class Help(TextWriter output, int? columns) : SynchronousCommandLineAction
 {
@@ -79,7 +78,7 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
             + string.Concat(rows.Select(row => Wrapped($"  {row.Name.PadRight(longest)}  ", row.Text)));
     }
 
-    /// <summary>A text after a label, continued below its own first word.</summary>
+    /// <summary>Wraps text after a label, with a hanging indent.</summary>
     private string Wrapped(string label, string text)
     {
         StringBuilder lines = new();

@@ -15,10 +15,7 @@ internal sealed class JsonOutput
     };
 
     /// <summary>Runs a command, with or without the option.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="options">What was asked.</param>
-    /// <param name="output">Standard output.</param>
-    /// <param name="command">Runs with these options, writes its text there, and returns the exit code.</param>
+    /// <param name="command">Runs with the given options and writer, and returns the exit code.</param>
     public int Run(ParseResult parsed, RunOptions options, TextWriter output, Func<RunOptions, TextWriter, int> command)
     {
         if (!parsed.GetValue(Option)) return command(options, output);

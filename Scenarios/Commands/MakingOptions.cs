@@ -7,7 +7,7 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The options of verbs that make runs.</summary>
+/// <summary>The options shared by commands that simulate runs.</summary>
 public sealed record MakingOptions
 {
     public Option<string> Results { get; } = ResultsOption();
@@ -55,7 +55,7 @@ public sealed record MakingOptions
                 $"--engine: unknown event queue '{word}'; {Nearest.Allowed(word, [.. engines.Keys])}");
     }
 
-    /// <summary>The option of every verb that reads or writes results.</summary>
+    /// <summary>The <c>--out</c> option of every command that reads or writes results.</summary>
     public static Option<string> ResultsOption() => new("--out")
     {
         Description = "The results folder, which also caches runs.",
@@ -87,8 +87,7 @@ public sealed record SelectionOptions
     }
 }
 
-/// <summary>A terminal on which verdicts have colours. Words and columns are as in a pipe.</summary>
-/// <param name="terminal">The terminal.</param>
+/// <summary>A writer that colours verdicts; text and layout stay as in a pipe.</summary>
 public sealed class Coloured(TextWriter terminal) : TextWriter, IToneWriter
 {
     public override Encoding Encoding => terminal.Encoding;

@@ -7,10 +7,9 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verbs by which FlowSim measures itself.</summary>
+/// <summary>The commands that test FlowSim's speed, statistics and model.</summary>
 internal static class MeasuringVerbs
 {
-    /// <summary>How fast it is.</summary>
     public static Command Bench(TextWriter output, TextWriter error, int? columns)
     {
         Option<bool> quick = new("--quick")
@@ -44,7 +43,6 @@ internal static class MeasuringVerbs
         return verb;
     }
 
-    /// <summary>How far its verdicts hold.</summary>
     public static Command Audit(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file with several hundred seeds." };
@@ -73,7 +71,6 @@ internal static class MeasuringVerbs
         return verb;
     }
 
-    /// <summary>Whether its answers stand in other worlds.</summary>
     public static Command Robustness(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -100,7 +97,6 @@ internal static class MeasuringVerbs
         return verb;
     }
 
-    /// <summary>What its answers hang on.</summary>
     public static Command Sensitivity(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -134,7 +130,6 @@ internal static class MeasuringVerbs
         return verb;
     }
 
-    /// <summary>How right it is.</summary>
     public static Command Validate(TextWriter output, TextWriter error, int? columns)
     {
         Option<string?> only = new("--only") { Description = "Only this family of reference values." };
@@ -159,11 +154,11 @@ internal static class MeasuringVerbs
         return verb;
     }
 
-    /// <summary>Where a command names its stages, a line per write: all on a terminal, throttled in a pipe.</summary>
+    /// <summary>The writer for stage progress, one line per write; throttled in a pipe.</summary>
     private static TextWriter StagesTo(TextWriter error, int? columns) =>
         columns is null ? new Throttled(error) : error;
 
-    /// <summary>The default page lies in the results folder, which may not be there yet.</summary>
+    /// <summary>The report's path. The default is in the results folder, which may need creating.</summary>
     private static string PageOf(string? asked)
     {
         if (asked is null) Directory.CreateDirectory("results");

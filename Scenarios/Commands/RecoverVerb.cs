@@ -7,12 +7,11 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>recover</c>.</summary>
+/// <summary>The <c>recover</c> command.</summary>
 internal static class RecoverVerb
 {
     private const long MostViews = 1_000_000_000_000;
 
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
         Option<string?> snapshot = new("--snapshot")

@@ -4,7 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The template <c>rule</c>: a program with a timeout rule that hosts FlowSim, and its scenario.</summary>
+/// <summary>The <c>rule</c> template: a program that hosts FlowSim with a custom timeout rule, and its scenario.
+/// </summary>
 internal static class RuleTemplate
 {
     public const string Kind = "rule";
@@ -13,7 +14,7 @@ internal static class RuleTemplate
 
     public static InputFile Scenario => InputFile.BuiltIn("Beginnings", "rule.yaml.txt");
 
-    /// <summary>The project of this program, if it runs from a clone; otherwise null.</summary>
+    /// <summary>FlowSim's project file when running from a clone; otherwise null.</summary>
     private static string? Project
     {
         get
@@ -28,7 +29,7 @@ internal static class RuleTemplate
         }
     }
 
-    /// <summary>The two files for a name, with or without either ending.</summary>
+    /// <summary>The program and scenario files for a name, with or without an extension.</summary>
     public static (string Path, byte[] Bytes)[] Files(string name)
     {
         string stem = Path.GetExtension(name) is ".cs" or ".yaml" or ".yml" ? Path.ChangeExtension(name, null) : name;
@@ -42,7 +43,7 @@ internal static class RuleTemplate
         ];
     }
 
-    /// <summary>What to do with the files.</summary>
+    /// <summary>Instructions for using the generated files.</summary>
     public static string Next(string program, string scenario)
     {
         string packages = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(program))!, "packages");

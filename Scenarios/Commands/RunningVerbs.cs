@@ -11,10 +11,9 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>compare</c> on the command line.</summary>
+/// <summary>The <c>compare</c> command.</summary>
 public static class CompareVerb
 {
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -59,13 +58,12 @@ public static class CompareVerb
     }
 }
 
-/// <summary>The verb <c>check</c> on the command line.</summary>
+/// <summary>The <c>check</c> command.</summary>
 internal static class CheckVerb
 {
-    /// <summary>A timer takes hardly more, and no night does.</summary>
+    /// <summary>The largest <c>--budget</c>, close to a timer's maximum delay.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1_000);
 
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE")
@@ -142,10 +140,9 @@ internal static class CheckVerb
             : throw new ScenarioException($"--night: '{text}' is not a date; write it as in 2026-12-23");
 }
 
-/// <summary>The verb <c>watch</c> on the command line.</summary>
+/// <summary>The <c>watch</c> command.</summary>
 public static class WatchVerb
 {
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -175,11 +172,10 @@ public static class WatchVerb
     }
 }
 
-/// <summary>The verb of FlowSim's own workers: told a plan, then pieces to do until the input ends.</summary>
-/// <remarks>Signals to a terminal's whole group are left to the process that started it.</remarks>
+/// <summary>The hidden worker command: reads a work order, then processes work items until the input ends.</summary>
+/// <remarks>Ignores SIGINT and SIGTERM sent to the process group; the parent handles them.</remarks>
 public static class WorkerVerb
 {
-    /// <summary>The hidden verb.</summary>
     public static Command Of(TextWriter output)
     {
         Command verb = new(Worker.Verb, "Internal: a worker process of another flowsim command.");

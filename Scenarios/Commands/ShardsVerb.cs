@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Sharding;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>shards</c> on the command line.</summary>
+/// <summary>The <c>shards</c> command.</summary>
 internal static class ShardsVerb
 {
     private const string Missing = "missing";
@@ -14,7 +14,6 @@ internal static class ShardsVerb
 
     private static readonly string[] Words = [.. ShardScript.All.Select(script => script.Name), Missing, Verify];
 
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error)
     {
         Argument<string> what = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };

@@ -6,10 +6,9 @@ using FlowSim.Scenarios.Shrinking;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verb <c>diff</c> on the command line, and the hidden one by which it asks the older program.</summary>
+/// <summary>The <c>diff</c> command, and the hidden command by which it queries the older build.</summary>
 public static class DiffVerb
 {
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -41,7 +40,8 @@ public static class DiffVerb
         return verb;
     }
 
-    /// <summary>The hidden verb: what <see cref="OlderProgram"/> asks. Its output may only ever grow.</summary>
+    /// <summary>The hidden command that <see cref="OlderProgram"/> calls. Its output format may only be extended.
+    /// </summary>
     public static Command Answering(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE");
@@ -64,12 +64,11 @@ public static class DiffVerb
     }
 }
 
-/// <summary>The verb <c>shrink</c> on the command line.</summary>
+/// <summary>The <c>shrink</c> command.</summary>
 public static class ShrinkVerb
 {
     private const string Usual = "small.yaml";
 
-    /// <summary>The verb with its options.</summary>
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };

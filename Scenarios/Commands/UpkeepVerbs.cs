@@ -3,10 +3,10 @@ using FlowSim.Scenarios.Upkeep;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The verbs that look after what was simulated.</summary>
+/// <summary>The commands that manage cached runs.</summary>
 internal static class UpkeepVerbs
 {
-    /// <summary>What is on record, and away with what nobody needs.</summary>
+    /// <summary>Lists or prunes cached runs.</summary>
     public static Command Records(TextWriter output, TextWriter error)
     {
         Option<string> results = MakingOptions.ResultsOption();
@@ -43,7 +43,7 @@ internal static class UpkeepVerbs
         return verb;
     }
 
-    /// <summary>Runs for a colleague.</summary>
+    /// <summary>Bundles cached runs for sharing.</summary>
     public static Command Pack(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -68,7 +68,7 @@ internal static class UpkeepVerbs
         return verb;
     }
 
-    /// <summary>Runs of a colleague.</summary>
+    /// <summary>Extracts a bundle.</summary>
     public static Command Unpack(TextWriter output)
     {
         Argument<string> zip = new("ZIP") { Description = "A zip file written by 'flowsim pack'." };

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>What the help and the reference page share: the commands in groups, and their examples.</summary>
+/// <summary>The command groups and examples that the help and the reference page share.</summary>
 /// <remarks>A command's description is a one-line summary, then details, then optionally indented rows that explain
 /// the values of its first argument.</remarks>
 internal static class CommandGuide
@@ -73,7 +73,7 @@ internal static class CommandGuide
             .Select(row => (row[0], row[1])),
     ];
 
-    /// <summary>Whole command lines; none for a hidden command.</summary>
+    /// <summary>A command's complete example command lines; none for a hidden command.</summary>
     public static IReadOnlyList<string> ExamplesOf(Command verb) =>
     [
         .. Groups.SelectMany(group => group.Commands)
@@ -95,10 +95,10 @@ internal static class CommandGuide
 
 /// <summary>Commands under one heading of the help.</summary>
 /// <param name="Title">The heading.</param>
-/// <param name="Commands">Their names, each with the arguments of its examples.</param>
+/// <param name="Commands">The command names, each with its examples' arguments.</param>
 internal sealed record CommandGroup(string Title, IReadOnlyList<(string Name, string[] Examples)> Commands)
 {
-    /// <summary>These commands of a command line.</summary>
+    /// <summary>This group's commands in a command tree.</summary>
     public IEnumerable<Command> In(Command root) => Commands.SelectMany(entry =>
         root.Subcommands.Where(verb => string.Equals(verb.Name, entry.Name, StringComparison.Ordinal)));
 }

@@ -3,10 +3,9 @@ using System.CommandLine.Help;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Every command with its options, and what its exit code says.</summary>
+/// <summary>The reference page of commands, options and exit codes.</summary>
 internal static class CommandsPage
 {
-    /// <summary>The page.</summary>
     public static string Text(Command root)
     {
         Page page = new("Commands and exit codes", """

@@ -6,10 +6,9 @@ using FlowSim.Scenarios.Checking;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Every column and field of the files of a results folder that programs read.</summary>
+/// <summary>The reference page of the CSV columns and JSON fields in a results folder.</summary>
 internal static class FilesPage
 {
-    /// <summary>The page.</summary>
     public static string Text()
     {
         Page page = new("CSV and JSON files", """

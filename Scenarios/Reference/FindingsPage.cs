@@ -2,10 +2,9 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Every code of a finding.</summary>
+/// <summary>The reference page of finding codes.</summary>
 internal static class FindingsPage
 {
-    /// <summary>The page.</summary>
     public static string Text()
     {
         Page page = new("Warnings", """

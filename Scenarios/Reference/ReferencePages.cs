@@ -12,14 +12,14 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>The pages of the reference, each written from the definitions that the program itself uses.</summary>
+/// <summary>The reference pages, generated from the definitions in the code.</summary>
 public static class ReferencePages
 {
     /// <summary>The folder of the pages in the repository.</summary>
     public const string Folder = "docs/reference";
 
     /// <summary>All pages by file name.</summary>
-    /// <param name="root">The command line with its verbs.</param>
+    /// <param name="root">The command tree.</param>
     public static IReadOnlyList<(string File, string Text)> All(Command root) =>
     [
         ("scenario-keys.md", KeysPage.Text()),
@@ -30,7 +30,7 @@ public static class ReferencePages
         ("commands.md", CommandsPage.Text(root)),
     ];
 
-    /// <summary>The hidden verb that writes them.</summary>
+    /// <summary>The hidden command that writes the pages.</summary>
     public static Command Verb(Command root)
     {
         Command verb = new("docs", $"Regenerate {Folder} in a source checkout.") { Hidden = true };
@@ -43,12 +43,12 @@ public static class ReferencePages
     }
 }
 
-/// <summary>A page of Markdown in the making.</summary>
+/// <summary>A Markdown page builder.</summary>
 internal sealed class Page
 {
     private readonly StringBuilder text = new();
 
-    /// <summary>A page that says where it comes from.</summary>
+    /// <summary>Starts a page with a do-not-edit notice.</summary>
     public Page(string title, string introduction)
     {
         text.Append("<!-- Written by `flowsim docs` from the definitions in the code. Do not edit. -->\n");
@@ -56,10 +56,9 @@ internal sealed class Page
         Line(introduction);
     }
 
-    /// <summary>The page as a file.</summary>
     public override string ToString() => text.ToString();
 
-    /// <summary>Where GitHub puts a heading.</summary>
+    /// <summary>GitHub's anchor for a heading.</summary>
     public static string Anchor(string heading) => "#" + string.Concat(heading.ToLowerInvariant()
         .Where(c => char.IsAsciiLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
 
@@ -83,7 +82,7 @@ internal sealed class Page
     private void Row(IReadOnlyList<string> cells) => text.Append("| ").AppendJoin(" | ", cells).Append(" |\n");
 }
 
-/// <summary>Every key of scenario files, a table per section, in the order of the format.</summary>
+/// <summary>The reference page of scenario keys: a table per section, in format order.</summary>
 internal sealed class KeysPage
 {
     private const string DefaultMark = "Default ";
@@ -99,7 +98,6 @@ internal sealed class KeysPage
     private readonly Dictionary<Field, string> told = [];
     private readonly HashSet<Shape> written = [];
 
-    /// <summary>The page.</summary>
     public static string Text()
     {
         KeysPage keys = new();
@@ -165,7 +163,8 @@ internal sealed class KeysPage
         }
     }
 
-    /// <summary>What a set or a condition overrides of its scenario is described under the scenario's key.</summary>
+    /// <summary>Whether to document a key in this section. Some set and condition overrides appear under the scenario's
+    /// key instead.</summary>
     private static bool IsHome(Shape section, Field field) =>
         (section != SetFormat.Section && section != OtherWorldFormat.Section)
         || field.Key is not ("state" or "upgrade" or "upgrade-study");
@@ -204,7 +203,7 @@ internal sealed class KeysPage
 
     private static YamlNode? Under(YamlNode? profile, Field field) => (profile as YamlMapping)?.Find(field.Key);
 
-    /// <summary>The sections that may stand under a key, however wrapped.</summary>
+    /// <summary>The sections allowed under a key, at any depth of wrapping.</summary>
     private static IEnumerable<Shape> Sections(Shape shape) =>
         shape.Fields.Count > 0 ? [shape] : shape.Inner.SelectMany(Sections).Distinct();
 
@@ -213,10 +212,9 @@ internal sealed class KeysPage
     private static string Capital(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 }
 
-/// <summary>Every metric with what it means and how sets are judged by it.</summary>
+/// <summary>The reference page of metrics and their comparison criteria.</summary>
 internal static class MetricsPage
 {
-    /// <summary>The page.</summary>
     public static string Text()
     {
         Page page = new("Metrics", """
@@ -271,10 +269,10 @@ internal static class MetricsPage
     }
 }
 
-/// <summary>Every check that runs must pass, by name.</summary>
+/// <summary>The reference page of invariants.</summary>
 internal static class ChecksPage
 {
-    /// <summary>A world with all that any check is about.</summary>
+    /// <summary>A scenario that enables every invariant check.</summary>
     private const string World = """
         format: 2
         scenarios:
@@ -290,7 +288,6 @@ internal static class ChecksPage
             sets: [ { name: base } ]
         """;
 
-    /// <summary>The page.</summary>
     public static string Text()
     {
         Page page = new("Checks", """

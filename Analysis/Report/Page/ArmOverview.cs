@@ -27,8 +27,8 @@ internal sealed class ArmOverview(ScenarioResult result)
                 : Overview.From(Leaders(), Differences(), Price(), rates.Chart());
     }
 
-    /// <summary>An overview with the key numbers of one set, and its rows first, where no lack of room hides them.
-    /// </summary>
+    /// <summary>Focuses an overview on one set: its key numbers, and its rows first so that truncation cannot hide
+    /// them.</summary>
     public Overview About(string set, Overview overview, JudgedStudy judged)
     {
         StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
@@ -79,8 +79,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <remarks>Each arm is compared with the first that has the same strategy and levels, so that a difference is
-    /// the set's own.</remarks>
+    /// <remarks>Each arm is compared with the first of the same strategy and levels, to isolate the set's effect.
+    /// </remarks>
     private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)
     {
         if (own is [{ Factors: [] } only])
@@ -115,7 +115,7 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
 
-    /// <summary>The baseline, the best arm, and the best that flow-go has or else the second best.</summary>
+    /// <summary>The baseline, the best arm, and the best arm that flow-go supports (else the second best).</summary>
     private IEnumerable<KeyNumber> Leaders() => ((string?[])
         [
             result.Sets[0], result.Decision!.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set,
@@ -151,9 +151,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    /// <param name="arm">The arm.</param>
-    /// <param name="shown">The metric.</param>
-    /// <param name="change">Its paired difference from another arm; null for none.</param>
+    /// <param name="change">The paired difference from another arm; null for none.</param>
     /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {

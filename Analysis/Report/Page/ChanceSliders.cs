@@ -3,15 +3,15 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A slider for each chance. The page weights the arms' means itself, as their sum is linear.</summary>
-/// <param name="Chances">The written chances, the base case first.</param>
-/// <param name="Arms">The arms.</param>
-/// <param name="Contests">The arms among which the page names a leader.</param>
-/// <param name="BreakEvens">The break-even values at the written chances, in words.</param>
+/// <summary>A slider per condition probability. Expected downtime is linear in them, so the script reweights the arms'
+/// means.</summary>
+/// <param name="Chances">The configured probabilities, base case first.</param>
+/// <param name="Contests">The groups of arms among which the report names a leader.</param>
+/// <param name="BreakEvens">The break-even values at the configured probabilities, as sentences.</param>
 internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<WeightedArm> Arms,
     IReadOnlyList<Contest> Contests, IReadOnlyList<string> BreakEvens) : Panel
 {
-    /// <summary>Null without chances.</summary>
+    /// <summary>Null without condition probabilities.</summary>
     public static ChanceSliders? Of(ScenarioResult study)
     {
         ScenarioResult result = new ArmLabels(study, marks: true).Labelled();
@@ -21,7 +21,6 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
     }
 }
 
-/// <param name="Label">Its name.</param>
-/// <param name="Seconds">Its mean downtime under each condition.</param>
-/// <param name="IsCensored">Whether any of them is a lower bound.</param>
+/// <param name="Seconds">The arm's mean downtime per condition.</param>
+/// <param name="IsCensored">Whether any mean is a lower bound.</param>
 internal sealed record WeightedArm(string Label, IReadOnlyList<double> Seconds, bool IsCensored);

@@ -6,13 +6,13 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>Cruise control in single runs, view by view.</summary>
 public sealed record Controller : Panel
 {
-    /// <summary>Further seeds join while the chart has no more views than these.</summary>
+    /// <summary>The budget of views up to which further seeds are added.</summary>
     private const int ViewsOfAllSeeds = 48_000;
 
-    /// <summary>The most views of one seed, over all sets: 2 to 4 MB. Longer runs are cut, never merged.</summary>
+    /// <summary>The most views per seed, over all sets: 2 to 4 MB. Longer runs are truncated, never downsampled.
+    /// </summary>
     private const int ViewsOfOneSeed = 150_000;
 
-    /// <summary>The chart of some runs.</summary>
     public Controller(ControllerRuns runs)
     {
         TextTable leaders = new(), stories = new();
@@ -32,7 +32,7 @@ public sealed record Controller : Panel
         (Seeds, AllSeeds, Leaders, Stories) = (seeds, runs.Seeds.Count, leaders.All, stories.All);
     }
 
-    /// <summary>The seeds that the page has room for; it opens on the first.</summary>
+    /// <summary>The seeds that fit in the report; the first is shown initially.</summary>
     [JsonInclude]
     internal IReadOnlyList<ControllerSeed> Seeds { get; }
 
@@ -43,26 +43,25 @@ public sealed record Controller : Panel
     [JsonInclude]
     internal IReadOnlyList<string> Leaders { get; }
 
-    /// <summary>Why views failed; an empty text for those that did not.</summary>
+    /// <summary>Why views failed; the empty string stands for success.</summary>
     [JsonInclude]
     internal IReadOnlyList<string> Stories { get; }
 }
 
-/// <summary>The sets under one seed, and the views that the chart opens on.</summary>
+/// <summary>The runs of one seed, and the chart's initial view range.</summary>
 internal sealed record ControllerSeed(ulong Seed, ulong From, ulong Until, IReadOnlyList<ControllerLane> Sets);
 
-/// <summary>A run. The lists have an entry for each view.</summary>
-/// <param name="Set">Its set.</param>
+/// <summary>One run's chart data. The lists have one entry per sampled view.</summary>
 /// <param name="First">The view of the first entry.</param>
 /// <param name="Stride">Views from one entry to the next.</param>
 /// <param name="Values">By <see cref="ControllerRuns.Quantities"/>, in milliseconds; null where not observed.</param>
-/// <param name="Timeouts">How many nodes timed out.</param>
-/// <param name="Leaders">Places in <see cref="Controller.Leaders"/>.</param>
-/// <param name="Stories">Places in <see cref="Controller.Stories"/>.</param>
+/// <param name="Timeouts">How many nodes timed out in each view.</param>
+/// <param name="Leaders">Indices into <see cref="Controller.Leaders"/>.</param>
+/// <param name="Stories">Indices into <see cref="Controller.Stories"/>.</param>
 internal sealed record ControllerLane(string Set, ulong First, int Stride, IReadOnlyList<long?[]> Values,
     IReadOnlyList<int> Timeouts, IReadOnlyList<int> Leaders, IReadOnlyList<int> Stories)
 {
-    /// <summary>Whether the run has more views than the page has room for.</summary>
+    /// <summary>Whether the run's views were truncated to limit the report's size.</summary>
     public bool IsCut { get; init; }
 
     /// <summary>The views that ended with a timeout certificate.</summary>
@@ -76,11 +75,10 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
 
     public HaltMark? Halt { get; init; }
 
-    /// <param name="run">The run.</param>
     /// <param name="from">The first view that must be kept.</param>
     /// <param name="most">How many views may be kept.</param>
-    /// <param name="leaders">Gets the names of leaders.</param>
-    /// <param name="stories">Gets the causes of failed views.</param>
+    /// <param name="leaders">Receives the leaders' names.</param>
+    /// <param name="stories">Receives the causes of failed views.</param>
     public static ControllerLane Of(ControllerRun run, ulong from, int most, TextTable leaders, TextTable stories)
     {
         ViewSeries views = run.Run.Views;
@@ -108,7 +106,7 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
     }
 }
 
-/// <summary>Texts that recur, each stored once.</summary>
+/// <summary>A string table that stores each distinct text once.</summary>
 internal sealed class TextTable
 {
     private readonly OrderedDictionary<string, int> places = new(StringComparer.Ordinal);

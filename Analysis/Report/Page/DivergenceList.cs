@@ -5,27 +5,27 @@ using static FlowSim.Analysis.Report.Page.SoftwareOfRun;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The divergences behind a rate.</summary>
+/// <summary>Selects the divergences behind a rate.</summary>
 /// <param name="Arm">The index of the arm.</param>
-/// <param name="Role">The role; null for all.</param>
-/// <param name="Kind">The kind of case, of which only counted cases are listed; null for all.</param>
+/// <param name="Role">Null for all roles.</param>
+/// <param name="Kind">The case kind, limited to counted cases; null for all.</param>
 /// <param name="Group">The image and state; null for all.</param>
 internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? Group = null);
 
-/// <summary>The divergences in the window, by arm: the way from a rate to a run, a node and a block. Times
-/// are simulated ones, like those of the timeline.</summary>
+/// <summary>The divergences in the window by arm, for drilling down from a rate to a run, node and block. Times are
+/// simulated, as on the timeline.</summary>
 /// <param name="From">The start of the window in seconds.</param>
-/// <param name="Until">Its end.</param>
+/// <param name="Until">The end of the window in seconds.</param>
 /// <param name="Arms">The arms, in the order of the result.</param>
 internal sealed record DivergenceList(double From, double Until, IReadOnlyList<ListedArm> Arms)
 {
-    /// <summary>For each arm, role and kind of case. divergence-cases.csv has all.</summary>
+    /// <summary>The cap per arm, role and case kind; divergence-cases.csv lists all.</summary>
     private const int MostOfKind = 200;
 
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; private init; }
 
-    /// <summary>Whether the lengths of stalls say nothing about real time.</summary>
+    /// <summary>Whether stall lengths are withheld because time compression distorts them.</summary>
     public bool WithholdsStalls { get; private init; }
 
     public static DivergenceList Of(DivergenceResult result) => new(
@@ -47,7 +47,7 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     };
 }
 
-/// <summary>The divergences of an arm; with <c>IsCut</c> only those of the first seeds.</summary>
+/// <summary>An arm's divergences; only the first seeds' if <c>IsCut</c>.</summary>
 internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
 
 /// <summary>A divergence, and whether the rate of its kind counts it.</summary>
@@ -74,14 +74,13 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
 /// <summary>A labelled period on the node timeline, in seconds.</summary>
 internal sealed record Period(string Label, string Story, double From, double Until)
 {
-    /// <summary>Whether it is a failure.</summary>
+    /// <summary>Whether the period marks a failure.</summary>
     public bool IsBad { get; init; }
 }
 
 /// <summary>What the node timeline shows of a run besides its processes.</summary>
-/// <param name="Phases">The epoch phases.</param>
 /// <param name="Switchovers">When new epochs began.</param>
-/// <param name="Rollouts">The waves of each rollout. Those that move in step, one for each role, are one.</param>
+/// <param name="Rollouts">The waves of each rollout. Simultaneous rollouts of different roles are merged.</param>
 /// <param name="Divergences">All divergences, in the window or not.</param>
 internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<double> Switchovers,
     IReadOnlyList<IReadOnlyList<Period>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)

@@ -9,12 +9,12 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The key numbers and the chart of divergence rates.</summary>
 internal sealed class DivergenceOverview(DivergenceResult result)
 {
-    /// <summary>With more arms than these, each has a row instead of a column.</summary>
+    /// <summary>Above this many arms, each gets a row instead of a column.</summary>
     private const int MostColumns = 4;
 
     private bool HasRates => DivergenceTable.HasRates(result);
 
-    /// <summary>Diverged nodes by arm, or of many arms the best and the worst; then what else is known.</summary>
+    /// <summary>Diverged nodes per arm (of many arms, only the best and worst), then secondary numbers.</summary>
     public IEnumerable<KeyNumber> Numbers()
     {
         DivergenceArm[] ranked = [.. result.Arms.Where(arm => arm.Runs > 0)
@@ -110,7 +110,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 .Select(one => row(one.Item, one.Index))]);
     }
 
-    /// <summary>What a release with its own processing times changed; null without one.</summary>
+    /// <summary>The impact chart for a release that changes processing times; otherwise null.</summary>
     public Intervals? Impact()
     {
         Facet[] facets =
@@ -149,7 +149,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         foreach ((Role role, CaseRow[] rows) in DivergenceRows.Of(result, result.Arms, isWhole: false))
         {
             bool isMain = role == result.MainRole;
-            // The first screen has no room for the groups in which nothing happened.
+            // To save space, omit groups without a diverged or stuck node.
             foreach (CaseRow row in rows.Where(row => isMain
                 && (row.Groups.Length == 0 || DivergenceRows.IsNotable(row, result.Arms))))
                 yield return Row(index, row);
@@ -173,7 +173,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             rate is { Censored: > 0, ByConstruction: null }, rate?.ByConstruction), row.IsSplit ? 0 : rate?.Stuck ?? 0);
     }
 
-    /// <summary>Stuck nodes take the place of the counts.</summary>
+    /// <summary>Replaces a row's badge with the number of stuck nodes, if any.</summary>
     private static ChartRow WithStuck(ChartRow row, int stuck)
     {
         string count = Invariant($"{stuck} stuck");

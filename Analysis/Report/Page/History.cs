@@ -3,15 +3,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>Metrics over the nights of a check, one chart at a time.</summary>
+/// <summary>Metric history across regression checks, one chart at a time.</summary>
 public sealed record History(IReadOnlyList<MetricHistory> Charts) : Panel;
 
-/// <summary>One metric of some sets over the nights.</summary>
+/// <summary>One metric's history across regression checks, by set.</summary>
 /// <param name="Title">The scenario and the metric.</param>
 /// <param name="Axis">The label of the vertical axis.</param>
-/// <param name="Centre">What a mark stands for: the median or the mean.</param>
-/// <param name="Sets">The sets.</param>
-/// <param name="Nights">The nights, by date.</param>
+/// <param name="Centre">The plotted statistic: median or mean.</param>
+/// <param name="Nights">The checks, in date order.</param>
 public sealed record MetricHistory(
     string Title, string Axis, string Centre, IReadOnlyList<string> Sets, IReadOnlyList<HistoryNight> Nights)
 {
@@ -19,32 +18,29 @@ public sealed record MetricHistory(
         string scenario, MetricDefinition metric, IReadOnlyList<string> sets, IReadOnlyList<HistoryNight> nights) =>
         new($"{scenario}: {metric.Called}", new Digits(metric.Name, []).Axis, CentreOf(metric), sets, nights);
 
-    /// <summary>The median of a count of failures is mostly 0.</summary>
+    /// <summary>Failure counts use the mean, since their median is usually 0.</summary>
     internal static string CentreOf(MetricDefinition metric) =>
         metric.IsOfWindow || metric.CountsCases ? "mean" : "median";
 }
 
-/// <summary>A night in such a chart.</summary>
-/// <param name="Date">Its date.</param>
-/// <param name="Change">What differs from the night before it, such as the scenario; null for nothing.</param>
-/// <param name="Marks">Its values.</param>
+/// <summary>One regression check in a history chart.</summary>
+/// <param name="Change">What changed since the previous check, such as the scenario; null for nothing.</param>
 public sealed record HistoryNight(DateOnly Date, string? Change, IReadOnlyList<HistoryMark> Marks);
 
-/// <summary>A set's value on one night, with the file's seeds or with new ones.</summary>
+/// <summary>A set's value in one check, with the file's seeds or new ones.</summary>
 /// <param name="Set">The index of the set.</param>
 /// <param name="Value">The median or mean, in the unit of the axis.</param>
-/// <param name="Range">The least and the largest value among new seeds; null for the file's seeds.</param>
+/// <param name="Range">The minimum and maximum over new seeds; null for the file's seeds.</param>
 /// <param name="IsCensored">Whether the value is only a bound.</param>
 /// <param name="HasFinding">Whether a run halted, diverged or missed an expectation.</param>
-/// <param name="Story">The same in words.</param>
+/// <param name="Story">The mark's description.</param>
 public sealed record HistoryMark(
     int Set, double Value, IReadOnlyList<double>? Range, bool IsCensored, bool HasFinding, string Story)
 {
-    /// <param name="metric">The metric.</param>
     /// <param name="set">The index of the set.</param>
     /// <param name="centre">The median or mean.</param>
     /// <param name="runs">The values with new seeds; none for the file's seeds.</param>
-    /// <param name="findings">What went wrong with them; empty for nothing.</param>
+    /// <param name="findings">The failures in these runs; empty for none.</param>
     public static HistoryMark Of(
         MetricDefinition metric, int set, Bounded centre, IReadOnlyList<Bounded> runs, string findings)
     {
@@ -63,17 +59,17 @@ public sealed record HistoryMark(
     }
 }
 
-/// <summary>The new seeds of a check, and those pooled over the nights.</summary>
+/// <summary>A check's new seeds, and the results pooled across checks.</summary>
 /// <param name="Seeds">The seeds of this check in words; empty for none.</param>
-/// <param name="Findings">Their runs in which something went wrong.</param>
+/// <param name="Findings">The new-seed runs with a finding.</param>
 /// <param name="Pools">The pool of each scenario.</param>
 /// <param name="Notes">What the pools lack.</param>
 public sealed record SeedPools(
     string Seeds, IReadOnlyList<SeedFinding> Findings, IReadOnlyList<SeedPool> Pools, IReadOnlyList<string> Notes)
     : Panel;
 
-/// <summary>What went wrong in a run, and the command that replays it.</summary>
+/// <summary>A run's failure, and the command that replays it.</summary>
 public sealed record SeedFinding(string Text, string Command);
 
-/// <summary>Which nights of a scenario are pooled, and a line for each set and rate.</summary>
+/// <summary>Which checks of a scenario are pooled, and a line per set and rate.</summary>
 public sealed record SeedPool(string Heading, IReadOnlyList<string> Rates);

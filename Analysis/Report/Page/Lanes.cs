@@ -4,16 +4,17 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The course of the runs: a lane per set, with the band that nine of ten views lie in.</summary>
-/// <param name="Quantities">What can be drawn.</param>
-/// <param name="Seconds">Simulated time from the left end to the right one.</param>
-/// <param name="Sets">The lanes.</param>
+/// <summary>Time series of the runs: a lane per set, with a band from the 5th to the 95th percentile of views.
+/// </summary>
+/// <param name="Quantities">The selectable quantities.</param>
+/// <param name="Seconds">The time axis's length in simulated seconds.</param>
 public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IReadOnlyList<Lane> Sets) : Panel
 {
     private const int ViewsInColumn = 20;
     private const int FewestInColumn = 10;
 
-    /// <summary>Of all lanes together: who compares many sets zooms less deeply, and still has a small page.</summary>
+    /// <summary>The column budget of all lanes together: more sets get fewer zoom levels, which bounds the report's
+    /// size.</summary>
     private const int MostColumns = 6_000;
 
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
@@ -34,7 +35,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
         SeenView[][] typical =
             [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MostEnded(ends[i])).ToArray())];
         double seconds = typical.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
-        // A halted chain has no more views, so the axis gets room in which the halt shows.
+        // A halted chain has no more views, so extend the axis to show the halt.
         seconds = Math.Max(seconds, 1.2 * (runs.Max(run => ControllerRun.SinceOf(run)?.Seconds) ?? 0));
         int most = views.Max(set => set.Length);
         int coarsest = Math.Clamp(most / ViewsInColumn, 20, 160);
@@ -60,8 +61,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private static double[] EndsOf(SeenView[] views) => [.. views.GroupBy(view => view.Seed)
         .Select(run => run.Max(view => view.Row.EnteredSeconds + view.Length)).Order()];
 
-    /// <summary>When more than half of the runs have ended. A band beyond that would describe only the late ones.
-    /// </summary>
+    /// <summary>The median end time of the runs. A band beyond it would describe only the late runs.</summary>
     private static double MostEnded(double[] ends) => ends[ends.Length / 2];
 
     private static string LaterOf(double[] ends) => ends.Count(end => end > 1.02 * MostEnded(ends)) is > 0 and var late
@@ -78,14 +78,13 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     }
 }
 
-/// <summary>What lanes can show of views.</summary>
+/// <summary>A per-view quantity that lanes can plot.</summary>
 public sealed record Course(string Name, string Unit);
 
 /// <summary>The lane of a set.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="Lost">The share of its views that were lost.</param>
-/// <param name="Spreads">By quantity: between which two values nine of ten views lie; empty without any.</param>
-/// <param name="Levels">The same run in more and more columns, to zoom into.</param>
+/// <param name="Lost">The share of the set's views that failed.</param>
+/// <param name="Spreads">Per quantity, the 5th and 95th percentile over views; empty without values.</param>
+/// <param name="Levels">Zoom levels: the same data in increasingly many columns.</param>
 public sealed record Lane(
     string Set, double Lost, IReadOnlyList<double[]> Spreads, IReadOnlyList<Columns> Levels)
 {
@@ -103,7 +102,7 @@ public sealed record Lane(
 }
 
 /// <summary>The runs of a set that ended halted, forked or without seals.</summary>
-/// <param name="From">When that began in the first of them, in seconds.</param>
+/// <param name="From">The earliest onset among these runs, in seconds.</param>
 /// <param name="Text">What happened in how many runs.</param>
 internal sealed record LaneHalt(double From, string Text)
 {
@@ -118,16 +117,16 @@ internal sealed record LaneHalt(double From, string Text)
     }
 }
 
-/// <summary>The views of a set in columns of equal time.</summary>
-/// <param name="Bands">By quantity: per column the 5th, 50th and 95th percentile in thousandths, one after another;
-/// null where no view began.</param>
-/// <param name="Lost">Per column how many of its views were lost, in thousandths of them.</param>
-/// <param name="Views">Per column the view that took longest; null where none began.</param>
-/// <param name="Seeds">The seed of that one.</param>
-/// <param name="Lasted">How long it took, in thousandths.</param>
-/// <param name="Stories">Per column a place in <paramref name="Texts"/>; -1 if that view was neither lost nor late.
-/// </param>
-/// <param name="Texts">Why views were lost or late.</param>
+/// <summary>A set's views, binned into columns of equal duration.</summary>
+/// <param name="Bands">Per quantity, each column's 5th, 50th and 95th percentile in thousandths, flattened; null where
+/// no view began.</param>
+/// <param name="Lost">Per column, the share of failed views in thousandths.</param>
+/// <param name="Views">Per column, the longest view; null where none began.</param>
+/// <param name="Seeds">The longest view's seed.</param>
+/// <param name="Lasted">The longest view's duration in milliseconds.</param>
+/// <param name="Stories">Per column, an index into <paramref name="Texts"/>; -1 if the longest view neither failed nor
+/// was slow.</param>
+/// <param name="Texts">Why views failed or were slow.</param>
 public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Lost, IReadOnlyList<ulong?> Views,
     IReadOnlyList<ulong> Seeds, IReadOnlyList<int> Lasted, IReadOnlyList<int> Stories, IReadOnlyList<string> Texts)
 {
@@ -135,11 +134,11 @@ public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Los
 
     private static readonly double[] Shares = [0.05, 0.5, 0.95];
 
-    /// <summary>Sorts views into columns.</summary>
-    /// <param name="views">The views, by the time when they began.</param>
-    /// <param name="quantities">What is wanted of them.</param>
-    /// <param name="seconds">Time in all.</param>
-    /// <param name="count">How many columns.</param>
+    /// <summary>Bins views into columns.</summary>
+    /// <param name="views">The views, sorted by start time.</param>
+    /// <param name="quantities">The quantities to summarize.</param>
+    /// <param name="seconds">The total time span.</param>
+    /// <param name="count">The number of columns.</param>
     public static Columns Of(
         SeenView[] views, IReadOnlyList<Func<ViewRow, double>> quantities, double seconds, int count)
     {
@@ -179,7 +178,7 @@ public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Los
         return new Columns(bands, lost, longest, seeds, lasted, stories, texts);
     }
 
-    /// <summary>The value that a share of some does not exceed.</summary>
+    /// <summary>The quantile of sorted values, without interpolation.</summary>
     public static double Share(ReadOnlySpan<double> ascending, double share) =>
         ascending[(int)Math.Round(share * (ascending.Length - 1))];
 
@@ -190,7 +189,7 @@ public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Los
         foreach (SeenView view in views)
         {
             double value = quantity(view.Row);
-            // A network that is weeks off schedule is beyond what a band can hold, and is not drawn.
+            // Skip values that would overflow an int (weeks off schedule).
             if (Math.Abs(value) * Thousand < int.MaxValue) values[known++] = value;
         }
 
@@ -204,19 +203,17 @@ public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Los
     }
 }
 
-/// <summary>A view of a run that nodes entered, and what the run's course says of it.</summary>
-/// <param name="Seed">The seed of the run.</param>
-/// <param name="Row">The view.</param>
-/// <param name="IsLost">Whether its block is not on the final chain though later ones are.</param>
-/// <param name="Story">Why it was lost or late; empty if it was neither.</param>
+/// <summary>A view that nodes entered, with its outcome.</summary>
+/// <param name="IsLost">Whether the view has no finalized block although a later view has.</param>
+/// <param name="Story">Why the view failed or was slow; otherwise empty.</param>
 public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, string Story)
 {
     private const double LateFactor = 1.5;
 
-    /// <summary>How long nodes stayed in it, as far as that is known.</summary>
+    /// <summary>The view's duration in seconds; 0 if unknown.</summary>
     public double Length => double.IsNaN(Row.ViewTimeSeconds) ? 0 : Row.ViewTimeSeconds;
 
-    /// <summary>The views of a set, by the time when they began.</summary>
+    /// <summary>A set's views, sorted by start time.</summary>
     public static SeenView[] Of(SetOfRuns set) =>
     [
         .. set.Runs.SelectMany(Of).OrderBy(view => view.Row.EnteredSeconds).ThenBy(view => view.Seed),
@@ -237,7 +234,7 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
         }
     }
 
-    /// <remarks>Votes go to the leader of the next view, so that a view can be lost by that one.</remarks>
+    /// <remarks>Votes go to the next view's leader, so that leader can also make a view fail.</remarks>
     private static string StoryOf(ViewRow row, ViewRow? next, bool isLost)
     {
         if (isLost)

@@ -3,8 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The values that limits are compared with: absolute values for <c>within</c>, differences for
-/// <c>than</c>. The metric's own median may lie within a limit that the set breaks.</summary>
+/// <summary>Charts the values that limits test: absolute values for <c>within</c>, differences for <c>than</c>. A set
+/// can break a limit although its plain median lies within it.</summary>
 internal static class LimitChart
 {
     private const int MostLimits = 2;
@@ -47,7 +47,7 @@ internal static class LimitChart
         }
     }
 
-    /// <summary>A set's value where it is worst by the limit on a metric; null without such a limit.</summary>
+    /// <summary>A set's worst value under the limit on a metric; null without such a limit.</summary>
     public static KeyNumber? Number(ScenarioResult result, JudgedStudy? judged, string metric, string set)
     {
         if (judged?.Shortlist?.Limits.FirstOrDefault(one =>

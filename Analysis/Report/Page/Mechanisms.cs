@@ -4,10 +4,9 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A table of upgrade mechanisms, whose cells open the node timeline of a run.</summary>
-/// <param name="Title">The name of its tab.</param>
-/// <param name="Heading">The title of its card.</param>
+/// <param name="Title">The tab label.</param>
+/// <param name="Heading">The card title.</param>
 /// <param name="Columns">The mechanisms.</param>
-/// <param name="Rows">The rows.</param>
 internal sealed record Mechanisms(
     string Title, string Heading, IReadOnlyList<string> Columns, IReadOnlyList<MechanismRow> Rows) : Panel
 {

@@ -5,9 +5,8 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A large number on the first screen of a report.</summary>
-/// <param name="Label">What it measures.</param>
 /// <param name="Value">The number with its unit.</param>
-/// <param name="Note">Its confidence interval, or what it is compared with.</param>
+/// <param name="Note">The confidence interval or the reference value.</param>
 public sealed record KeyNumber(string Label, string Value, string Note)
 {
     /// <summary>A number whose label has two parts, such as a metric and a set.</summary>
@@ -16,17 +15,17 @@ public sealed record KeyNumber(string Label, string Value, string Note)
             value, note) =>
         Parts = second is null ? [first] : [first, second];
 
-    /// <summary>The parts of its label as they stand within a sentence; null if it has none.</summary>
+    /// <summary>The label's parts, uncapitalized for use in a sentence; null for none.</summary>
     internal IReadOnlyList<string>? Parts { get; init; }
 
-    /// <summary>The difference or verdict beside it; empty for none.</summary>
+    /// <summary>The difference or verdict beside the value; empty for none.</summary>
     public string Change { get; init; } = "";
 
     /// <summary>The colour of the change, or of the value if there is no change.</summary>
     public Tone Tone { get; init; }
 }
 
-/// <summary>Where a set stands in the decision.</summary>
+/// <summary>A set's rank in the decision, as a badge.</summary>
 internal sealed record SetBadge(string Set, string Text, Tone Tone)
 {
     public static IEnumerable<SetBadge> All(ScenarioResult result) =>
@@ -46,26 +45,25 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
         };
 }
 
-/// <summary>The key numbers and charts that go with an answer. It selects from the result and decides nothing.
+/// <summary>The key numbers and charts that accompany an answer, selected from the result without further analysis.
 /// </summary>
 /// <param name="Numbers">At most three.</param>
-/// <param name="Charts">At most two, which prove the answer.</param>
+/// <param name="Charts">At most two, which support the answer.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
 {
     public const int MostNumbers = 3;
 
     private const int MostCharts = 2;
 
-    /// <summary>Charts that get a tab instead.</summary>
+    /// <summary>Further charts, each shown in a tab.</summary>
     public IReadOnlyList<Panel> More { get; init; } = [];
 
     /// <summary>The key numbers in a list of scenarios; null for <see cref="Numbers"/>.</summary>
     public IReadOnlyList<KeyNumber>? Listed { get; init; }
 
     /// <summary>The overview of any kind of result.</summary>
-    /// <param name="result">The result.</param>
-    /// <param name="judged">Its runs; null if it has no parameter sets to compare.</param>
-    /// <param name="pictures">The charts that the page has already.</param>
+    /// <param name="judged">The compared runs; null without parameter sets.</param>
+    /// <param name="pictures">The charts that the report already has.</param>
     public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures)
     {
         if (result.Runs == 0) return new Overview([], []);
@@ -98,7 +96,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         return own with { More = [.. own.More, .. more.OfType<Panel>()] };
     }
 
-    /// <summary>The first numbers and charts of some; null charts are skipped.</summary>
+    /// <summary>An overview of the first numbers and charts; null charts are skipped.</summary>
     public static Overview From(IEnumerable<KeyNumber> numbers, params IReadOnlyList<Panel?> charts) =>
         new([.. numbers.Take(MostNumbers)], [.. charts.OfType<Panel>().Take(MostCharts)])
         {
@@ -124,7 +122,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             sets.Values(), sets.Differences(), sets.Latency());
     }
 
-    /// <summary>How far the outcome holds along the first lines of a map, then the totals.</summary>
+    /// <summary>Up to which level the outcome holds in each series of a map (of many, the first and last), then the
+    /// totals.</summary>
     private static IEnumerable<KeyNumber> MapNumbers(MapResult map)
     {
         IGrouping<string, MapCellResult>[] lines = MapText.Lines(map);

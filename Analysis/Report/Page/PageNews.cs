@@ -4,15 +4,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>What a check says of a scenario file, above all scenarios.</summary>
-/// <param name="Answer">The answer.</param>
-/// <param name="IsBad">Whether somebody has to look at it.</param>
+/// <summary>A regression check's result, shown above the scenarios in the HTML report.</summary>
+/// <param name="IsBad">Whether the result needs attention.</param>
 public sealed record PageNews(string Answer, bool IsBad)
 {
-    /// <summary>What changed, the main thing first.</summary>
+    /// <summary>What changed, most important first.</summary>
     public IReadOnlyList<string> Changes { get; init; } = [];
 
-    /// <summary>The figures that moved most, before and after.</summary>
+    /// <summary>The metrics that changed most, before and after.</summary>
     public IReadOnlyList<TwoNights> Pictures { get; init; } = [];
 
     /// <summary>The scenario that changed most, which the page lists first; null for none.</summary>
@@ -24,7 +23,7 @@ public sealed record PageNews(string Answer, bool IsBad)
     /// <summary>For each scenario and set, how many of its runs differ from the baseline.</summary>
     public IReadOnlyList<(string Name, int Changed, int Runs)> Sets { get; init; } = [];
 
-    /// <summary>The primary metrics over the nights; null if there is only this check.</summary>
+    /// <summary>The primary metrics across checks; null for the first check.</summary>
     public History? History { get; init; }
 
     /// <summary>The new seeds and their pools; null if there never were any.</summary>
@@ -36,7 +35,7 @@ public sealed record PageNews(string Answer, bool IsBad)
         + "\n  <script type=\"text/plain\" id=\"check\">"
         + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
 
-    /// <summary>If no run differs, the first screen has room for the nights.</summary>
+    /// <summary>If no run differs, the history replaces the difference charts.</summary>
     internal Overview Overview =>
         new(Numbers, Nights.Length > 0 && Sets.All(set => set.Changed == 0) ? Nights : Differences) { More = Nights };
 
@@ -64,7 +63,7 @@ public sealed record PageNews(string Answer, bool IsBad)
     ])
     { IsRates = true };
 
-    /// <summary>A figure of two nights, in a line.</summary>
+    /// <summary>A metric's previous and current value, in one line.</summary>
     public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
         $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} now";
 
@@ -76,17 +75,15 @@ public sealed record PageNews(string Answer, bool IsBad)
             + Bounded.Sign(now.Bound) + amounts.Text(now.Value);
     }
 
-    /// <summary>A metric in plain words.</summary>
+    /// <summary>A metric's display name.</summary>
     public static string NameOf(MetricDefinition metric) => FigureText.NameOf(metric);
 
     private static string Plain(string text) => WebUtility.HtmlEncode(text);
 }
 
-/// <summary>A figure before and tonight as a picture: a dot per run, and the median.</summary>
-/// <param name="Caption">What it is a figure of.</param>
-/// <param name="Metric">The figure.</param>
-/// <param name="Before">That of each run before.</param>
-/// <param name="Tonight">That of each run tonight.</param>
+/// <summary>A before-and-after chart of one metric: a dot per run, and the median or mean.</summary>
+/// <param name="Before">Each run's previous value.</param>
+/// <param name="Tonight">Each run's current value.</param>
 public sealed record TwoNights(
     string Caption, MetricDefinition Metric, IReadOnlyList<double> Before, IReadOnlyList<double> Tonight)
 {

@@ -5,14 +5,12 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A scenario as the page shows it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Question">What it asks.</param>
-/// <param name="Answer">What its runs say, the main sentence first.</param>
-/// <param name="Against">What speaks against that; null for nothing.</param>
-/// <param name="Sets">What is compared, the baseline first; none for a map or a grid.</param>
-/// <param name="Repeat">What commands that repeat a run have in common.</param>
-/// <param name="Pictures">What there is to choose from.</param>
+/// <summary>A scenario's data in the HTML report.</summary>
+/// <param name="Answer">The answer's sentences, the main one first.</param>
+/// <param name="Against">The drawbacks; null for none.</param>
+/// <param name="Sets">The compared sets, baseline first; empty for a map or grid.</param>
+/// <param name="Repeat">The arguments shared by all replay commands.</param>
+/// <param name="Pictures">The selectable charts.</param>
 /// <param name="Beside">The tab of all metrics; null for none.</param>
 public sealed partial record PageScenario(string Name, string Question, IReadOnlyList<string> Answer,
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
@@ -30,11 +28,11 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonIgnore]
     public string? Subject { get; init; }
 
-    /// <summary>Its place in the overview of the file.</summary>
+    /// <summary>The scenario's rank in the file's overview.</summary>
     [JsonInclude]
     internal Triage? Triage { get; init; }
 
-    /// <summary>What follows its answer in the overview of the file.</summary>
+    /// <summary>Notes below the answer in the file's overview.</summary>
     [JsonInclude]
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
@@ -50,16 +48,15 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal DivergenceList? Divergences { get; init; }
 
-    /// <summary>Where each set stands in the decision, the best first.</summary>
+    /// <summary>Each set's rank in the decision, best first.</summary>
     [JsonInclude]
     internal IReadOnlyList<SetBadge> Places { get; init; } = [];
 
-    /// <summary>The same scenario with the failures, answer, key numbers, charts and tables of its result.</summary>
+    /// <summary>A copy with the result's failures, answer, key numbers, charts and tables.</summary>
     public PageScenario With(ScenarioResult result) => With(result, null);
 
-    /// <summary>The same, with single runs and latency distributions in the charts.</summary>
-    /// <param name="result">The result.</param>
-    /// <param name="judged">The runs that it is about; null for a map or a grid.</param>
+    /// <summary>Adds a result, with individual runs and latency distributions in the charts.</summary>
+    /// <param name="judged">The result's runs; null for a map or grid.</param>
     public PageScenario With(ScenarioResult result, JudgedStudy? judged)
     {
         Statement statement = ResultText.Of(result), whole = ResultText.Of(result, isShort: false);
@@ -102,9 +99,8 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     }
 
     /// <summary>The charts of a scenario with parameter sets.</summary>
-    /// <param name="judged">Its verdicts.</param>
-    /// <param name="runs">Its runs, the baseline's first.</param>
-    /// <param name="costs">The chart of its conditions; null without any.</param>
+    /// <param name="runs">The runs, baseline first.</param>
+    /// <param name="costs">The chart of conditions; null without any.</param>
     public static IReadOnlyList<Panel> PicturesOf(JudgedStudy judged, IReadOnlyList<Measurement> runs, Costs? costs) =>
         [.. ((Panel?[])[Software.Of(runs, ["set"], set => [set]), costs, Lanes.Of(runs), Journey.Of(judged.Study)])
             .OfType<Panel>()];
@@ -114,10 +110,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
 internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
     IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<SummaryTable> Tables);
 
-/// <summary>What stands before and after the answer.</summary>
-/// <param name="Errors">The sentences before it.</param>
-/// <param name="First">The sentences after it.</param>
-/// <param name="More">How many warnings only the details have.</param>
+/// <summary>The errors and warnings around the answer.</summary>
+/// <param name="Errors">Shown before the answer.</param>
+/// <param name="First">Shown after the answer.</param>
+/// <param name="More">How many further warnings the details list.</param>
 internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<string> First, int More)
 {
     public static PageWarnings Of(FirstScreen screen) =>

@@ -7,7 +7,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A kind of picture on the page, as the data of one. The script of the same name draws it.</summary>
+/// <summary>The data of one chart in the HTML report. Its type selects the script that draws it.</summary>
 [JsonDerivedType(typeof(ChanceSliders))]
 [JsonDerivedType(typeof(Controller))]
 [JsonDerivedType(typeof(Costs))]
@@ -29,38 +29,34 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(Trades))]
 public abstract record Panel
 {
-    /// <summary>Which script draws it.</summary>
+    /// <summary>Selects the drawing script.</summary>
     public string Kind => GetType().Name.ToLowerInvariant();
 }
 
-/// <summary>Tables as reports have them, for what has no picture of its own.</summary>
-/// <param name="All">The tables.</param>
+/// <summary>Plain tables, for results without a chart.</summary>
 public sealed record Tables(IReadOnlyList<SummaryTable> All) : Panel
 {
-    /// <summary>The name of their tab.</summary>
+    /// <summary>The tab label.</summary>
     public string Title { get; init; } = "Tables";
 }
 
-/// <summary>Two factors against the share of runs with an outcome.</summary>
-/// <param name="Outcome">The outcome.</param>
-/// <param name="Measured">What is held against its bounds.</param>
+/// <summary>A heat map of the share of runs that meet an outcome, by two factors.</summary>
+/// <param name="Measured">The quantity that the outcome bounds.</param>
 /// <param name="XName">The first factor.</param>
-/// <param name="YName">The second.</param>
-/// <param name="Xs">Levels of the first.</param>
-/// <param name="Ys">Levels of the second.</param>
+/// <param name="YName">The second factor.</param>
+/// <param name="Xs">The first factor's levels.</param>
+/// <param name="Ys">The second factor's levels.</param>
 /// <param name="Cells">By level of the second factor, then of the first.</param>
 public sealed record Map(string Outcome, string Measured, string XName, string YName, IReadOnlyList<string> Xs,
     IReadOnlyList<string> Ys, IReadOnlyList<MapPlace> Cells) : Panel
 {
-    /// <summary>The share of runs from which the answer says that the outcome holds.</summary>
+    /// <summary>The minimum share of runs at which the outcome holds.</summary>
     public double Holds { get; } = MapText.Holds;
 
     /// <summary>The outcome in words.</summary>
     public string Title { get; init; } = Outcome;
 
-    /// <summary>The map of a study.</summary>
-    /// <param name="map">The study.</param>
-    /// <param name="sets">What its cells are called in commands.</param>
+    /// <param name="sets">The cells' set names, for commands.</param>
     public static Map Of(MapStudy map, IReadOnlyList<string> sets) => new(
         map.Outcome.Text, map.Outcome.MeasuredText, map.XName, map.YName, map.Xs, map.Ys,
         [.. map.Cells.Select((cell, i) => MapPlace.Of(map, cell, sets[i]))])
@@ -70,17 +66,16 @@ public sealed record Map(string Outcome, string Measured, string XName, string Y
 }
 
 /// <summary>A cell of a map.</summary>
-/// <param name="Set">What commands call it.</param>
+/// <param name="Set">The cell's set name, for commands.</param>
 /// <param name="Share">Share of its runs that met the outcome; null without runs.</param>
-/// <param name="Met">The same as numbers.</param>
-/// <param name="Range">Where the true share lies.</param>
+/// <param name="Met">The counts, such as <c>3 of 5</c>.</param>
+/// <param name="Range">The share's confidence interval.</param>
 /// <param name="Median">The median of the metric.</param>
 public sealed record MapPlace(string Set, double? Share, string Met, string Range, string Median)
 {
     /// <summary>Runs of the cell whose chain halted.</summary>
     public int Halted { get; init; }
 
-    /// <summary>A cell of a study.</summary>
     public static MapPlace Of(MapStudy map, MapCell cell, string set)
     {
         MetricDefinition metric = map.Outcome.Metric;
@@ -93,19 +88,18 @@ public sealed record MapPlace(string Set, double? Share, string Met, string Rang
     }
 }
 
-/// <summary>Metrics by what they mean for the question: differences in units of what counts as equal.</summary>
-/// <param name="Baseline">The set that the others are held against.</param>
-/// <param name="Sets">The others; the baseline itself if there are none.</param>
-/// <param name="Rows">The metrics, what matters most first.</param>
-/// <param name="Shown">How many of them are shown at once.</param>
+/// <summary>The all-metrics panel: differences in units of each metric's equivalence margin.</summary>
+/// <param name="Baseline">The reference set.</param>
+/// <param name="Sets">The other sets, or the baseline if it is alone.</param>
+/// <param name="Rows">The metrics, most important first.</param>
+/// <param name="Shown">How many rows are shown initially.</param>
 public sealed record Margins(
     string Baseline, IReadOnlyList<string> Sets, IReadOnlyList<MarginRow> Rows, int Shown) : Panel
 {
     private const int MostShown = 7;
 
-    /// <summary>The metrics of a study, in the order of the table that a terminal shows.</summary>
-    /// <param name="judged">The study.</param>
-    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
+    /// <summary>A study's metrics, in the terminal table's order.</summary>
+    /// <param name="named">Metrics that the scenario names besides the primary ones.</param>
     public static Margins Of(JudgedStudy judged, IReadOnlySet<string> named)
     {
         HashSet<MetricDefinition> listed = [.. judged.Study.Metrics.Where(SummaryTable.IsListed)
@@ -118,19 +112,16 @@ public sealed record Margins(
     }
 }
 
-/// <summary>A metric.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Called">Its name in plain words, with the unit if figures do not have it.</param>
-/// <param name="Meaning">What it measures.</param>
-/// <param name="Equal">What counts as equal, and which way is good.</param>
-/// <param name="Cells">By set.</param>
+/// <summary>One metric's row in <see cref="Margins"/>.</summary>
+/// <param name="Called">The display name, with the unit unless the values show it.</param>
+/// <param name="Equal">The equivalence margin and preferred direction.</param>
+/// <param name="Cells">One per set.</param>
 public sealed record MarginRow(
     string Name, string Called, string Meaning, string Equal, IReadOnlyList<MarginCell> Cells)
 {
     /// <summary>The baseline's value.</summary>
     public string Baseline { get; init; } = "";
 
-    /// <summary>The metric as its verdicts have it.</summary>
     public static MarginRow Of(JudgedMetric metric)
     {
         MetricDefinition of = metric.Metric;
@@ -166,7 +157,7 @@ public sealed record MarginRow(
             IntervalEstimate.Of(metric.Others.Count == 0 ? figure.Estimate : figure.Compared, of);
     }
 
-    /// <summary>Where the difference and the ends of its interval lie, in margins.</summary>
+    /// <summary>The difference and its confidence limits, in equivalence margins.</summary>
     private static double?[]? PlaceOf(JudgedMetric metric, Judged other) =>
         metric.Margin is > 0 and { } margin && other.Difference is { Bound: Bound.None } estimate
             && metric.Metric.Reported(estimate) is var difference
@@ -179,11 +170,11 @@ public sealed record MarginRow(
             : null;
 }
 
-/// <summary>A set by a metric.</summary>
-/// <param name="Verdict">The verdict; empty for a lone set.</param>
-/// <param name="Text">The difference, or the figure of a lone set.</param>
-/// <param name="Place">Lower end, value and upper end of the difference in margins, where null is an open end; null if
-/// it has none.</param>
+/// <summary>One set's result in one metric.</summary>
+/// <param name="Verdict">Empty for a single set.</param>
+/// <param name="Text">The difference, or a single set's value.</param>
+/// <param name="Place">The difference's lower limit, value and upper limit in equivalence margins, with null for an
+/// open end; null without a difference.</param>
 public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
 {
     /// <summary>The set's own value.</summary>
@@ -199,16 +190,15 @@ public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
     public bool IsOfMostRuns { get; init; }
 }
 
-/// <summary>What the sets come to in calm and under each condition.</summary>
-/// <param name="Scenario">The scenario.</param>
-/// <param name="Conditions">The conditions, calm first.</param>
-/// <param name="Metrics">The same by each metric that decides.</param>
+/// <summary>Each set's results in the base case and under each condition.</summary>
+/// <param name="Conditions">The conditions, base case first.</param>
+/// <param name="Metrics">One entry per primary metric.</param>
 public sealed record Costs(string Scenario, IReadOnlyList<string> Conditions, IReadOnlyList<CostsBy> Metrics) : Panel
 {
-    /// <summary>The costs of a scenario; null if it has neither conditions nor limits.</summary>
-    /// <param name="studies">What its conditions cost, by each metric that decides.</param>
-    /// <param name="shortlist">Which sets keep to the limits; null without limits.</param>
-    /// <param name="robustness">The sets with other assumptions; null if none was tried.</param>
+    /// <summary>Null for a scenario without conditions, limits or model variants.</summary>
+    /// <param name="studies">The conditions' impact, per primary metric.</param>
+    /// <param name="shortlist">Which sets meet the limits; null without limits.</param>
+    /// <param name="robustness">The results under model variants; null if none was run.</param>
     public static Costs? Of(
         IReadOnlyList<CostStudy> studies, Shortlist? shortlist, RobustnessStudy? robustness = null) =>
         studies.Count == 0 || (studies[0].Conditions.Count == 0 && shortlist is null && robustness is null) ? null
@@ -216,10 +206,7 @@ public sealed record Costs(string Scenario, IReadOnlyList<string> Conditions, IR
                 [.. studies.Select(study => CostsBy.Of(study, shortlist, robustness))]);
 }
 
-/// <summary>The costs by one metric.</summary>
-/// <param name="Metric">The metric.</param>
-/// <param name="Unit">Its unit.</param>
-/// <param name="Sets">The sets.</param>
+/// <summary>The conditions' impact on one metric.</summary>
 public sealed record CostsBy(string Metric, string Unit, IReadOnlyList<CostsOfSet> Sets)
 {
     internal static CostsBy Of(CostStudy study, Shortlist? shortlist, RobustnessStudy? robustness)
@@ -254,21 +241,20 @@ public sealed record CostsBy(string Metric, string Unit, IReadOnlyList<CostsOfSe
     }
 }
 
-/// <summary>The costs of a set.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="Limits">Whether it keeps to the limits; null without limits.</param>
-/// <param name="There">What it comes to, condition by condition.</param>
+/// <summary>The conditions' impact on one set.</summary>
+/// <param name="Limits">Whether the set meets the limits; null without limits.</param>
+/// <param name="There">The set's result under each condition.</param>
 public sealed record CostsOfSet(string Set, string? Limits, IReadOnlyList<CostPlace> There);
 
 /// <summary>A set under a condition.</summary>
-/// <param name="Text">Its figure.</param>
-/// <param name="Value">The same as a number; null if it was not measured.</param>
-/// <param name="Cost">What the condition adds; empty in calm.</param>
-/// <param name="Share">The size of that as a share of the largest.</param>
-/// <param name="MayBeChance">Whether its interval holds 0.</param>
+/// <param name="Text">The formatted value.</param>
+/// <param name="Value">Null if not measured.</param>
+/// <param name="Cost">The difference from the base case; empty for the base case itself.</param>
+/// <param name="Share">The difference's magnitude relative to the largest.</param>
+/// <param name="MayBeChance">Whether the difference's confidence interval includes 0.</param>
 public sealed record CostPlace(string Text, double? Value, string Cost, double Share, bool MayBeChance)
 {
-    /// <summary>The least and the largest figure with other assumptions; null if none was tried.</summary>
+    /// <summary>The minimum and maximum over model variants; null if none was run.</summary>
     public IReadOnlyList<double>? Range { get; init; }
 
     internal static CostPlace Of(SetFigure? there, Estimate? cost, MetricDefinition metric, double most) => new(
@@ -277,9 +263,8 @@ public sealed record CostPlace(string Text, double? Value, string Cost, double S
         cost is null || most == 0 ? 0 : Math.Abs(cost.Value) / most, CostTable.MayBeChance(cost));
 }
 
-/// <summary>The way of transactions from submission to seal: when they reach each stage.</summary>
-/// <param name="Stages">The stages, in their order.</param>
-/// <param name="Sets">Per set and stage, how long after submission.</param>
+/// <summary>Transaction latency at each stage from submission to seal.</summary>
+/// <param name="Sets">Per set and stage, the time since submission.</param>
 public sealed record Journey(IReadOnlyList<string> Stages, IReadOnlyList<JourneyOfSet> Sets) : Panel
 {
     private static readonly (string Name, IReadOnlyList<MetricDefinition> Times)[] All =
@@ -288,7 +273,7 @@ public sealed record Journey(IReadOnlyList<string> Stages, IReadOnlyList<Journey
         ("executed", PipelineMetrics.TimeToExecution), ("sealed", PipelineMetrics.TimeToSeal),
     ];
 
-    /// <summary>The way in a study; null if it has no transactions.</summary>
+    /// <summary>Null if the study has no transactions.</summary>
     public static Journey? Of(Study study)
     {
         var figures = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets,
@@ -303,30 +288,29 @@ public sealed record Journey(IReadOnlyList<string> Stages, IReadOnlyList<Journey
     }
 }
 
-/// <summary>The way of the transactions of a set.</summary>
-/// <param name="Set">The set.</param>
+/// <summary>One set's transaction latencies by stage.</summary>
 /// <param name="Times">Per stage the 10th, 50th, 90th and 99th percentile in seconds.</param>
 public sealed record JourneyOfSet(string Set, IReadOnlyList<double?[]> Times);
 
-/// <summary>Numbers as short as a picture can show them; tables have all digits.</summary>
+/// <summary>Rounds numbers for charts; tables have all digits.</summary>
 internal static class FigureText
 {
-    /// <summary>A figure with three digits.</summary>
+    /// <summary>A value with three significant digits.</summary>
     public static string Of(Estimate? figure, MetricDefinition metric) =>
         figure is null ? "-" : Bounded.Sign(figure.Bound) + Number(figure.Value, 3, metric) + UnitOf(metric);
 
-    /// <summary>A difference with two, and its sign.</summary>
+    /// <summary>A signed difference with two significant digits.</summary>
     public static string OfDifference(Estimate? figure, MetricDefinition metric) =>
         figure is null ? "-" : figure.Bound == Bound.InPart ? "unknown"
         : Bounded.Sign(figure.Bound) + (figure.Value > 0 ? "+" : "") + Number(figure.Value, 2, metric) + UnitOf(metric);
 
-    /// <summary>A metric in plain words, with the unit if figures do not have it.</summary>
+    /// <summary>A metric's display name, with the unit unless the values show it.</summary>
     public static string NameOf(MetricDefinition metric) =>
         metric.Unit is "s" or "share" || metric.Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal)
             ? metric.Called
             : $"{metric.Called}, {metric.Unit}";
 
-    /// <remarks>Other units stand beside the metric's name.</remarks>
+    /// <remarks>Other units are part of the metric's label.</remarks>
     private static string UnitOf(MetricDefinition metric) => metric.Unit is "s" ? " s" : "";
 
     private static string Number(double value, int digits, MetricDefinition metric)

@@ -10,11 +10,9 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>What a scenario file came to as one HTML file that needs nothing else.</summary>
-/// <remarks>
-/// Its policy lets run the script and the style that are in it and forbids every request. Data is packed, so that no
-/// text of a scenario can end a tag, and the script writes it as text only.
-/// </remarks>
+/// <summary>A scenario file's results as one self-contained HTML report.</summary>
+/// <remarks>The content security policy allows only the embedded script and style, and forbids all requests. Data is
+/// Base64-encoded, so scenario text cannot close a tag, and the script inserts it only as text.</remarks>
 public static class ResultPage
 {
     private static readonly string Script = string.Concat(typeof(ResultPage).Assembly.GetManifestResourceNames()
@@ -36,12 +34,10 @@ public static class ResultPage
     public static string Data(IEnumerable<PageBlock> blocks) =>
         JsonSerializer.Serialize([.. blocks], PageJson.Default.PageBlockArray);
 
-    /// <summary>Writes the page.</summary>
-    /// <param name="stream">Gets it.</param>
     /// <param name="file">The name of the scenario file.</param>
-    /// <param name="program">The program with its build.</param>
+    /// <param name="program">The program's name and build.</param>
     /// <param name="blocks">The scenarios, in the order of the file.</param>
-    /// <param name="news">What a check says of them; null if the page is of none.</param>
+    /// <param name="news">The regression check's result; null outside a check.</param>
     public static void Write(Stream stream, string file, string program, IEnumerable<PageBlock> blocks,
         PageNews? news = null) =>
         stream.Write(Template.Fill("page.html", place => place switch
@@ -59,16 +55,16 @@ public static class ResultPage
         }));
 }
 
-/// <summary>Pages as they lie beside this file, with places to fill in.</summary>
+/// <summary>Embedded HTML templates with <c>{{name}}</c> placeholders.</summary>
 internal static partial class Template
 {
-    /// <summary>A page with its places filled in.</summary>
-    /// <param name="name">Its file.</param>
-    /// <param name="textOf">What stands in a place, as HTML.</param>
+    /// <summary>A template with its placeholders replaced.</summary>
+    /// <param name="name">The template's file name.</param>
+    /// <param name="textOf">Maps a placeholder to its HTML.</param>
     public static byte[] Fill(string name, Func<string, string> textOf) =>
         Encoding.UTF8.GetBytes(Place().Replace(Resource(name), place => textOf(place.Groups[1].Value)));
 
-    /// <summary>A part of a page.</summary>
+    /// <summary>Reads an embedded resource of the report.</summary>
     public static string Resource(string name)
     {
         using Stream stream = typeof(Template).Assembly.GetManifestResourceStream($"Page/{name}")
@@ -77,7 +73,7 @@ internal static partial class Template
         return text.ReadToEnd();
     }
 
-    /// <summary>What a page's policy calls a script or a style that it allows.</summary>
+    /// <summary>The hash by which a content security policy allows an inline script or style.</summary>
     public static string Hash(string text) =>
         $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
 
@@ -85,27 +81,23 @@ internal static partial class Template
     private static partial Regex Place();
 }
 
-/// <summary>What commands that repeat a run have in common, as a shell takes it.</summary>
-/// <param name="File">The scenario file.</param>
-/// <param name="Options">What stands behind the choice of the run, with a blank before it; mostly nothing.</param>
+/// <summary>The shell-quoted arguments that all replay commands share.</summary>
+/// <param name="Options">Trailing options with a leading space; usually empty.</param>
 public sealed record PageCommand(string File, string Options);
 
-/// <summary>A scenario as it lies packed in a page.</summary>
-/// <param name="Scenario">Its name.</param>
-/// <param name="Key">Tells whether the block is still what the scenario file asks for.</param>
-/// <param name="Data">Its data: JSON, deflated, in letters that end no tag.</param>
+/// <summary>A scenario's compressed data, as embedded in the HTML report.</summary>
+/// <param name="Key">A cache key that detects changes to the scenario.</param>
+/// <param name="Data">Deflated JSON in Base64, which cannot close a tag.</param>
 public sealed partial record PageBlock(string Scenario, string Key, string Data)
 {
-    /// <summary>The block in HTML.</summary>
-    /// <remarks>Names of scenarios and keys have no letters that mean something there.</remarks>
+    /// <remarks>Scenario names and keys contain no characters that need HTML escaping.</remarks>
     internal string Markup =>
         $"<script type=\"text/plain\" data-scenario=\"{Scenario}\" data-key=\"{Key}\">{Data}</script>";
 
-    /// <summary>Packs a scenario.</summary>
     public static PageBlock Of(PageScenario scenario, string key) =>
         new(scenario.Name, key, PageJson.Packed(scenario, PageJson.Default.PageScenario));
 
-    /// <summary>The blocks of a page.</summary>
+    /// <summary>Extracts the blocks from an HTML report.</summary>
     public static IEnumerable<PageBlock> In(string page) => Block().Matches(page)
         .Select(found => new PageBlock(found.Groups[1].Value, found.Groups[2].Value, found.Groups[3].Value));
 
@@ -113,7 +105,7 @@ public sealed partial record PageBlock(string Scenario, string Key, string Data)
     private static partial Regex Block();
 }
 
-/// <summary>The data of a page as its script reads it.</summary>
+/// <summary>Serializes the data that the report's script reads.</summary>
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(PageScenario))]
 [JsonSerializable(typeof(PageBlock[]))]

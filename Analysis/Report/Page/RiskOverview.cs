@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// not the share of upgrades.</summary>
 internal static class RiskOverview
 {
-    /// <summary>The runs that have the cause, or lose most nodes; null if there are none.</summary>
+    /// <summary>The runs with the rare cause, or that lose the most nodes; null for none.</summary>
     public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 
     public static Overview Of(RareCauseResult result) => result.Screening is not null

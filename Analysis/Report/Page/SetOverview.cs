@@ -8,25 +8,24 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The key numbers and charts of one or more parameter sets.</summary>
-/// <param name="result">The result.</param>
-/// <param name="judged">Its runs and limits; null if only the result is known.</param>
+/// <param name="judged">The runs and limits; null if only the result is known.</param>
 internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 {
-    /// <summary>Further metrics join a chart while it has no more rows than these.</summary>
+    /// <summary>The row budget up to which further metrics are added to a chart.</summary>
     private const int MostRows = 6;
 
     private const int MostCurves = 4;
 
-    /// <summary>More runs than these would hide the estimate.</summary>
+    /// <summary>More dots, one per run, would hide the estimate.</summary>
     private const int MostDots = 200;
 
-    /// <summary>More rows than these may not fit the first screen, which drops the last ones.</summary>
+    /// <summary>Above this many rows, the first screen may drop the last ones.</summary>
     private const int MostUnranked = 9;
 
-    /// <summary>The sweep that the sets are from; null for none.</summary>
+    /// <summary>The sweep that generated the sets; null for none.</summary>
     public Sliders? Sweep { get; init; }
 
-    /// <summary>The set that the answer describes. Of two sets it describes the change from the baseline.</summary>
+    /// <summary>The set that the answer describes; of two sets, the one compared with the baseline.</summary>
     public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
@@ -46,8 +45,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
     ];
 
-    /// <summary>The metric that the answer names, then those that the scenario names, then those that users of the
-    /// network and its operators notice. So a report keeps its key numbers when the results change.</summary>
+    /// <summary>The answer's metric, then the scenario's, then those that users and operators notice. This order keeps
+    /// the key numbers stable when results change.</summary>
     private string[] Metrics => field ??=
     [
         .. ((string?[])
@@ -64,14 +63,14 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
 
-    /// <summary>The order of rows: a small sweep by its values, so that a trend shows, and all else by rank.</summary>
+    /// <summary>The row order: by value for a small sweep, to show its trend; otherwise by rank.</summary>
     private IEnumerable<string> Listed => Sweep is null || result.Sets.Count > MostUnranked ? Ranked
         : result.Sets.OrderBy(set =>
             Sweep.Points.ToList().FindIndex(point => point.Sets.Contains(set, StringComparer.Ordinal)));
 
     private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
 
-    /// <param name="lanes">The views over time, which lead if the base case halts; null if there are none.</param>
+    /// <param name="lanes">The view time series, shown first if the base case halts; null for none.</param>
     public Overview Whole(Lanes? lanes)
     {
         IEnumerable<KeyNumber> numbers = Numbers(Subject, Basis);
@@ -89,10 +88,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             : Overview.From(numbers, Values(), Differences(), limited, latency);
     }
 
-    /// <summary>A number for each metric.</summary>
-    /// <param name="set">The set that they describe.</param>
+    /// <summary>One key number per metric.</summary>
     /// <param name="basis">Contrasts to show rather than those of the base case.</param>
-    /// <remarks>All compare with the same set: the baseline, or for the baseline itself the one that the answer does.
+    /// <remarks>All numbers share one reference: the baseline or, for the baseline itself, the answer's reference set.
     /// </remarks>
     public IEnumerable<KeyNumber> Numbers(string set, IReadOnlyList<Contrast> basis)
     {
@@ -127,7 +125,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         }
     }
 
-    /// <remarks>The verdict is about the paired differences, whose median is given if it is another number.</remarks>
+    /// <remarks>The verdict tests the paired differences, so their median is added if it differs from the printed gap.
+    /// </remarks>
     private static string Versus(Contrast contrast, Digits amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
@@ -221,7 +220,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         static Func<Contrast, bool> Under(string condition) => one => Same(one.Condition, condition);
     }
 
-    /// <summary>The latency by set under the condition that the answer names, or of one set by condition.</summary>
+    /// <summary>Latency distributions by set under the answer's condition, or by condition for a single set.</summary>
     /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
     public Distribution? Latency(string? only = null)
     {
@@ -245,7 +244,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         return new LatencyCurve(series, runs.Length == 0 ? []
             : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
 
-        // A censored quantile is at least the last known one. The median is known if it does not depend on that.
+        // A censored quantile is at least the last known one. Report the median only if both extremes agree.
         double MedianAt(int at)
         {
             double least = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
@@ -260,7 +259,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         }
     }
 
-    /// <summary>The way of transactions, where the primary metric is a part of it.</summary>
+    /// <summary>The latency by stage, if the first metric is a transaction metric.</summary>
     private Journey? Stages() => judged is not null && Metrics is [var first, ..]
         && first.StartsWith("tx-", StringComparison.Ordinal) ? Journey.Of(judged.Study) : null;
 
@@ -273,7 +272,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                one.Min * scale, one.Max * scale),
     ]) is [var band] ? band : null;
 
-    /// <summary>The metrics that fit a chart with so many rows for each; all primary ones do.</summary>
+    /// <summary>The metrics that fit a chart at the given rows per metric, primary ones first.</summary>
     private string[] Fitting(int rows) => [.. Metrics.Take(Math.Max(
         Math.Clamp(result.PrimaryMetrics.Count, 1, Overview.MostNumbers),
         Math.Min(Overview.MostNumbers, MostRows / rows - (rows > 1 ? 1 : 0))))];
@@ -286,8 +285,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private ChartRow Badged(ChartRow row, string set) =>
         SetBadge.Of(result, set) is var badge ? row with { Badge = badge.Text, Tone = badge.Tone } : row;
 
-    /// <summary>With conditions a set's row has a mark for each; otherwise its mark has the colour of the set.
-    /// </summary>
+    /// <summary>With conditions, a row has one mark per condition; otherwise marks are coloured by set.</summary>
     private Series[] SeriesOfRows(string[] sets) => result.Conditions.Count > 1
         ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
         : [.. sets.Select(SeriesOf)];

@@ -3,44 +3,41 @@ using System.Net;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>Answers for people who do not know FlowSim, on a sheet of paper.</summary>
-/// <param name="Title">What it is about.</param>
-/// <param name="Lead">What everybody has to know first.</param>
-/// <param name="Parts">Its questions, the most urgent first.</param>
-/// <param name="Small">What it rests on.</param>
+/// <summary>A printable briefing for readers who do not know FlowSim.</summary>
+/// <param name="Lead">The opening paragraph.</param>
+/// <param name="Parts">The questions, most urgent first.</param>
+/// <param name="Small">The small print: assumptions and sources.</param>
 public sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> Parts, IReadOnlyList<string> Small)
 {
-    /// <summary>What somebody in a hurry looks for, each under its name.</summary>
+    /// <summary>Labelled key facts for quick reference.</summary>
     public IReadOnlyList<(string Name, string Text)> Facts { get; init; } = [];
 }
 
 /// <summary>A question with its answer.</summary>
-/// <param name="Question">The question.</param>
 /// <param name="Answer">The answer in a sentence or two.</param>
 public sealed record SheetPart(string Question, string Answer)
 {
-    /// <summary>What belongs to the answer, each with the words that it begins with.</summary>
+    /// <summary>Bullet points, each with a bold lead-in.</summary>
     public IReadOnlyList<(string Name, string Text)> Points { get; init; } = [];
 
-    /// <summary>Cells; the first row heads the columns. None for no table.</summary>
+    /// <summary>Table rows, header first; empty for no table.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Table { get; init; } = [];
 
-    /// <summary>How many rows of the table stay in sight above the others.</summary>
+    /// <summary>The number of header rows.</summary>
     public int Heads { get; init; } = 1;
 
-    /// <summary>Whether the answer is what a simulation came to.</summary>
+    /// <summary>Whether the answer comes from a simulation.</summary>
     public bool IsSimulated { get; init; }
 
-    /// <summary>Whether it begins another sheet of paper.</summary>
+    /// <summary>Whether a page break precedes this part.</summary>
     public bool IsOnNewSheet { get; init; }
 }
 
-/// <summary>A sheet as one HTML file that needs nothing else and has no script.</summary>
+/// <summary>A sheet as one self-contained HTML file without scripts.</summary>
 public static class SheetHtml
 {
     private static readonly string Style = ResultPage.Theme + Template.Resource("sheet.css");
 
-    /// <summary>Writes the file.</summary>
     public static void Write(Stream stream, Sheet sheet) =>
         stream.Write(Template.Fill("sheet.html", place => place switch
         {
@@ -83,10 +80,9 @@ public static class SheetHtml
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }
 
-/// <summary>A sheet as Markdown, for a chat.</summary>
+/// <summary>A sheet as Markdown, for pasting into chats.</summary>
 public static class SheetText
 {
-    /// <summary>Writes the text.</summary>
     public static void Write(TextWriter text, Sheet sheet)
     {
         text.Write($"# {Line(sheet.Title)}\n\n{Line(sheet.Lead)}\n");
@@ -111,6 +107,6 @@ public static class SheetText
         foreach (string line in sheet.Small) text.Write($"- {Line(line)}\n");
     }
 
-    /// <summary>Text of a user's file that means nothing in Markdown or HTML.</summary>
+    /// <summary>Escapes user-supplied text for Markdown and HTML.</summary>
     private static string Line(string text) => Quote.Markdown(text);
 }

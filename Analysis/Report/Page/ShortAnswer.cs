@@ -12,12 +12,8 @@ public static class ShortAnswer
     private const int MostColumns = 120;
     private const string Indent = "  ";
 
-    /// <summary>Writes it.</summary>
-    /// <param name="text">Gets it.</param>
-    /// <param name="result">The result.</param>
-    /// <param name="statement">Its statement.</param>
-    /// <param name="judged">Its runs; null if it has no parameter sets to compare.</param>
-    /// <param name="columns">The terminal's width; null if the output goes elsewhere.</param>
+    /// <param name="judged">The compared runs; null without parameter sets.</param>
+    /// <param name="columns">The terminal's width; null if output is redirected.</param>
     public static void Write(
         TextWriter text, ScenarioResult result, Statement statement, JudgedStudy? judged, int? columns)
     {
@@ -47,12 +43,12 @@ public static class ShortAnswer
         }
     }
 
-    /// <summary>What the overview of the HTML report says below the answer.</summary>
+    /// <summary>The notes below the answer in the HTML report's overview.</summary>
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
         [.. Notes(result).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
-    /// <summary>What the numbers in an answer refer to, the sets that it leaves out, and what decides its rates.
-    /// One seed gives no rates.</summary>
+    /// <summary>Notes on an answer: a legend, omitted sets, and the input that drives the rates. One seed gives no
+    /// rates.</summary>
     private static IEnumerable<string> Notes(ScenarioResult result) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)
         : LimitText.OthersOf(new ArmLabels(result).Marked() ?? new ArmLabels(result).Labelled())
@@ -66,7 +62,7 @@ public static class ShortAnswer
         : $"--details shows {DivergenceText.Count(rest.Length, "more finding")}: "
             + $"{string.Join(", ", rest.Select(one => one.Code))}.";
 
-    /// <summary>As many numbers as fit a line, and at least one. A set or a metric that all have is named once.
+    /// <summary>As many key numbers as fit a line (at least one). A set or metric that all share is named once.
     /// </summary>
     private static string Numbers(IReadOnlyList<KeyNumber> numbers, int width)
     {
@@ -75,7 +71,7 @@ public static class ShortAnswer
             [.. numbers.Select(number => number.Parts ?? [char.ToLowerInvariant(number.Label[0]) + number.Label[1..]])];
         string[] shared = labels[0] is [_, _] ? [.. labels[0].Where(part =>
             labels.All(label => label.Count == 2 && label.Contains(part, StringComparer.Ordinal))).Take(1)] : [];
-        // A change without a verdict would read as a finding.
+        // Omit changes without a verdict, which would read as significant.
         string[] parts = [.. numbers.Select((number, i) =>
             $"{string.Join(", ", labels[i].Except(shared, StringComparer.Ordinal))} {number.Value}"
             + (number is { Change.Length: > 0, Tone: not Tone.Plain } ? $" ({number.Change})" : ""))];

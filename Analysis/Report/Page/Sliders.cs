@@ -22,7 +22,7 @@ public sealed record Sliders : Panel
     internal int Start { get; init; }
 
     /// <summary>The sliders of a scenario; null if it sweeps nothing.</summary>
-    /// <param name="sets">Its sets, each with its level of every factor; no levels for a set outside the sweep.</param>
+    /// <param name="sets">The sets with their factor levels; no levels for a set outside the sweep.</param>
     public static Sliders? Of(IEnumerable<(string Set, IReadOnlyList<FactorLevel> Levels)> sets)
     {
         (string Set, IReadOnlyList<FactorLevel> Levels)[] swept = [.. sets.Where(set => set.Levels.Count > 0)];
@@ -40,7 +40,7 @@ public sealed record Sliders : Panel
         int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Stops, levels[i].Text);
     }
 
-    /// <summary>The same with what each point shows, starting at the set that the answer describes.</summary>
+    /// <summary>A copy with each point's results, starting at the set that the answer describes.</summary>
     internal Sliders With(ScenarioResult result, JudgedStudy judged)
     {
         SetOverview sets = new(result, judged);
@@ -73,8 +73,7 @@ public sealed record Sliders : Panel
 }
 
 /// <summary>A swept parameter.</summary>
-/// <param name="Label">Its name.</param>
-/// <param name="Stops">Its simulated values as written: ascending if all are numbers, else in the file's order.</param>
+/// <param name="Stops">The simulated values as written: ascending if all are numbers, else in file order.</param>
 internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
 {
     public static Slider Of(FactorLevel[] levels)
@@ -86,13 +85,13 @@ internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
 }
 
 /// <summary>One combination of the swept values.</summary>
-/// <param name="Sets">Its set; in an upgrade study, its arms.</param>
+/// <param name="Sets">The point's set; in an upgrade study, its arms.</param>
 /// <param name="Place">The position of each slider.</param>
 internal sealed record SweepPoint(IReadOnlyList<string> Sets, IReadOnlyList<int> Place)
 {
-    /// <summary>Its key numbers and charts; null without runs.</summary>
+    /// <summary>Null without runs.</summary>
     public Overview? Overview { get; init; }
 
-    /// <summary>How many of its runs halted, by condition; empty for none.</summary>
+    /// <summary>How many runs halted, by condition; empty for none.</summary>
     public string Halts { get; init; } = "";
 }

@@ -4,18 +4,17 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>Who ran which software when, and what the network lost: the nodes of single runs over time.</summary>
-/// <param name="Choices">By what runs are told apart, each with its values; the seed is the last.</param>
-/// <param name="Runs">The runs.</param>
+/// <summary>The node timeline of individual runs: each node's software over time, and the network's outages.</summary>
+/// <param name="Choices">The selectors that identify a run; the seed is last.</param>
 public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<SoftwareOfRun> Runs) : Panel
 {
-    /// <summary>Of all runs together: who has many sets sees fewer seeds, and still has a small page.</summary>
+    /// <summary>The process budget of all runs together: more sets get fewer seeds, which bounds the report's size.
+    /// </summary>
     private const int MostProcesses = 60_000;
 
-    /// <summary>The nodes in some runs; null if none of them has an upgrade.</summary>
-    /// <param name="runs">The runs.</param>
-    /// <param name="by">By what sets are told apart: a word, or several for a grid.</param>
-    /// <param name="valuesOf">The values of a set, one for each word.</param>
+    /// <summary>Null if no run has an upgrade.</summary>
+    /// <param name="by">The set selectors' names: one, or several for a grid.</param>
+    /// <param name="valuesOf">A set's value for each selector.</param>
     public static Software? Of(
         IReadOnlyList<Measurement> runs, IReadOnlyList<string> by, Func<string, IReadOnlyList<string>> valuesOf)
     {
@@ -50,16 +49,15 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
     private static string SeedOf(Measurement run) => run.Key.Seed.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>Something by which runs are told apart.</summary>
+/// <summary>A run selector and its values.</summary>
 public sealed record Choice(string Name, IReadOnlyList<string> Values);
 
-/// <summary>The nodes of a run. Times are in seconds.</summary>
-/// <param name="Place">By choice the place of the run's value.</param>
-/// <param name="Set">What commands call its set.</param>
-/// <param name="Seed">Its seed.</param>
-/// <param name="Seconds">How long it was.</param>
-/// <param name="Images">The images that ran, the first ones first.</param>
-/// <param name="Changes">When which rules took effect.</param>
+/// <summary>One run's node timeline. Times are in seconds.</summary>
+/// <param name="Place">The index of the run's value in each selector.</param>
+/// <param name="Set">The set name, for commands.</param>
+/// <param name="Seconds">The run's duration.</param>
+/// <param name="Images">The images that ran, in order of appearance.</param>
+/// <param name="Changes">The rule changes.</param>
 /// <param name="Layers">Finality, execution and sealing.</param>
 /// <param name="All">The nodes.</param>
 public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong Seed, double Seconds,
@@ -84,7 +82,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
         { Events = run.Divergence is { } log ? RunEvents.Of(log, course.End) : null };
     }
 
-    /// <summary>Seconds as exactly as a picture shows them; null for what is not a number.</summary>
+    /// <summary>Seconds rounded to one decimal; null for NaN.</summary>
     internal static double? Short(double seconds) => double.IsNaN(seconds) ? null : Math.Round(seconds, 1);
 
     internal static double? Short(SimTime? time) => time is { } known ? Short(known.TotalSeconds) : null;
@@ -98,13 +96,13 @@ public sealed record DrawnChange(string Image, ulong? Height, double? Announced,
         SoftwareOfRun.Short(change.PassedAt));
 }
 
-/// <summary>Finality, execution or sealing: pairs of times, the second null for what was not over at the end.</summary>
-/// <param name="Name">Which.</param>
-/// <param name="Still">When nothing moved.</param>
-/// <param name="Out">When it was out of normal.</param>
+/// <summary>The stalls of finality, execution or sealing as start and end times; a null end outlasted the run.
+/// </summary>
+/// <param name="Still">Periods without progress.</param>
+/// <param name="Out">Periods outside normal operation.</param>
 public sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, IReadOnlyList<double?[]> Out)
 {
-    /// <remarks>Stalls that touch are one, as in the tables of divergence.</remarks>
+    /// <remarks>Adjacent stalls are merged, as in the divergence tables.</remarks>
     public static DrawnLayer Of(LayerCourse layer) =>
         new(layer.Name, Times(Outage.Union(layer.Standstills)), Times(layer.Outages));
 
@@ -116,15 +114,14 @@ public sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, IRe
 public sealed record NodeHistory(string Name, string Role, IReadOnlyList<DrawnProcess> Processes);
 
 /// <summary>A process of a node.</summary>
-/// <param name="Image">The place of its image.</param>
-/// <param name="From">When it began.</param>
-/// <param name="Until">When it ended; null if it was up at the end.</param>
-/// <param name="Came">How the node came back; empty for its first process.</param>
-/// <param name="Ended">Why it ended; empty if it did not.</param>
+/// <param name="Image">The index of the process's image.</param>
+/// <param name="Until">Null if the process was still running at the end.</param>
+/// <param name="Came">How the node rejoined; empty for its first process.</param>
+/// <param name="Ended">Why the process ended; empty if it did not.</param>
 /// <param name="Works">When an execution node executed its first block; null if it did not, and for other roles.
 /// </param>
-/// <param name="Wrong">Wrong blocks: first and last height, first and last time.</param>
-/// <param name="Found">Who found out.</param>
+/// <param name="Wrong">Ranges of incorrect blocks: first and last height, first and last time.</param>
+/// <param name="Found">The detections of its divergence.</param>
 public sealed record DrawnProcess(int Image, double From, double? Until, string Came, string Ended, double? Works,
     IReadOnlyList<double[]> Wrong, IReadOnlyList<DrawnDetection> Found)
 {
@@ -143,5 +140,5 @@ public sealed record DrawnProcess(int Image, double From, double? Until, string 
         ]);
 }
 
-/// <summary>Somebody found out that a process was wrong.</summary>
+/// <summary>One detection of a diverged process.</summary>
 public sealed record DrawnDetection(string By, string Node, double At);

@@ -4,17 +4,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>What is traded for what: sets as points by two of the metrics that decide.</summary>
+/// <summary>A trade-off scatter plot of sets by two primary metrics.</summary>
 /// <param name="Metrics">The metrics with their units.</param>
-/// <param name="Margins">What counts as equal by each of them; null for nothing.</param>
-/// <param name="Conditions">Calm and the conditions.</param>
-/// <param name="Points">The sets.</param>
+/// <param name="Margins">Each metric's equivalence margin; null for none.</param>
+/// <param name="Conditions">The base case and the conditions.</param>
 public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?> Margins,
     IReadOnlyList<string> Conditions, IReadOnlyList<TradePoint> Points) : Panel
 {
-    /// <summary>The same, with the parameter values of each set.</summary>
-    /// <param name="judged">The sets.</param>
-    /// <param name="tune">What the search found.</param>
+    /// <summary>The plot for a search, with each set's parameter values.</summary>
     public static Trades? Of(JudgedStudy judged, TuneResult tune) => Of(judged, tune, set =>
         set.Equals(tune.Today, StringComparison.Ordinal) ? "today's values" : TuneText.Changes(tune.Find(set)));
 
@@ -51,12 +48,11 @@ public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList
     }
 }
 
-/// <summary>A set as a point.</summary>
-/// <param name="Set">The set.</param>
-/// <param name="Told">What it is.</param>
-/// <param name="IsTaken">Whether it is the one to take.</param>
-/// <param name="IsBeaten">Whether another one is better in some and worse in nothing, or it breaks a limit.</param>
-/// <param name="There">By condition and metric its figure with the ends of its interval; null if not measured.</param>
+/// <summary>One set in the trade-off plot.</summary>
+/// <param name="Told">The set's parameter values, as text.</param>
+/// <param name="IsTaken">Whether the set is recommended.</param>
+/// <param name="IsBeaten">Whether the set is Pareto-dominated or breaks a limit.</param>
+/// <param name="There">By condition and metric, the value and its confidence limits; null if not measured.</param>
 public sealed record TradePoint(
     string Set, string Told, bool IsTaken, bool IsBeaten, IReadOnlyList<IReadOnlyList<double[]?>> There)
 {

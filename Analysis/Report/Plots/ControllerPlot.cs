@@ -5,10 +5,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Cruise control under one seed, as the HTML report opens on it: a column per set with view time, schedule
-/// error and the three terms of every view, above a strip with the whole run.</summary>
+/// <summary>Cruise control for one seed, matching the HTML report's initial chart: a column per set with each view's
+/// duration, schedule error and PID terms, above a strip of the whole run.</summary>
 /// <remarks>The plot's coordinates are pixels, with y pointing down.</remarks>
-/// <param name="Runs">The runs.</param>
 public sealed record ControllerPlot(ControllerRuns Runs) : Picture
 {
     private const int MostSets = 30;
@@ -28,7 +27,8 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
     private static readonly Color Ink = new(30, 30, 30), Back = new(244, 245, 247), Fault = new(251, 227, 189);
     private static readonly Color Alarm = new(184, 32, 47), Limit = new(0, 158, 115);
 
-    /// <summary>By quantity. The terms differ in width and lightness too, for print without colour.</summary>
+    /// <summary>Line styles by quantity. The PID terms also differ in width and lightness, for greyscale printing.
+    /// </summary>
     private static readonly (string Name, Color Color, float Width)[] Pens =
     [
         ("", new Color(0, 114, 178), 2), ("", new Color(0, 114, 178), 2), ("P", new Color(230, 159, 0), 2.5f),
@@ -42,7 +42,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
 
     private int Across => sets.Length == 4 ? 2 : Math.Min(3, sets.Length);
 
-    /// <summary>The views that a line goes through, with their values.</summary>
+    /// <summary>The plotted views and their values.</summary>
     internal (ulong View, double Value)[] PointsOf(int set, int quantity) =>
         [.. All(sets[set], quantity).Where(point => point.View >= window.From && point.View <= window.Until)];
 
@@ -79,7 +79,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
         ControllerRun run = sets[set];
         double width = (Width - Left) / (double)Across - Gap, left = Left + set % Across * (width + Gap);
         double top = Top + set / Across * BlockHeight;
-        // A halted chain has no more views, so it gets room in which the halt shows.
+        // A halted chain has no more views, so extend the axis to show the halt.
         ulong room = sets.Any(one => one.Halt?.View >= window.Until - Math.Min(3, window.Until))
             ? (window.Until - window.From) / 5 + 1
             : 0;
@@ -115,7 +115,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
         DrawViews(plot, run, x, top + Rows[^1].Bottom, isFirst: set % Across == 0);
     }
 
-    /// <summary>The target, the limits, the timeouts, and the highest peak that leaves the row.</summary>
+    /// <summary>Draws the target, the limits, the timeouts and the highest clipped peak.</summary>
     private void DrawMarks(Plot plot, int set, ViewAxis x, Func<double, double> y, double high)
     {
         IReadOnlyList<ControllerSetting> settings = sets[set].Run.Views.Settings;
@@ -135,7 +135,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
             Write(plot, Invariant($"↑ {peak:0.0} s"), Math.Min(x.At(view) + 8, x.Right - 110), y(high) + 16);
     }
 
-    /// <summary>The axis of views, and the whole run in a strip with a frame around the views above.</summary>
+    /// <summary>Draws the view axis and a strip of the whole run that frames the plotted range.</summary>
     private void DrawViews(Plot plot, ControllerRun run, ViewAxis x, double top, bool isFirst)
     {
         int digits = x.Until.ToString(CultureInfo.InvariantCulture).Length;
@@ -233,10 +233,10 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
     }
 }
 
-/// <summary>A vertical scale of the controller's figure, by the rules of traces.js.</summary>
+/// <summary>A vertical axis of the controller plot, scaled as in traces.js.</summary>
 internal sealed record ValueAxis(double Low, double High, bool IsLog)
 {
-    /// <summary>A few timeouts may leave the scale, or they would flatten the rest.</summary>
+    /// <summary>Clips rare timeouts, which would otherwise flatten the other values.</summary>
     public static ValueAxis OfViewTimes(double[] values, IEnumerable<ControllerRun> runs)
     {
         double[] sorted = [.. values.DefaultIfEmpty().Order()];
@@ -255,7 +255,7 @@ internal sealed record ValueAxis(double Low, double High, bool IsLog)
             sizes[^1] > 5 && sizes[^1] > 10 * sizes[sizes.Length / 2]);
     }
 
-    /// <summary>At most about so many round numbers between two ends.</summary>
+    /// <summary>Round tick values in a range, at most about <paramref name="about"/>.</summary>
     public static IEnumerable<double> Round(double low, double high, double about)
     {
         double least = (high - low) / Math.Max(1, about), power = Math.Pow(10, Math.Floor(Math.Log10(least)));
@@ -266,7 +266,7 @@ internal sealed record ValueAxis(double Low, double High, bool IsLog)
     public double At(double value, double top, double bottom) =>
         bottom + (top - bottom) * (Bent(Math.Clamp(value, Low, High)) - Bent(Low)) / (Bent(High) - Bent(Low));
 
-    /// <summary>The values to label on a scale of some pixels.</summary>
+    /// <summary>The tick values for an axis of this height in pixels.</summary>
     public List<double> Ticks(double height)
     {
         IEnumerable<double> all = !IsLog ? Round(Low, High, height / 32) : Enumerable.Range(0, 12)

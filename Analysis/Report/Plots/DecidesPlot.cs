@@ -8,16 +8,12 @@ using ScottPlot.TickGenerators;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>What decides, as a bar per set, in calm and under each condition.</summary>
-/// <param name="Judged">The study.</param>
-/// <param name="Sets">What the sets are called.</param>
+/// <summary>A bar chart of the primary metric by set, in the base case and under each condition.</summary>
+/// <param name="Sets">The set labels.</param>
 public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets) : Picture
 {
     private const float TextSize = 28;
 
-    /// <summary>The figure of a study.</summary>
-    /// <param name="judged">The study.</param>
-    /// <param name="runs">Its runs.</param>
     public static DecidesPlot Of(JudgedStudy judged, IReadOnlyList<Measurement> runs) =>
         new(judged, [.. judged.Study.Sets.Select(set => SetLabel.Of(set, runs))]);
 

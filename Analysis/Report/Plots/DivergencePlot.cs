@@ -8,7 +8,6 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Divergence rates with their confidence intervals, by kind of case and strategy. Markers differ in shape, so
 /// it prints without colour.</summary>
-/// <param name="Result">The result.</param>
 public sealed record DivergencePlot(DivergenceResult Result) : Picture
 {
     private const float TextSize = 22;
@@ -154,7 +153,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         PlotFrame.AddLegend(plot);
     }
 
-    /// <summary>A labelled group of rates, one place for each arm.</summary>
+    /// <summary>A labelled group of rates, one per arm.</summary>
     private sealed record Band(string Label, Point?[] Points)
     {
         public double Height => Points.Length + 0.6;

@@ -4,9 +4,9 @@ using ScottPlot.Plottables;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A line figure with a curve per set, drawn for a projector and for print without colour.</summary>
+/// <summary>A line plot with a curve per set, legible on a projector and in greyscale print.</summary>
 /// <param name="Title">The scenario.</param>
-/// <param name="Subtitle">What is drawn, over how many seeds.</param>
+/// <param name="Subtitle">The plotted quantity and the number of seeds.</param>
 /// <param name="XLabel">Horizontal axis with its unit.</param>
 /// <param name="YLabel">Vertical axis with its unit.</param>
 /// <param name="Curves">The curves, in the order of the legend.</param>
@@ -17,7 +17,7 @@ public sealed record CurvePlot(
     private const float MarkerSize = 16;
     private const float MarkerLineWidth = 3;
 
-    /// <summary>A level to hold the curves against, if there is one.</summary>
+    /// <summary>An optional horizontal reference line.</summary>
     public double? Reference { get; init; }
 
     protected override string Mended(string svg) => SvgDashes.Restore(svg, Curves.Count);
@@ -90,7 +90,7 @@ public sealed record CurvePlot(
         });
     }
 
-    /// <summary>A few markers per curve, shifted from set to set so that equal curves show both.</summary>
+    /// <summary>Draws a few markers per curve, offset by set so that overlapping curves stay visible.</summary>
     private void DrawMarkers(Plot plot, Curve curve, int index, SetStyle style)
     {
         int step = Math.Max(1, curve.Points.Count / MarkersPerCurve);
@@ -111,7 +111,7 @@ public sealed record CurvePlot(
     }
 }
 
-/// <summary>Everything around the curves: titles, axes, grid and a legend that never covers them.</summary>
+/// <summary>A plot's titles, axes, grid and legend, laid out so as not to cover the curves.</summary>
 public static class PlotFrame
 {
     private const float TitleSize = 30;
@@ -120,13 +120,13 @@ public static class PlotFrame
     private const float SymbolWidth = 110;
     private const float LineHeight = 35;
 
-    /// <summary>Lines of a legend that fit without more room.</summary>
+    /// <summary>The legend lines that fit without extra padding.</summary>
     private const int UsualLines = 3;
 
-    /// <summary>Size of the numbers along an axis, in pixels.</summary>
+    /// <summary>The tick label size in pixels.</summary>
     public const float TickSize = 24;
 
-    /// <summary>Titles, axes with their units, and room for them.</summary>
+    /// <summary>Sets the titles, axis labels and margins.</summary>
     public static void Apply(Plot plot, string title, string subtitle, string xLabel, string yLabel)
     {
         plot.Title($"{title}\n{subtitle}", TitleSize);
@@ -162,7 +162,7 @@ public static class PlotFrame
             panel.Padding.Top + more);
     }
 
-    /// <remarks>The library lays names out in columns, and keeps room for one line only.</remarks>
+    /// <remarks>ScottPlot arranges legend entries in columns, but reserves room for one line only.</remarks>
     private static int LinesOf(Legend legend)
     {
         int names = legend.ManualItems.Count;
@@ -172,10 +172,8 @@ public static class PlotFrame
     }
 }
 
-/// <summary>
-/// How a set is drawn: told apart by colour, by pattern and by marker, so that each alone suffices.
-/// </summary>
-/// <remarks>Colours are Okabe and Ito's, made for readers with any kind of colour vision.</remarks>
+/// <summary>A set's colour, line pattern and marker, each sufficient to distinguish it.</summary>
+/// <remarks>Uses the colour-blind-safe Okabe-Ito palette.</remarks>
 public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Marker)
 {
     /// <summary>Width of a line in pixels.</summary>
@@ -205,13 +203,12 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
         Colors[index % Colors.Length], Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
 }
 
-/// <summary>What figures call a set: its name, and whether its chain stopped.</summary>
-/// <remarks>A figure is shown without the lines that stand before its table.</remarks>
+/// <summary>A set's label in plots: its name, and whether its chain halted.</summary>
+/// <remarks>Plots are shown without the report's warnings, so the label must carry halts.</remarks>
 internal static class SetLabel
 {
     /// <summary>For instance <c>steep (stopped after 40 s in 3 of 10 runs)</c>.</summary>
-    /// <param name="set">The set.</param>
-    /// <param name="runs">The runs, which may be of other sets too.</param>
+    /// <param name="runs">May include other sets' runs.</param>
     public static string Of(string set, IReadOnlyList<Measurement> runs)
     {
         Measurement[] own = [.. runs.Where(run => string.Equals(run.Key.Set, set, StringComparison.Ordinal))];
@@ -223,18 +220,14 @@ internal static class SetLabel
     }
 }
 
-/// <summary>
-/// Line patterns in SVG, which the drawing library cannot write: it leaves patterned lines out.
-/// </summary>
-/// <remarks>
-/// Curves are drawn solid, each in a width a few 64ths of a pixel too large, which names its set; the file
-/// then gets the true width and the pattern.
-/// </remarks>
+/// <summary>Restores dash patterns in SVG, where ScottPlot omits patterned lines.</summary>
+/// <remarks>Curves are drawn solid, with the set's index encoded as extra 64ths of a pixel in width. Post-processing
+/// restores the true width and pattern.</remarks>
 public static class SvgDashes
 {
     private const float WidthStep = 1f / 64;
 
-    /// <summary>The style of the i-th set, solid and with a width of its own.</summary>
+    /// <summary>The i-th set's style, solid and with its identifying width.</summary>
     public static SetStyle StyleOf(int index)
     {
         SetStyle style = SetStyle.Of(index);
@@ -242,7 +235,7 @@ public static class SvgDashes
         return style with { Pattern = LinePattern.Solid, LineWidth = width };
     }
 
-    /// <summary>Puts widths and patterns right.</summary>
+    /// <summary>Restores the true widths and patterns.</summary>
     public static string Restore(string svg, int sets)
     {
         for (int i = 0; i < sets; i++)

@@ -7,13 +7,10 @@ using ScottPlot.TickGenerators;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>
-/// Differences to the baseline with their intervals, in units of each metric's margin: between −1 and 1 nothing
-/// that matters. Verdicts stand beside, so that no colour needs to be told apart.
-/// </summary>
-/// <param name="Judged">The study.</param>
+/// <summary>A forest plot of differences from the baseline with confidence intervals, in equivalence margins (−1 to 1
+/// is negligible). Verdicts are printed, so colour is not needed.</summary>
 /// <param name="Shown">The metrics drawn, from the top; those without a margin are left out.</param>
-/// <param name="Sets">What the sets are called, the baseline first.</param>
+/// <param name="Sets">The set labels, baseline first.</param>
 public sealed record ForestPlot(
     JudgedStudy Judged, IReadOnlyList<JudgedMetric> Shown, IReadOnlyList<string> Sets) : Picture
 {
@@ -21,10 +18,6 @@ public sealed record ForestPlot(
     private const float TextSize = 22;
     private static readonly Color Band = new(225, 225, 225);
 
-    /// <summary>The figure of some metrics.</summary>
-    /// <param name="judged">The study.</param>
-    /// <param name="isShown">Which metrics.</param>
-    /// <param name="runs">Its runs.</param>
     public static ForestPlot Of(
         JudgedStudy judged, Predicate<MetricDefinition> isShown, IReadOnlyList<Measurement> runs)
     {

@@ -6,10 +6,8 @@ using ScottPlot.TickGenerators;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>
-/// A map as a grid: the darker a cell, the rarer the outcome, and the numbers stand in the cells for who sees no
-/// shades: the share, its 95 % interval, and the median of the metric.
-/// </summary>
+/// <summary>A heat map in which darker cells meet the outcome less often. For accessibility, each cell also prints the
+/// share, its 95 % CI and the metric's median.</summary>
 public sealed record HeatMap(MapStudy Map) : Picture
 {
     private const float LargeText = 30;

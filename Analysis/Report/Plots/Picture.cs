@@ -7,7 +7,7 @@ using SkiaSharp;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>What can be drawn as PNG and as SVG, for a projector and for print without colour.</summary>
+/// <summary>A plot that renders as PNG or SVG, legible on a projector and in greyscale print.</summary>
 public abstract record Picture
 {
     /// <summary>Width in pixels.</summary>
@@ -28,18 +28,18 @@ public abstract record Picture
         stream.Write(Encoding.UTF8.GetBytes(Mended(SvgIds.Renumber(plot.GetSvgXml(Width, Height)))));
     }
 
-    /// <summary>The drawing; patterns do not survive in SVG and are put in by <see cref="Mended"/>.</summary>
+    /// <summary>Draws the plot. SVG output loses line patterns, which <see cref="Mended"/> restores.</summary>
     protected abstract Plot Draw(bool isSvg);
 
-    /// <summary>What the drawing library left out of an SVG.</summary>
+    /// <summary>Restores what ScottPlot omitted from an SVG.</summary>
     protected virtual string Mended(string svg) => svg;
 }
 
-/// <summary>Ids in SVG, which the drawing library counts on from figure to figure.</summary>
-/// <remarks>Counted from one in each file, so that a figure's bytes do not depend on what was drawn before.</remarks>
+/// <summary>Renumbers SVG ids, whose counter the drawing library shares across plots.</summary>
+/// <remarks>Each file starts at one, so that its bytes do not depend on earlier plots.</remarks>
 public static class SvgIds
 {
-    /// <summary>Gives ids and what refers to them numbers in the order of appearance.</summary>
+    /// <summary>Numbers ids and their references in order of appearance.</summary>
     public static string Renumber(string svg)
     {
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -54,11 +54,11 @@ public static class SvgIds
     }
 }
 
-/// <summary>The font of every figure, from this assembly and not from the machine.</summary>
-/// <remarks>System fonts differ between machines, and so would figures and their bytes.</remarks>
+/// <summary>The font of all plots, embedded in this assembly.</summary>
+/// <remarks>System fonts would make the output differ between machines.</remarks>
 public sealed class EmbeddedFont : IFontResolver
 {
-    /// <summary>The family; the licence lies beside the font file.</summary>
+    /// <summary>The font family; its licence is next to the font file.</summary>
     public const string Family = "DejaVu Sans";
 
     private static readonly Lock Gate = new();
@@ -69,7 +69,7 @@ public sealed class EmbeddedFont : IFontResolver
     {
     }
 
-    /// <summary>Puts the font ahead of the machine's fonts; once is enough, more does no harm.</summary>
+    /// <summary>Gives the font priority over system fonts. Idempotent.</summary>
     public static void Register()
     {
         lock (Gate)

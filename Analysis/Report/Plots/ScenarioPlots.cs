@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>The figures of a scenario.</summary>
+/// <summary>A scenario's line plots.</summary>
 public static class ScenarioPlots
 {
     private const double TopShare = 0.995;
@@ -20,7 +20,7 @@ public static class ScenarioPlots
             BinnedCurves.Of(sets, "s", row => row.DurationSeconds));
     }
 
-    /// <summary>How far from schedule the controllers believed the network to be.</summary>
+    /// <summary>The schedule error that the block-time controllers observed.</summary>
     public static CurvePlot ControllerError(IReadOnlyList<Measurement> runs)
     {
         SetOfRuns[] sets = SetOfRuns.Group(runs);
@@ -59,7 +59,8 @@ public static class ScenarioPlots
         return points;
     }
 
-    /// <remarks>A view of 100 s among twenty others is a peak of 5 s.</remarks>
+    /// <remarks>States the bin width, since averaging flattens peaks: one 100 s view among twenty shows as 5 s.
+    /// </remarks>
     private static string PointText(SetOfRuns[] sets)
     {
         ulong views = BinnedCurves.ViewsPerPoint(sets);
@@ -86,10 +87,8 @@ public static class ScenarioPlots
     }
 }
 
-/// <summary>
-/// A quantity of the view series over the course of the run, per set: bins of views, mean over seeds.
-/// </summary>
-/// <remarks>The interval is over seeds: views of one run are not independent of each other.</remarks>
+/// <summary>Per-set time series of a view quantity, binned by view and averaged over seeds.</summary>
+/// <remarks>The confidence interval is over seeds, since the views of one run are correlated.</remarks>
 public static class BinnedCurves
 {
     private const int MaxBins = 100;
@@ -109,7 +108,7 @@ public static class BinnedCurves
         return curves;
     }
 
-    /// <summary>How many views per point is the mean of.</summary>
+    /// <summary>The bin width in views.</summary>
     public static ulong ViewsPerPoint(IReadOnlyList<SetOfRuns> sets)
     {
         (ulong first, ulong last) = Range(sets);
@@ -129,7 +128,7 @@ public static class BinnedCurves
         var points = new List<CurvePoint>();
         for (int bin = 0; bin < bins; bin++)
         {
-            // Once most runs have ended, a mean would describe only those that got furthest.
+            // Once most runs have ended, a mean would have survivorship bias.
             ulong start = first + (ulong)bin * width;
             if (2 * set.Runs.Count(run => run.Views.Rows is [.., var end] && end.View >= start) < set.Runs.Count) break;
             var measured = new List<double>();
@@ -189,5 +188,5 @@ public static class BinnedCurves
 /// <summary>A point of a curve with its confidence interval, which may not exist.</summary>
 public readonly record struct CurvePoint(double X, double Y, double Low, double High);
 
-/// <summary>A set's line in a figure.</summary>
+/// <summary>One set's line in a plot.</summary>
 public sealed record Curve(string Set, IReadOnlyList<CurvePoint> Points);

@@ -9,15 +9,14 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>A sweep of an upgrade study: the rate against the first factor, with a line for each strategy and a panel
 /// for each value of the second factor. Halts get a second row of panels.</summary>
-/// <param name="Result">The study.</param>
 public sealed record SweepPlot(ScenarioResult Result) : Picture
 {
-    /// <summary>A row of panels is 1 high, and rows are this far apart.</summary>
+    /// <summary>The distance between panel rows, in row heights.</summary>
     private const double RowStep = 1.3;
 
     private const float MarkerSize = 16;
 
-    /// <summary>About so many letters of tick labels fit below all panels.</summary>
+    /// <summary>Roughly how many tick label characters fit across all panels.</summary>
     private const double LettersAcross = 100;
 
     private readonly StudyArm[][] lines = [.. StudyArm.Lines(Result.Arms)];
@@ -33,8 +32,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
 
     private int Levels => Stops.Length;
 
-    /// <summary>Where each level lies, from 0 to the number of levels minus one, and the name of that scale.</summary>
-    /// <remarks>Levels are evenly spaced only if they are no numbers, or if their labels would overlap otherwise.
+    /// <summary>Each level's position, from 0 to the number of levels minus one, and the scale's name.</summary>
+    /// <remarks>Levels are evenly spaced only if they are non-numeric, or their labels would overlap otherwise.
     /// </remarks>
     internal (double[] Places, string Scale) Axis
     {

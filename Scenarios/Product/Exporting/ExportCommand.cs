@@ -12,11 +12,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Exporting;
 
-/// <summary>The verb <c>export</c>: runs in the formats of tools that people have.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="to">Where it goes: a folder for tables, else a file.</param>
-/// <param name="output">Told what was written.</param>
-/// <param name="error">Told of damaged records.</param>
+/// <summary>The <c>export</c> command: writes runs as Parquet, OpenMetrics or Perfetto files.</summary>
+/// <param name="to">The destination: a folder for Parquet, otherwise a file.</param>
+/// <param name="output">Receives a summary.</param>
+/// <param name="error">Receives warnings about damaged records.</param>
 public sealed class ExportCommand(RunOptions options, string to, TextWriter output, TextWriter error)
 {
     private readonly ScenarioFile file = ScenarioFile.Load(options.File, options.Selection);
@@ -37,12 +36,12 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     private IReadOnlyList<PlannedRun> Runs =>
         options.Selection.Of(options.Selection.Set is null ? Planned : WithProposals(Planned));
 
-    /// <summary>Writes the runs on record as tables, with a dictionary of their columns.</summary>
+    /// <summary>Writes the cached runs as tables, with a dictionary of their columns.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">No run is on record; nothing was written.</exception>
+    /// <exception cref="ScenarioException">No run is cached; nothing was written.</exception>
     public int Parquet() => Parquet(CancellationToken.None);
 
-    /// <summary>The same, until the token is cancelled. An earlier export is replaced whole or not at all.</summary>
+    /// <summary>Writes the cached runs as tables. An earlier export is replaced completely or not at all.</summary>
     public int Parquet(CancellationToken cancel)
     {
         RefuseFile();
@@ -77,11 +76,10 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     }
 
     /// <summary>Writes the selected runs of another build as tables.</summary>
-    /// <param name="build">What the user called that build.</param>
-    /// <param name="runs">All its runs whose names are known.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <param name="build">The build's name as the user typed it.</param>
+    /// <param name="runs">The build's runs whose names are known.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">None of them is selected; nothing was written.</exception>
+    /// <exception cref="ScenarioException">No run is selected; nothing was written.</exception>
     public int Parquet(string build, IReadOnlyList<Measurement> runs, CancellationToken cancel)
     {
         RefuseFile();
@@ -104,11 +102,10 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         return ExitCode.Ok;
     }
 
-    /// <summary>Makes the runs again and writes what a Prometheus server would have got from their nodes.</summary>
-    /// <param name="node">The node that is asked; null for all.</param>
-    /// <param name="every">How often nodes are asked.</param>
-    /// <param name="begin">The moment that a run's time counts from, UTC.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <summary>Simulates the runs again and writes what Prometheus would have scraped from their nodes.</summary>
+    /// <param name="node">The node to scrape; null for all.</param>
+    /// <param name="every">The scrape interval.</param>
+    /// <param name="begin">The runs' start time in UTC.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int OpenMetrics(string? node, SimDuration every, DateTime begin, CancellationToken cancel)
     {
@@ -134,9 +131,8 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         return ExitCode.Ok;
     }
 
-    /// <summary>Makes a run again and writes it as a trace.</summary>
+    /// <summary>Simulates a run again and writes its trace.</summary>
     /// <param name="node">The node that is shown; null for all.</param>
-    /// <param name="cancel">Stops soon.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Perfetto(string? node, CancellationToken cancel)
     {
@@ -175,7 +171,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     private IReadOnlyList<PlannedRun> WithProposals(IReadOnlyList<PlannedRun> plan) =>
         [.. plan.Concat(Searches.SelectMany(one => one.Search?.Runs ?? [])).DistinctBy(run => run.Key)];
 
-    /// <summary>Runs by scenario and set; the first few, as a sweep may have hundreds.</summary>
+    /// <summary>Lists uncached runs by scenario and set; truncated, as a sweep may have hundreds.</summary>
     private static string Lacking(IReadOnlyList<PlannedRun> runs)
     {
         const int Most = 6;

@@ -10,18 +10,16 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>The verb <c>replay</c>: one run again as a timeline.</summary>
-/// <param name="one">The run.</param>
-/// <param name="output">Gets the timeline.</param>
-/// <param name="error">Gets what is wrong.</param>
+/// <summary>The <c>replay</c> command: simulates one run again and prints its timeline.</summary>
+/// <param name="output">Receives the timeline.</param>
+/// <param name="error">Receives warnings.</param>
 public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter error)
 {
     private readonly NodeDirectory directory = new(one.Run.Spec);
 
     /// <summary>Replays to the end, or until the token is cancelled.</summary>
     /// <param name="views">The views asked for, as a..b or a; null for all.</param>
-    /// <param name="node">The node to look through; null for the whole committee.</param>
-    /// <param name="cancel">Stops soon.</param>
+    /// <param name="node">The node whose perspective to show; null for the whole committee.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(string? views, string? node, CancellationToken cancel)
     {
@@ -50,7 +48,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         return ExitCode.Ok;
     }
 
-    /// <summary>Makes the run again and writes the headers of its final blocks.</summary>
+    /// <summary>Simulates the run again and writes its finalized block headers.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int WriteHeaders(string path, CancellationToken cancel)
     {
@@ -66,7 +64,8 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         return ExitCode.Ok;
     }
 
-    /// <summary>Copies a file to the first free name: headers of a real network may be hard to get again.</summary>
+    /// <summary>Copies a file to the first free backup name, since a real network's headers may be hard to replace.
+    /// </summary>
     private static string Backup(string path)
     {
         string copy = Enumerable.Range(1, int.MaxValue).Select(i => FormattableString.Invariant($"{path}.{i}.bak"))
@@ -75,7 +74,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         return copy;
     }
 
-    /// <summary>The mistake of asking for a view that no member entered.</summary>
+    /// <summary>The error for a view that no committee member entered.</summary>
     public static ScenarioException Outside(View asked, NodeDirectory directory, View highest) => new(
         FormattableString.Invariant($"view {asked} is outside the run; it has views {directory.FirstView} ")
         + FormattableString.Invariant($"to {highest}"));
@@ -104,13 +103,12 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
     }
 }
 
-/// <summary>The verb <c>explain</c>: one run again, and why one of its views went as it did.</summary>
-/// <param name="one">The run.</param>
-/// <param name="output">Gets the sentences.</param>
-/// <param name="error">Gets what is wrong.</param>
+/// <summary>The <c>explain</c> command: simulates one run again and explains one view's outcome.</summary>
+/// <param name="output">Receives the explanation.</param>
+/// <param name="error">Receives warnings.</param>
 public sealed class ExplainCommand(OneRun one, TextWriter output, TextWriter error)
 {
-    /// <summary>Makes the run and explains a view of it.</summary>
+    /// <summary>Simulates the run and explains the view.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">The run has no such view.</exception>
     public int Run(View view, CancellationToken cancel)
@@ -127,18 +125,17 @@ public sealed class ExplainCommand(OneRun one, TextWriter output, TextWriter err
     }
 }
 
-/// <summary>The one run that a reader wants to see again.</summary>
-/// <param name="run">The run.</param>
-/// <param name="results">The results folder that may have it on record.</param>
+/// <summary>A single run, selected for re-simulation.</summary>
+/// <param name="results">The results folder in which the run may be cached.</param>
 public sealed class OneRun(PlannedRun run, string results)
 {
     public PlannedRun Run { get; } = run;
 
-    /// <summary>A line that says which clock the run shows, if that is not the real one; otherwise empty.</summary>
+    /// <summary>A warning line if the run's time is compressed; otherwise empty.</summary>
     internal string Clock =>
         Run.Scenario.Compression is { } compression ? $"{CompressionText.Clock(compression)}\n" : "";
 
-    /// <summary>Picks the one run of a file.</summary>
+    /// <summary>Selects exactly one run of a file.</summary>
     /// <exception cref="ScenarioException">The selection names none or several.</exception>
     public static OneRun Of(string file, Selection selection, string results)
     {
@@ -146,7 +143,7 @@ public sealed class OneRun(PlannedRun run, string results)
         return new OneRun(Only(selection.Of(plan)), results);
     }
 
-    /// <summary>The one run that was chosen.</summary>
+    /// <summary>The only run in the list.</summary>
     /// <exception cref="ScenarioException">There are several.</exception>
     public static PlannedRun Only(IReadOnlyList<PlannedRun> runs)
     {
@@ -159,8 +156,8 @@ public sealed class OneRun(PlannedRun run, string results)
             $"{runs.Sum(run => run.Weight)} runs match; select one with {string.Join(" and ", add)}"));
     }
 
-    /// <summary>Makes the run again and holds its digest against the record.</summary>
-    /// <exception cref="InvariantViolation">The record says something else.</exception>
+    /// <summary>Simulates the run again and compares its digest with the cached one.</summary>
+    /// <exception cref="InvariantViolation">The digests differ.</exception>
     /// <returns>A sentence about the digest.</returns>
     public string Again(IProbe probe, TextWriter error, CancellationToken cancel) => Again([probe], error, cancel);
 
@@ -187,24 +184,24 @@ public sealed class OneRun(PlannedRun run, string results)
     }
 }
 
-/// <summary>The block headers of a run, written as access nodes of a real network answer them.</summary>
-/// <remarks>A header's time is when its leader finished the block, not when the controller let it out. It is read off
-/// the leader's own clock. All nodes refuse a block that is not at least a millisecond younger than its parent, or more
-/// than 90 s younger; so a leader with such a reading writes the nearest time that they take.</remarks>
-/// <param name="directory">Who is who in the run.</param>
+/// <summary>A run's block headers, in the format that real access nodes return.</summary>
+/// <remarks>A header's timestamp is the leader's local clock when it built the block, not when the controller published
+/// it. Nodes accept only timestamps 1 ms to 90 s after the parent's, so the leader clamps its reading to that range.
+/// </remarks>
+/// <param name="directory">The run's nodes.</param>
 public sealed class HeaderLog(NodeDirectory directory) : IProbe
 {
     private static readonly SimDuration Youngest = SimDuration.FromMilliseconds(1);
     private static readonly SimDuration Oldest = SimDuration.FromSeconds(90);
 
-    /// <summary>When simulated time begins on the calendar.</summary>
+    /// <summary>The calendar date of simulated time zero.</summary>
     private static readonly DateTime Beginning = new(2026, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
     private readonly Clocks clocks = new(directory.Spec.NodeFaults);
     private readonly Dictionary<BlockId, SimTime> made = [];
     private readonly List<(Block Block, SimTime Made)> final = [];
 
-    /// <summary>Blocks that are final so far.</summary>
+    /// <summary>The number of blocks finalized so far.</summary>
     public int Count => final.Count;
 
     public void On(in TraceEvent entry)
@@ -216,8 +213,7 @@ public sealed class HeaderLog(NodeDirectory directory) : IProbe
             final.Add((block, Written(block.Proposer, at)));
     }
 
-    /// <summary>Writes a file: with views and leaders as CSV, or heights and times alone as JSON of the REST API.
-    /// </summary>
+    /// <summary>Writes CSV with views and leaders, or the REST API's JSON with only heights and times.</summary>
     public void Write(string path) => NewFile.Replace(path, stream =>
     {
         using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
@@ -225,8 +221,8 @@ public sealed class HeaderLog(NodeDirectory directory) : IProbe
         else WriteJson(text);
     });
 
-    /// <summary>Refuses a file that would be neither.</summary>
-    /// <exception cref="ScenarioException">Its ending says nothing.</exception>
+    /// <summary>Rejects a path that ends in neither .csv nor .json.</summary>
+    /// <exception cref="ScenarioException">The extension is unsupported.</exception>
     public static void RefuseEnding(string path)
     {
         if (!IsCsv(path) && !path.EndsWith(".json", StringComparison.OrdinalIgnoreCase))

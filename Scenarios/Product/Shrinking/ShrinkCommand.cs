@@ -12,23 +12,23 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Shrinking;
 
-/// <summary>The verb <c>shrink</c>: the smallest scenario in which a run still fails in the same way.</summary>
-/// <param name="path">The file as written.</param>
+/// <summary>The <c>shrink</c> command: minimizes a scenario while its run fails in the same way.</summary>
+/// <param name="path">The scenario file.</param>
 /// <param name="run">The run that fails.</param>
 /// <param name="to">The file to write.</param>
-/// <param name="output">Gets progress and sizes.</param>
+/// <param name="output">Receives progress and sizes.</param>
 /// <param name="isTerminal">Whether a line can be rewritten.</param>
 public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWriter output, bool isTerminal)
 {
     private const string ClearLine = "\r\u001b[K";
 
-    /// <summary>Where tests plant bugs.</summary>
+    /// <summary>Hooks through which tests inject bugs.</summary>
     public Seams Seams { get; init; } = Seams.Default;
 
-    /// <summary>Shrinks until nothing helps any more, or until the token is cancelled.</summary>
+    /// <summary>Shrinks until no reduction applies or the token is cancelled.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="OperationCanceledException">Cancelled before it was known how the run fails.</exception>
-    /// <exception cref="ScenarioException">The run does not fail, or it cannot be a scenario of its own.</exception>
+    /// <exception cref="ScenarioException">The run does not fail, or cannot become a standalone scenario.</exception>
     public int Run(CancellationToken cancel)
     {
         if (Path.Exists(to)) throw IsThere();
@@ -60,7 +60,7 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
             + (isDone ? "\n" : " and was interrupted, so a smaller scenario may exist\n"));
         return isDone ? ExitCode.Ok : ExitCode.Interrupted;
 
-        // Whatever ends this process, the smallest so far is there.
+        // Save every improvement, so that it survives any termination.
         void Progressed(Attempt smaller)
         {
             NewFile.Replace(to, file => file.Write(FileOf(smaller, files)));
@@ -91,7 +91,7 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
 
     private ScenarioException IsThere() => new($"--to: {to} already exists; choose another file name");
 
-    /// <summary>The file to write. Its folder may be another one, so it mentions other files by another path.</summary>
+    /// <summary>The output file's content, with file references rebased to its folder.</summary>
     private byte[] FileOf(Attempt smallest, PackedFiles files)
     {
         string told = $"# To reproduce: {CommandHint.Program} run "
@@ -116,22 +116,21 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
     }
 }
 
-/// <summary>Makes a failing run smaller as long as it fails in the same way.</summary>
-/// <remarks>
-/// <para>First, in the world as it is, all goes that the failure does not need. What is left are its causes. Then the
-/// world gets smaller. A small world may fail for a reason of its own, so each of the causes must still be needed
-/// there.</para>
-/// <para>An invariant has no bounds that a small world could miss: whatever breaks it shows the same mistake.</para>
-/// </remarks>
-/// <param name="laboratory">Makes runs.</param>
-/// <param name="first">The run as it fails.</param>
-/// <param name="progressed">Told of each smaller run.</param>
+/// <summary>Minimizes a failing run while preserving its failure.</summary>
+/// <remarks><para>Phase one removes everything the failure does not need, at full size; what remains are its causes.
+/// Phase two shrinks the scenario. A small scenario may fail for unrelated reasons, so every cause must stay
+/// necessary.</para> <para>Invariant violations skip that test: an invariant holds at any size, so every violation
+/// shows the same bug.</para></remarks>
+/// <param name="laboratory">Simulates the candidates.</param>
+/// <param name="first">The original failing run.</param>
+/// <param name="progressed">Called with each smaller run.</param>
 public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attempt> progressed)
 {
-    /// <summary>A chain that lives costs more than one that stopped.</summary>
+    /// <summary>A candidate's event budget relative to the original: a live chain costs more than a halted one.
+    /// </summary>
     private const long MostTimesDearer = 4;
 
-    /// <summary>Events that take no time worth saving.</summary>
+    /// <summary>The minimum event budget; smaller runs take negligible time.</summary>
     private const long Moment = 20_000;
 
     private Likeness likeness = new(first);
@@ -142,7 +141,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     /// <summary>The smallest run so far.</summary>
     public Attempt Best { get; private set; } = first;
 
-    /// <summary>Tries everything until nothing helps any more.</summary>
+    /// <summary>Applies all reductions until none succeeds.</summary>
     /// <exception cref="OperationCanceledException">Cancelled; the best so far stays.</exception>
     public void Shrink()
     {
@@ -170,7 +169,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
         while (Best != before);
     }
 
-    /// <summary>Takes all that helps.</summary>
+    /// <summary>Applies one reduction repeatedly, keeping every successful step.</summary>
     private void Reduce(
         Func<YamlMapping, IEnumerable<YamlMapping>> reduction, Predicate<Attempt> isLike, long most)
     {
@@ -181,7 +180,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
         }
     }
 
-    /// <summary>Takes a scenario if it fails alike. What failed otherwise once does so for good.</summary>
+    /// <summary>Adopts a scenario if it fails in the same way. Each scenario is tried only once.</summary>
     private bool TryTake(YamlMapping scenario, Predicate<Attempt> isLike, long most)
     {
         if (!tried.Add(LoneScenario.TextOf(scenario)) || laboratory.Make(scenario, most) is not { } attempt
@@ -191,20 +190,20 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
         return true;
     }
 
-    /// <summary>Whether a run fails no more without any one of its causes.</summary>
+    /// <summary>Whether removing any one cause makes the failure disappear.</summary>
     private bool NeedsAll(Attempt attempt) => !Reductions.FewerCauses(attempt.Scenario)
         .Any(fewer => laboratory.Make(fewer, patience) is { } other && likeness.Has(other));
 
-    /// <summary>A key that is not there may mean hundreds of nodes, and a week.</summary>
+    /// <summary>Removing a key can enlarge a run: its default may be hundreds of nodes, or a week.</summary>
     private static bool IsLarger(PlannedRun run, PlannedRun than) => run.Spec.Nodes.Count > than.Spec.Nodes.Count
         || run.Set.Timeline.PlannedViews > than.Set.Timeline.PlannedViews;
 }
 
-/// <summary>Whether a run fails as another one does, and not because its own world cannot work.</summary>
-/// <param name="first">The other run.</param>
+/// <summary>Tests whether a run fails like a reference run, not merely because its scenario is infeasible.</summary>
+/// <param name="first">The reference run.</param>
 internal sealed class Likeness(Attempt first)
 {
-    /// <summary>The least committee that tolerates a fault.</summary>
+    /// <summary>The smallest committee that tolerates a fault.</summary>
     private const int LeastCommittee = 4;
 
     private readonly Symptom? symptom = first.Symptom;
@@ -219,22 +218,22 @@ internal sealed class Likeness(Attempt first)
     /// <summary>The divergence to keep; null if the run has none.</summary>
     public DivergenceCause? Cause { get; init; } = CausesOf(first).FirstOrDefault();
 
-    /// <summary>Whether a run fails alike.</summary>
+    /// <summary>Whether a run fails like the reference.</summary>
     public bool Has(Attempt attempt) => attempt.Symptom == symptom && StillOf(attempt) >= still
         && CommitteeOf(attempt) >= committee && (tellsNothing || !TellsNothing(attempt))
         && InTrouble(attempt).Zip(trouble).All(one => IsNoMore(one.First, one.Second))
         && stops.IsSupersetOf(attempt.Ending.Stops) && topics.IsSupersetOf(PlanNotes.Topics(attempt.Run))
         && DivergesAlike(attempt);
 
-    /// <summary>Whether a run has that divergence, and none with a new cause. A failure that persists without any
-    /// upgrade does not need it.</summary>
+    /// <summary>Whether a run keeps <see cref="Cause"/> and adds no new divergence cause. A failure that persists
+    /// without an upgrade is exempt.</summary>
     private bool DivergesAlike(Attempt attempt) => Cause is null || attempt.Run.Spec.Upgrade is null
         || (CausesOf(attempt).Contains(Cause) && causes.IsSupersetOf(CausesOf(attempt)));
 
     private static IEnumerable<DivergenceCause> CausesOf(Attempt attempt) =>
         DivergenceCause.CasesOf(attempt).Select(DivergenceCause.Of);
 
-    /// <summary>For which part of the run its chain, or sealing, stood still at the end. A short pause may be there by
+    /// <summary>The fraction of the run spent in its final stall of finalization or sealing. A short stall may be
     /// chance.</summary>
     private static double StillOf(Attempt attempt) =>
         attempt.Ending.Record is { Measurement: { Halted: var halt, UnsealedSince: var unsealed } } record
@@ -242,8 +241,8 @@ internal sealed class Likeness(Attempt first)
             ? 1 - (double)since.Nanoseconds / record.EndedAtNanoseconds
             : 0;
 
-    /// <summary>How many nodes of each role have faults or lie. Were it a larger part in a small world, that could fail
-    /// for want of nodes.</summary>
+    /// <summary>The faulty or Byzantine nodes per role. A larger share could make a small scenario fail simply for lack
+    /// of nodes.</summary>
     private static IEnumerable<(long Nodes, long Of)> InTrouble(Attempt attempt)
     {
         RunSpec spec = attempt.Run.Spec;
@@ -258,7 +257,7 @@ internal sealed class Likeness(Attempt first)
         }
     }
 
-    /// <summary>Whether a part is no larger than another one, rounded up to whole nodes.</summary>
+    /// <summary>Whether one share is at most another, rounded up to whole nodes.</summary>
     private static bool IsNoMore((long Nodes, long Of) part, (long Nodes, long Of) than) =>
         part.Nodes == 0 || part.Nodes * than.Of < than.Nodes * part.Of + than.Of;
 

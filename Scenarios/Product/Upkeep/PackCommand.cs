@@ -10,19 +10,18 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>The verb <c>pack</c>: a scenario file, all that it mentions, its baseline and its runs in one zip.
+/// <summary>The <c>pack</c> command: zips a scenario file with its referenced files, baseline file and cached runs.
 /// </summary>
-/// <param name="file">The scenario file.</param>
-/// <param name="results">The results folder that has its runs on record.</param>
-/// <param name="output">Told what was packed.</param>
-/// <param name="error">Told of damaged records.</param>
+/// <param name="results">The results folder with the cached runs.</param>
+/// <param name="output">Receives a summary.</param>
+/// <param name="error">Receives warnings about damaged records.</param>
 public sealed class PackCommand(string file, string results, TextWriter output, TextWriter error)
 {
     private readonly RecordStore store = RecordStore.In(results, line => error.Write(line + "\n"));
 
     /// <summary>Writes the zip.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">There is nothing to pack, or no place for it.</exception>
+    /// <exception cref="ScenarioException">There is nothing to pack, or the destination is invalid.</exception>
     public int Run(string zip)
     {
         if (!zip.EndsWith(".zip", StringComparison.OrdinalIgnoreCase))
@@ -72,7 +71,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         return ExitCode.Ok;
     }
 
-    /// <summary>What searches left in the folder of the file's reports, with paths that hold in the bundle.</summary>
+    /// <summary>The saved searches in the file's report folder, with paths rebased to the bundle.</summary>
     private IEnumerable<(string, Func<byte[]>)> FilesOf(SavedSearch[] searches, Bundle bundle)
     {
         if (searches.Length == 0) yield break;
@@ -90,7 +89,8 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         }
     }
 
-    /// <summary>The user's files, from the deepest folder on that has them all: so they find each other.</summary>
+    /// <summary>The input files, relative to their deepest common folder so that references between them still resolve.
+    /// </summary>
     private (string Scenario, IReadOnlyList<(string, Func<byte[]>)> Files) Inputs(PackedFiles packed)
     {
         string scenario = Path.GetFullPath(file);

@@ -7,9 +7,9 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>The verb <c>unpack</c>: opens a bundle, checks every file of it, and says how to go on.</summary>
+/// <summary>The <c>unpack</c> command: extracts a bundle, verifies every file, and prints the next steps.</summary>
 /// <param name="zip">The bundle.</param>
-/// <param name="output">Told what it is.</param>
+/// <param name="output">Receives a summary.</param>
 public sealed class UnpackCommand(string zip, TextWriter output)
 {
     /// <summary>Unpacks into a new folder, which appears whole or not at all.</summary>
@@ -45,7 +45,8 @@ public sealed class UnpackCommand(string zip, TextWriter output)
 
     private ScenarioException Wrong(string what) => new($"{zip}: {what}");
 
-    /// <summary>What the bundle says of itself, if it has just the files that it names, and none leads out.</summary>
+    /// <summary>Reads the manifest, and checks that the archive has exactly the listed files and no path traversal.
+    /// </summary>
     private Bundle Described(ZipArchive archive)
     {
         if (archive.GetEntry(Bundle.Name) is { } newer && Bundle.IsOfAnotherVersion(TextOf(newer)))
