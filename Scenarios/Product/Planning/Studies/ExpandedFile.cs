@@ -4,12 +4,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario file with every <c>upgrade-study</c> replaced by the keys that it stands for.</summary>
+/// <summary>Rewrites a scenario file with every <c>upgrade-study</c> expanded into ordinary keys.</summary>
 public static class ExpandedFile
 {
-    /// <summary>The text of a file that has the same runs, if it is saved in the same folder.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="scenarios">Those of its scenarios that are wanted.</param>
+    /// <summary>The expanded YAML. It yields the same runs if saved in the original's folder.</summary>
+    /// <param name="scenarios">The scenarios to include.</param>
     public static string TextOf(ScenarioFile file, IEnumerable<Scenario> scenarios)
     {
         Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile, StringComparer.Ordinal)];

@@ -5,18 +5,18 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Something that is expected to happen to an execution node.</summary>
+/// <summary>A predicted process start of an execution node.</summary>
 /// <param name="Node">The node's index.</param>
-/// <param name="Kind">What happens; <see cref="CaseKind.FirstStart"/> if it only runs into the activation.</param>
-/// <param name="At">When.</param>
-/// <param name="IsImageNew">Whether the new image is on its disk then.</param>
-/// <param name="State">When the chain was at the state from which it starts.</param>
+/// <param name="Kind">The cause; <see cref="CaseKind.FirstStart"/> if the node keeps running until activation.</param>
+/// <param name="At">The start time.</param>
+/// <param name="IsImageNew">Whether the new image is installed at that time.</param>
+/// <param name="State">The chain time of the state that the node starts from.</param>
 internal readonly record struct ExpectedStart(int Node, CaseKind Kind, SimTime At, bool IsImageNew, SimTime State);
 
-/// <summary>The operator schedule of a study's execution nodes under any seed, without simulating or planning a run.
-/// </summary>
-/// <remarks>The draws are those of the run. Times that depend on the chain or on the waves are expected ones. An
-/// instance reuses its lists, so it serves one thread.</remarks>
+/// <summary>Predicts the operator schedule of a study's execution nodes for any seed, without planning or simulating a
+/// run.</summary>
+/// <remarks>Uses the same random draws as the run, and expected values for times that depend on the chain or the waves.
+/// Not thread-safe: an instance reuses its lists.</remarks>
 internal sealed class ExpectedStarts
 {
     private static readonly string FirstJoiners = ResolvedScenario.PurposeOfMembers(1);
@@ -67,7 +67,7 @@ internal sealed class ExpectedStarts
     /// <summary>The number of execution nodes.</summary>
     public int Nodes => members.Length;
 
-    /// <summary>The mean number of starts in a schedule, to which its cost is proportional.</summary>
+    /// <summary>The mean number of starts per schedule, which is proportional to the cost of computing one.</summary>
     public double MeanCount => Nodes + screens.Sum(one => one.Screen.ExpectedEvents);
 
     /// <summary>The schedule under a seed. The list is valid until the next call.</summary>
@@ -100,7 +100,7 @@ internal sealed class ExpectedStarts
         return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
     }
 
-    /// <summary>A node that no rollout reaches gets the new image when it has stopped at the activation.</summary>
+    /// <summary>A node that no rollout reaches gets the new image after it stops at activation.</summary>
     private ExpectedStart Upgrade(Member member, Luck luck)
     {
         (SimTime installed, SimTime? upgraded) = (Activation + swap, null);

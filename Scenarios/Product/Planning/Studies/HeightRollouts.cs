@@ -2,11 +2,11 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The restarts of an <c>hcu</c> study that operators time by the upgrade height.</summary>
-/// <remarks>They wait for a height, because the waves delay the chain against the clock.</remarks>
+/// <summary>The restarts in an <c>hcu</c> study that operators schedule relative to the upgrade height.</summary>
+/// <remarks>They are triggered by height, not time, because rollout waves slow the chain down.</remarks>
 internal static class HeightRollouts
 {
-    /// <summary>The rollout of the early nodes, and that of the verification nodes which do not stop.</summary>
+    /// <summary>The rollouts of early upgraders and of verification nodes that do not stop by themselves.</summary>
     public static IEnumerable<PlannedRollout> Of(StudyVariant variant, StudySchedule schedule)
     {
         (_, WrittenStudy study, StudyWorld world) = variant;

@@ -4,8 +4,8 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Predicts how many execution nodes an arm loses under a seed: those with an ordering that diverges or gets
-/// stuck. An ordering is simulated when a schedule first has it. An instance serves one thread.</summary>
+/// <summary>Predicts how many execution nodes diverge or get stuck in an arm for a seed, from each node's event
+/// ordering. Each ordering is simulated on first use. Not thread-safe.</summary>
 internal sealed class LostNodes
 {
     private readonly OrderingArm arm;
@@ -14,7 +14,7 @@ internal sealed class LostNodes
     private readonly bool?[] known = new bool?[Enum.GetValues<OrderingEvent>().Length * 18];
 
     /// <param name="run">Any run of the arm.</param>
-    /// <param name="arm">What its orderings depend on.</param>
+    /// <param name="arm">The upgrade mechanism, which determines each ordering's outcome.</param>
     public LostNodes(PlannedRun run, OrderingArm arm)
     {
         (this.arm, Starts, isLost) = (arm, new ExpectedStarts(run), new bool[run.Spec.Nodes.Count]);
@@ -27,7 +27,7 @@ internal sealed class LostNodes
     public static SimTime AnnouncementOf(PlannedRun run) =>
         run.Met.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
 
-    /// <summary>The event of the ordering that a kind of case has.</summary>
+    /// <summary>Maps a case kind to its ordering event.</summary>
     public static OrderingEvent EventOf(CaseKind kind) => kind switch
     {
         CaseKind.Upgrade => OrderingEvent.Upgrade,
@@ -53,8 +53,7 @@ internal sealed class LostNodes
         return count;
     }
 
-    /// <remarks>Starts that agree in event, image and both periods have the same ordering, which is looked up once.
-    /// </remarks>
+    /// <remarks>Memoized by event, image, and the upgrade periods of the start and of its state.</remarks>
     private bool Loses(ExpectedStart start)
     {
         OrderingEvent what = EventOf(start.Kind);

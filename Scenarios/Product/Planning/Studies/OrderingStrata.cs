@@ -4,28 +4,28 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Stratifies the seeds of a study by the number of execution nodes that they are predicted to lose.</summary>
-/// <remarks>The strata are a function of the seed alone, so they are unbiased for every arm, whichever arm makes the
-/// prediction. The weights come from fixed seeds that no run has: the strata do not depend on the written seeds.
-/// </remarks>
+/// <summary>Stratifies a study's seeds by the predicted number of diverged or stuck execution nodes.</summary>
+/// <remarks>A stratum depends only on the seed, so estimates are unbiased for every arm, whichever arm makes the
+/// prediction. Weights are estimated from fixed seeds that no run uses, independently of the file's seeds.</remarks>
 internal static class OrderingStrata
 {
     private const int MostSchedules = 1_000_000;
 
-    /// <summary>Starts of nodes in one screening, which take about two seconds.</summary>
+    /// <summary>The budget of node starts per screening, about two seconds.</summary>
     private const double MostStarts = 4e7;
 
-    /// <summary>The search for seeds may take this many times as long.</summary>
+    /// <summary>The search for seeds may take this multiple of the screening time.</summary>
     private const int MostSearches = 20;
 
-    /// <summary>Beyond all candidates of written seeds.</summary>
+    /// <summary>Larger than any candidate derived from the file's seeds.</summary>
     private const ulong FirstScreened = 1UL << 62;
 
-    /// <summary>By default, the three rare strata add at most 15% to the runs that are allocated by weight.</summary>
+    /// <summary>By default, the three rare strata add at most 15% to the proportionally allocated runs.</summary>
     private const int SeedsPerMinSeed = 20;
 
-    /// <summary>The strata and their seeds: one in each for every written seed, or a part of these by weight.</summary>
-    /// <exception cref="ScenarioException">Finding so many seeds would take too long.</exception>
+    /// <summary>The strata and their seeds: one per stratum and seed in the file, or fewer under proportional
+    /// allocation.</summary>
+    /// <exception cref="ScenarioException">Finding enough seeds would take too long.</exception>
     public static (SeedStrata Strata, ulong[] Seeds) Of(
         Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written)
     {
@@ -47,8 +47,8 @@ internal static class OrderingStrata
         }, [.. seeds.Select(one => one.Seed)]);
     }
 
-    /// <summary>Screens under the arm that loses most nodes in a pilot sample, of those whose orderings decide.
-    /// </summary>
+    /// <summary>Screens with the arm that loses the most nodes in a pilot sample, among arms whose losses follow from
+    /// orderings.</summary>
     private static (OrderingScreening, LostNodes?) Screen(Scenario scenario)
     {
         Candidate[] arms = [.. scenario.Sets.Select((set, i) => CandidateOf(scenario, i))];
@@ -87,7 +87,7 @@ internal static class OrderingStrata
     private static int Schedules(LostNodes prediction) =>
         (int)Math.Min(MostSchedules, MostStarts / prediction.Starts.MeanCount);
 
-    /// <summary>For each number of lost nodes, how many of the first schedules have it.</summary>
+    /// <summary>A histogram of lost nodes over the first schedules.</summary>
     private static int[] Counts(LostNodes prediction, int schedules)
     {
         int[] counts = new int[prediction.Starts.Nodes + 1];
@@ -95,8 +95,8 @@ internal static class OrderingStrata
         return counts;
     }
 
-    /// <summary>The written seeds, which fall into the strata by weight, and later candidates of the first of them for
-    /// each stratum that has too few.</summary>
+    /// <summary>Assigns the file's seeds to their strata, and fills strata below the minimum with candidates derived
+    /// from the first of those seeds.</summary>
     private static IEnumerable<(ulong, NodeRange)> Allocated(
         IReadOnlyList<ulong> written, int least, OrderingScreening screening, LostNodes? prediction)
     {
@@ -113,7 +113,7 @@ internal static class OrderingStrata
         }
     }
 
-    /// <summary>The first candidate of a written seed in each stratum.</summary>
+    /// <summary>For each stratum, the first candidate of the given seed that falls into it.</summary>
     private static ulong[] FirstOfEach(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
         ulong?[] found = new ulong?[screening.Strata.Count];

@@ -5,8 +5,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>A variant of an upgrade study in real time, as its assumptions and notes describe it.</summary>
 /// <param name="Variant">The variant, in simulated time.</param>
 /// <param name="Simulated">The schedule of the study's runs.</param>
-/// <param name="Clock">Converts between the two.</param>
-/// <param name="Period">What its runs observe.</param>
+/// <param name="Clock">Converts between simulated and real time.</param>
+/// <param name="Period">The divergence window and run duration.</param>
 internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, StudyClock Clock, StudyPeriod Period)
 {
     public WrittenStudy Study => Variant.Real.Study;
@@ -15,7 +15,7 @@ internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, 
 
     public StudyWaves Waves => Variant.Real.Waves;
 
-    /// <summary>The study in every set, this one included.</summary>
+    /// <summary>The study's settings in every set, including this one.</summary>
     public IEnumerable<WrittenStudy> All => Simulated.Variants.Select(one => one.Real.Study);
 
     public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));

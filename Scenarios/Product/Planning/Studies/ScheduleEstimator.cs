@@ -7,25 +7,24 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates the share of execution nodes that diverge under <c>hcu</c>, from operator schedules.</summary>
-/// <remarks>A node that starts in an unsafe ordering executes every block from its state to the activation height
-/// under the new rules, and diverges unless none of their chunks is affected. The schedules are sampled; that
-/// probability is computed.</remarks>
+/// <remarks>A node that starts in an unsafe ordering executes every block from its state to the activation height under
+/// the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the divergence probability
+/// per schedule is computed analytically.</remarks>
 internal sealed class ScheduleEstimator
 {
     private const int Batch = 4_096;
 
-    /// <summary>Sampling ends at this standard error, relative to the estimate, or after so many starts of nodes.
-    /// </summary>
+    /// <summary>Sampling stops at this relative standard error or this number of node starts.</summary>
     private const double Precision = 0.01, MostStarts = 5e5;
 
-    /// <summary>Beyond the seeds of all runs, so the estimate is independent of them.</summary>
+    /// <summary>Larger than any run's seed, so the estimate is independent of the runs.</summary>
     private const ulong FirstSeed = 1UL << 62;
 
     private readonly string set;
     private readonly ExpectedStarts starts;
     private readonly SimTime announcement;
 
-    /// <summary>Until then all nodes are offline for the upgrade, even those that have the image.</summary>
+    /// <summary>The end of the upgrade pause, in which all nodes are offline, even those with the new image.</summary>
     private readonly SimTime resumed;
 
     /// <summary>The probability that t seconds of the chain have no affected chunk is exp(-hazard t).</summary>
@@ -46,9 +45,8 @@ internal sealed class ScheduleEstimator
         hazard = -DeterministicMath.Log(Math.Max(1 - affected, 1e-9)) * (blocks + Collections(run.Spec.Pipeline!));
     }
 
-    /// <summary>Whether a strategy and a study leave divergence to the schedule.</summary>
+    /// <summary>Whether divergence under this strategy and study depends only on the operator schedule.</summary>
     /// <param name="variant">The study in one set, in simulated time.</param>
-    /// <param name="strategy">The arm's strategy.</param>
     public static bool Covers(StudyVariant variant, StrategySetup strategy) => strategy == StrategySetup.Hcu
         && variant.Study is
         {
@@ -59,7 +57,7 @@ internal sealed class ScheduleEstimator
         && !(study.RestartsEvery < ShortestInterval(variant.World))
         && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.World));
 
-    /// <summary>The shortest mean time between restarts or restores that the estimate covers, as schedules leave out
+    /// <summary>The shortest mean time between restarts or restores for which the estimate is valid. Schedules ignore
     /// that an offline node misses events.</summary>
     public static SimDuration ShortestInterval(StudyWorld world) =>
         (world.Downtime + world.LoadState).Times(StudyClock.Separation);
@@ -70,9 +68,8 @@ internal sealed class ScheduleEstimator
         ordering is { Event: not OrderingEvent.None, IsImageNew: true, State: not UpgradePeriod.AfterActivation };
 
     /// <summary>The estimate of an arm; null where it does not apply.</summary>
-    /// <param name="scenario">Any scenario.</param>
-    /// <param name="arm">The index of one of its sets.</param>
-    /// <param name="schedules">How many to draw; null for as many as the precision needs.</param>
+    /// <param name="arm">The index of the arm's set.</param>
+    /// <param name="schedules">The sample size; null to sample until the precision is reached.</param>
     public static ScheduleEstimate? Of(Scenario scenario, int arm, int? schedules = null)
     {
         if (scenario.Strata is not null || !scenario.EstimatedArms.Contains(arm)) return null;
@@ -86,7 +83,8 @@ internal sealed class ScheduleEstimator
         && run.Spec.Pipeline!.Workload is { Shape: ArrivalShape.Poisson } load
         && load.From == SimTime.Zero && load.Until == SimTime.Never;
 
-    /// <summary>Collections per second: each cluster block with a transaction gives one, and with it a chunk.</summary>
+    /// <summary>Collections per second. Each non-empty cluster block yields one collection and thus one chunk.
+    /// </summary>
     private static double Collections(PipelineSpec pipeline)
     {
         double transactions = pipeline.Workload.CallsPerThousandSeconds / 1e3
@@ -96,7 +94,7 @@ internal sealed class ScheduleEstimator
         return proposals * (1 - NoneOf(transactions / proposals));
     }
 
-    /// <summary>The probability of no event, if their number is Poisson distributed.</summary>
+    /// <summary>The Poisson probability of zero events.</summary>
     private static double NoneOf(double mean) => mean < 100 ? DeterministicMath.Exp(-mean) : 0;
 
     private ScheduleEstimate Sample(int? schedules)
@@ -124,7 +122,7 @@ internal sealed class ScheduleEstimator
         double Error() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
     }
 
-    /// <summary>The expected number of diverged nodes in a schedule, which it also adds to their causes.</summary>
+    /// <summary>The expected number of diverged nodes in a schedule; also accumulates it by cause.</summary>
     private double Diverged(ulong seed, double[] byCause)
     {
         exposed.Clear();
@@ -140,7 +138,7 @@ internal sealed class ScheduleEstimator
         foreach (ExpectedStart start in exposed)
         {
             if (start.Node != node) (node, correct) = (start.Node, 1);
-            // A later start adds only the blocks below those that the node has executed under the new rules.
+            // A later start adds risk only for blocks older than those already executed under the new rules.
             double left = Math.Min(correct, NoneOf(hazard * (starts.Activation - start.State).TotalSeconds));
             byCause[(int)start.Kind] += correct - left;
             (total, correct) = (total + correct - left, left);

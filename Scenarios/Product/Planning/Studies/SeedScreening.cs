@@ -8,33 +8,35 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Replaces the seeds of a study by seeds from each stratum of its rare cause.</summary>
-/// <remarks>A written seed s has the candidates s, s + <see cref="Stride"/>, s + 2 <see cref="Stride"/> and so on, and
-/// takes the first in its stratum. So different written seeds give independent samples, and adding seeds changes none
-/// of the others.</remarks>
+/// <summary>Replaces a study's seeds with a stratified sample for its rare cause.</summary>
+/// <remarks>A seed s from the file has the candidates s, s + <see cref="Stride"/>, s + 2 <see cref="Stride"/> and so
+/// on; the first one in the stratum is used. Different seeds thus give independent samples, and adding seeds does not
+/// change existing ones.</remarks>
 internal static class SeedScreening
 {
     public const ulong Stride = 100_000_000;
 
-    /// <summary>A few seconds. Every command and shard screens again; workers do not.</summary>
+    /// <summary>The budget of random draws, a few seconds. Every command and shard repeats the screening; workers do
+    /// not.</summary>
     private const double MostDraws = 2e8;
 
     /// <summary>Keeps the chosen seeds below 2^53, so that readers of JSON and CSV get them exactly.</summary>
     private const double LeastProbability = 2.5e-7;
 
-    /// <summary>From here on, plain seeds meet the cause often enough.</summary>
+    /// <summary>At this probability or more, unscreened seeds encounter the cause often enough.</summary>
     private const double Common = 0.2;
 
     private const double MostProbability = 0.99;
 
-    /// <summary>Whether a seed looks like a later candidate of a written seed below a million.</summary>
+    /// <summary>Whether a seed looks like a screened candidate of a seed below one million.</summary>
     public static bool IsCandidate(ulong seed) => seed >= Stride && seed % Stride < 1_000_000;
 
-    /// <summary>The scenario with screened seeds; the same scenario without a cause.</summary>
+    /// <summary>Returns the scenario with screened seeds, or unchanged if it has no rare cause.</summary>
     /// <param name="scenario">An expanded study.</param>
     /// <param name="cause">Its rare cause; null for none.</param>
     /// <param name="written">The seeds in its file.</param>
-    /// <param name="more">Seeds from the command line, which run as they are and count in no risk.</param>
+    /// <param name="more">Seeds from the command line, which run unscreened and are excluded from risk estimates.
+    /// </param>
     /// <exception cref="ScenarioException">The cause never occurs, nearly always does, or is too rare.</exception>
     public static Scenario Of(
         Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
@@ -89,7 +91,7 @@ internal static class SeedScreening
         };
     }
 
-    /// <summary>What <c>plan</c> says of the screening; nothing without one.</summary>
+    /// <summary>The lines that <c>plan</c> prints about the screening, if any.</summary>
     public static IEnumerable<string> Lines(Scenario scenario)
     {
         if (scenario.Strata is not { Cause: var cause } strata) yield break;

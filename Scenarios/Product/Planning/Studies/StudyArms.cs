@@ -6,26 +6,26 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An arm of an upgrade study, with what it is planned from.</summary>
+/// <summary>An arm of an upgrade study with its variant and strategy.</summary>
 internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm Arm);
 
-/// <summary>The arms of an upgrade study, and what they are called.</summary>
+/// <summary>Enumerates and names the arms of an upgrade study.</summary>
 internal static class StudyArms
 {
-    /// <summary>Whether the study expands into a grid, whose cell names release 0.2.0 promised.</summary>
+    /// <summary>Whether the study expands into a grid, to keep the cell names of release 0.2.0.</summary>
     /// <remarks>Those names include the share of chunks, which a condition may override.</remarks>
     public static bool IsGrid(WrittenScenario text) =>
         text.Sets is [{ Study: null, Levels: [] }] && !text.StudyOverrides.Any();
 
     /// <summary>All arms: by set, then strategy, then cell of the sweep.</summary>
-    /// <exception cref="ScenarioException">There are too many.</exception>
+    /// <exception cref="ScenarioException">There are too many arms.</exception>
     public static PlannedArm[] Of(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
         bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1)
             || (!hasSets && text.Sets[0].Levels.Count == 0);
         IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)];
-        // Released arm names drop a plus at the end of a set's name; it stays only to tell two sets apart.
+        // For compatibility, arm names drop a set name's trailing plus, unless two sets would then collide.
         ILookup<string, string> alike = sets.Select(set => set.Key)
             .ToLookup(name => name.TrimEnd('+'), StringComparer.Ordinal);
         PlannedArm[] arms =
@@ -41,12 +41,13 @@ internal static class StudyArms
         return arms;
     }
 
-    /// <summary>The name of a set without its cell of the sweep; empty if it is only a cell.</summary>
+    /// <summary>A set's name without its sweep-cell suffix; empty if that is the whole name.</summary>
     public static string SetOf(WrittenSet set) =>
         set.Levels.Count == 0 ? set.Name : set.Name[..Math.Max(0, set.Name.Length - CellOf(set).Length - 1)];
 
-    /// <summary>The expanded scenario with the question of the study, in which a label may stand for a set.</summary>
-    /// <exception cref="ScenarioException">The question names an arm that there is not, or needs more arms.</exception>
+    /// <summary>Copies the study's evaluation keys to the expanded scenario, resolving arm labels to set names.
+    /// </summary>
+    /// <exception cref="ScenarioException">A key names an unknown arm or needs more arms.</exception>
     public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)
     {
         string[] Allowed(string? name) => arms.Any(arm => arm.Set.Equals(name, StringComparison.Ordinal))
@@ -70,7 +71,7 @@ internal static class StudyArms
         };
     }
 
-    /// <summary>The set of the arm that has a name as its label; otherwise that name.</summary>
+    /// <summary>Resolves an arm label to its set name; other names are returned unchanged.</summary>
     public static string SetCalled(string name, IReadOnlyList<StudyArm> arms) =>
         arms.FirstOrDefault(arm => arm.Label.Equals(Scalars.SetCalled(name), StringComparison.Ordinal))?.Set ?? name;
 
@@ -83,7 +84,7 @@ internal static class StudyArms
     private static StudyArm Arm(WrittenSet set, StrategySetup strategy, string[] series)
     {
         static string Joined(IEnumerable<string> parts) => string.Join('+', parts.Where(part => part.Length > 0));
-        // A level may be typed with characters that no set name has.
+        // Sweep values may contain characters that are invalid in set names.
         string cell = Regex.Replace(CellOf(set).Replace(" ", "", StringComparison.Ordinal), @"[^\w.%+=-]", "-");
         string name = Scalars.GeneratedName(Joined([.. series, cell]));
         return new StudyArm(name, name, strategy.Name)

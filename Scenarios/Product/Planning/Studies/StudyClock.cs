@@ -8,25 +8,23 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Chooses the factor by which an upgrade study compresses operator time, and compresses its durations.
 /// </summary>
-/// <remarks>
-/// Whether a node diverges depends on the order of operator events and on the affected chunks between them. Dividing
-/// all operator times by k, with every chunk standing for k, keeps both. Protocol times do not shrink, so they weigh k
-/// times more: the rule keeps them short against every compressed interval. Downtimes shrink too, which keeps the share
-/// of nodes that are offline together, but only down to the study's defaults. All arms have one factor: the least
-/// that any of them allows.
-/// </remarks>
+/// <remarks>Divergence depends on the order of operator events and the affected chunks between them. Dividing all
+/// operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so
+/// weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too,
+/// preserving the fraction of nodes offline at once, but not below the study's defaults. All arms use the smallest
+/// factor that any of them allows.</remarks>
 internal sealed class StudyClock
 {
-    /// <summary>How many times longer than detection and downtime every compressed interval stays. It follows from
+    /// <summary>The minimum ratio of a compressed interval to detection time and downtime, derived from
     /// Library/Studies/time-compression.yaml.</summary>
     public const int Separation = 10;
 
-    /// <summary>A shorter rollout is cheap to simulate, and its times are not real ones.</summary>
+    /// <summary>Shorter rollouts are cheap to simulate and are not treated as real-world durations.</summary>
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
     private static readonly SimDuration Second = SimDuration.FromSeconds(1);
 
-    /// <summary>The medians below which no downtime and no swap delay is shortened.</summary>
+    /// <summary>The minimum medians of compressed downtimes and swap delays.</summary>
     private readonly SimDuration leastDowntime = SimDuration.FromSeconds(10);
     private readonly SimDuration leastSwapDelay = SimDuration.FromSeconds(20);
 
@@ -37,14 +35,13 @@ internal sealed class StudyClock
     /// <summary>The longest rollout.</summary>
     private readonly SimDuration rollout;
 
-    /// <param name="text">The scenario.</param>
-    /// <param name="variants">Its study in each set, in real time.</param>
-    /// <exception cref="ScenarioException">The scenario cannot be compressed by the factor that it asks for.
-    /// </exception>
+    /// <param name="variants">The study in each set, in real time.</param>
+    /// <exception cref="ScenarioException">The requested compression factor is not feasible.</exception>
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         (this.variants, written) = (variants, text.Study!.Compression);
-        // They are part of every repair, and an outage's length is real time.
+        // With a runbook, never compress downtimes or swap delays: they are part of outage lengths, which are real
+        // time.
         if (variants.Any(one => one.Study.Runbook is not null))
             leastDowntime = leastSwapDelay = SimDuration.FromSeconds(366 * 86_400);
         rollout = variants.Max(one => one.Waves.Length);
@@ -66,16 +63,16 @@ internal sealed class StudyClock
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; }
 
-    /// <summary>Whether the rollout is long enough to be taken at its word: backups then get their history, the window
-    /// follows them to their end, and DKG phases grow towards their real length.</summary>
+    /// <summary>Whether the rollout is long enough to count as a real-world duration. If so, runs include the history
+    /// that backups need, the window covers their restores, and DKG phases approach their real length.</summary>
     public bool HasRealDurations { get; }
 
-    /// <summary>Whether the study has the plan of release 0.2.0: the schedule of a short study at any length, a window
-    /// of times instead of blocks, chunks affected by block id, and a specified height under <c>rolling</c>.</summary>
+    /// <summary>Whether to plan as release 0.2.0 did: the short-study schedule at any length, a window in time instead
+    /// of blocks, chunks affected by block id, and a specified height under <c>rolling</c>.</summary>
     public bool IsOfRelease020 { get; }
 
-    /// <summary>The real length of the longest rollout, if the rule allows compressing it; else null. The schedule
-    /// then consists of shares of it, so that its real times are the same at every allowed factor.</summary>
+    /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
+    /// then uses fractions of this length, so its real times are independent of the factor.</summary>
     public SimDuration? CompressibleRollout =>
         !IsOfRelease020 && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
@@ -87,7 +84,7 @@ internal sealed class StudyClock
         ExceedsRule = Factor > limit.Factor,
     };
 
-    /// <summary>The factor with its reason; null for a short study that does not mention it.</summary>
+    /// <summary>Explains the factor; null for a short study without <c>time-compression</c>.</summary>
     public string? Sentence => (written, Factor) switch
     {
         (null, 1) => HasRealDurations ? $"Time compression: none, as {limit.Why}." : null,
@@ -95,7 +92,8 @@ internal sealed class StudyClock
         _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
     };
 
-    /// <summary>What the simulated downtime and swap delay stand for, as they shrink less than other times.</summary>
+    /// <summary>States the real equivalents of the simulated downtime and swap delay, which shrink less than other
+    /// times.</summary>
     public string Downtimes(StudyVariant variant)
     {
         if (variants.Any(one => one.Study.Runbook is not null)) return "Downtimes and recoveries are not compressed.";
@@ -129,19 +127,20 @@ internal sealed class StudyClock
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
 
-    /// <summary>The same to the nanosecond, for times that reports convert back.</summary>
+    /// <summary>Like <see cref="Simulated"/>, but to the nanosecond, for times that reports convert back.</summary>
     public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
 
     /// <summary>The real length of a simulated duration.</summary>
     public SimDuration Real(SimDuration simulated) => simulated.Times(Factor);
 
-    /// <summary>A DKG phase in real time: the profile's, but no more than a 24th of the rollout.</summary>
+    /// <summary>The real length of a DKG phase: the profile's, capped at 1/24 of the rollout; zero for a short study.
+    /// </summary>
     public SimDuration DkgPhase(SimDuration ofProfile) =>
         HasRealDurations ? SimDuration.Min(ofProfile, rollout.Times(1, 24)) : SimDuration.Zero;
 
-    /// <summary>The study in simulated time. Its shares of chunks stay real; the key <c>compressed</c> raises them.
-    /// </summary>
-    /// <exception cref="ScenarioException">The factor leaves too little of an interval.</exception>
+    /// <summary>The study in simulated time. Fractions of affected chunks are unchanged; the <c>compressed</c> key
+    /// scales them.</summary>
+    /// <exception cref="ScenarioException">A compressed interval would be too short.</exception>
     public WrittenStudy Compressed(StudyVariant variant)
     {
         (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
@@ -176,11 +175,11 @@ internal sealed class StudyClock
         };
     }
 
-    /// <summary>For how much of a backup's age the window follows restores after activation, in real time.</summary>
+    /// <summary>How long after activation the window covers restores of backups of this age, in real time.</summary>
     public static SimDuration FollowedAge(SimDuration age, SimDuration rollout) =>
         SimDuration.Min(age, rollout >= ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail);
 
-    /// <summary>A written distribution with each of its durations changed.</summary>
+    /// <summary>Applies a function to every duration in a YAML distribution.</summary>
     public static YamlNode Scaled(YamlNode node, Func<SimDuration, SimDuration> scale) => node switch
     {
         YamlScalar scalar => Yaml.At(node.At, scale(TypedDuration.Parse(scalar.Text)))!,
@@ -199,7 +198,7 @@ internal sealed class StudyClock
 
     private static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
-    /// <summary>Whether sets differ in an operator's time that some of them cannot compress in full.</summary>
+    /// <summary>Whether sets differ in an operator delay that cannot be fully compressed in all of them.</summary>
     private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration least) =>
         Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
             is { Length: > 1 } times && Simulated(times.Min()) < least;
@@ -207,7 +206,7 @@ internal sealed class StudyClock
     private static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
-    /// <summary>What is left of an operator's time at any factor: the distribution with its median at the least.
+    /// <summary>The lower limit of a compressed operator delay: its distribution scaled to the minimum median.
     /// </summary>
     private static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
@@ -232,9 +231,9 @@ internal sealed class StudyClock
             ("the oldest backup's age", study.RestoreRate?.OldestBackup),
             ("the staging time", study.Rollout.Staged), ("the soak time", study.Rollout.Canary?.Soak),
         ];
-        // Every chunk in that period would stand for several.
+        // Compressed, each chunk in the verifiers' restart period would represent several.
         if (study.SwapsVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
-        // Early nodes would meet most affected chunks while they catch up, where a divergence forks nothing.
+        // Compressed, early nodes would execute most affected chunks during catch-up, where divergence causes no fork.
         if (study.HasEarlyNodes) yield return new Limit(1, "whether 'early' nodes cause a fork depends on real time");
         foreach ((string name, SimDuration? length) in intervals)
         {
@@ -253,7 +252,7 @@ internal sealed class StudyClock
             $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts");
     }
 
-    /// <summary>A distribution with all its durations divided by the factor, or by less.</summary>
+    /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
     private YamlNode Shortened(YamlNode node, Quantiles time, SimDuration least) => Median(time) <= least ? node
         : Scaled(node, one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least))));
 
@@ -265,10 +264,10 @@ internal sealed class StudyClock
         Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
 
     /// <param name="Factor">The largest factor that an interval allows.</param>
-    /// <param name="Why">Why no larger one will do.</param>
+    /// <param name="Why">The reason for the limit, for messages.</param>
     private sealed record Limit(int Factor, string Why)
     {
-        /// <summary>What holds up to that factor.</summary>
+        /// <summary>The condition that holds up to this factor, for messages.</summary>
         public string Keeps { get; private init; } = Why;
 
         public static Limit Of(long factor, string interval, string length) =>

@@ -23,7 +23,7 @@ internal static class StudyDifferences
             + "joiners and affected chunks as far as their rates allow.";
     }
 
-    /// <summary>What conditions and variants of assumptions override; nothing if none does.</summary>
+    /// <summary>Describes the overrides by conditions and assumption variants, if any.</summary>
     public static IEnumerable<string> OfWorlds(WrittenScenario text)
     {
         string[] each =

@@ -7,11 +7,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The estimates from the schedule of a scenario's arms, and how they depend on its inputs, computed once.
+/// <summary>Caches the schedule-based divergence estimates of a scenario's arms and their sensitivity to its inputs.
 /// </summary>
 internal sealed class StudyEstimates
 {
-    /// <summary>These keep a large sweep quick.</summary>
+    /// <summary>Limits that keep a large sweep fast.</summary>
     private const int MostArms = 24, MostRanked = 4;
 
     private static readonly ConditionalWeakTable<Scenario, StudyEstimates> Known = [];
@@ -39,7 +39,7 @@ internal sealed class StudyEstimates
     /// <summary>All estimates, the first few with the effects of their inputs.</summary>
     public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
 
-    /// <summary>All estimates, with the effects of its inputs for the first of these sets that can diverge.</summary>
+    /// <summary>All estimates; the first of the given sets that can diverge also gets its input effects.</summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {
         ScheduleEstimate? first =
@@ -50,12 +50,12 @@ internal sealed class StudyEstimates
     private ScheduleEstimate Ranked(ScheduleEstimate estimate) => scenario.StudySource is not { } source ? estimate
         : estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
 
-    /// <summary>Varies the arm's own values, also those that its set overrides. All variants get the same schedules, so
-    /// an input without an effect shows none.</summary>
+    /// <summary>Varies the arm's effective inputs, including its set's overrides. Variants use common random numbers,
+    /// so an irrelevant input shows exactly no effect.</summary>
     private InputEffect[] EffectsOn(ScheduleEstimate estimate, StudySource source)
     {
         (int arm, Closure files) = (ArmOf(estimate.Set), Closure.Unpack(source.Files));
-        // These may name the cells of a grid, which a set with overrides no longer has.
+        // Expectations and limits may name grid cells, which no longer exist once a set has overrides.
         WrittenScenario text = source.Text with { Expectations = [], Limits = [] };
         return
         [

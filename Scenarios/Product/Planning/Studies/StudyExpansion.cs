@@ -8,14 +8,12 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Expands an <c>upgrade-study</c> into the keys of an ordinary scenario with sets, or with a grid.</summary>
 internal static class StudyExpansion
 {
-    /// <summary>The keys of a study's question. It may name arms by their labels, and a grid refuses them.</summary>
+    /// <summary>The evaluation keys. In a study they may refer to arm labels; a grid rejects them.</summary>
     private static readonly string[] Question = ["decides", "limits", "expect", "conditions", "challenge"];
 
-    /// <summary>The scenario that a study stands for.</summary>
-    /// <param name="text">The scenario.</param>
-    /// <param name="profile">Its profile.</param>
-    /// <param name="files">What it mentions.</param>
-    /// <param name="worlds">The conditions and variants of assumptions that apply, the lowest first.</param>
+    /// <summary>Expands a study into an ordinary scenario.</summary>
+    /// <param name="files">The files that the scenario references.</param>
+    /// <param name="worlds">The applicable conditions and assumption variants, in ascending precedence.</param>
     /// <exception cref="ScenarioException">The study contradicts itself or the scenario's other keys.</exception>
     public static WrittenScenario Of(
         WrittenScenario text, Profile profile, Closure files, IReadOnlyList<OtherWorld> worlds)
@@ -61,7 +59,8 @@ internal static class StudyExpansion
         };
     }
 
-    /// <summary>The question as an ordinary scenario has to ask it.</summary>
+    /// <summary>Rewrites the evaluation keys for an ordinary scenario: resolves arm labels and adds the default primary
+    /// metrics.</summary>
     private static YamlMapping Asked(YamlMapping scenario, StudyArm[] arms, bool isOfRules) => scenario
         .Reworded((path, word) => path.Split('/') is [_, "expect" or "expect[]", "set"]
             or [_, "limits" or "limits[]", "than"]
@@ -70,7 +69,7 @@ internal static class StudyExpansion
         .With("decides", scenario.Find("decides")
             ?? (arms.Length > 1 ? List(Scenario.UsualDecides(RunbookFormat.MayBeIn(scenario), isOfRules)) : null));
 
-    /// <summary>The scenario's keys with those of its study, which is in simulated time from here on.</summary>
+    /// <summary>Merges the study's generated keys, in simulated time, into the scenario's keys.</summary>
     private static YamlMapping Over(WrittenScenario text, RealStudy first, PlannedArm[] arms, bool isGrid)
     {
         (YamlMapping written, Place at) = (text.Source!, text.Study!.At);
@@ -118,8 +117,8 @@ internal static class StudyExpansion
         }
     }
 
-    /// <summary>What the scenario can say for all sets: the keys in which they agree, and the single values that each
-    /// can replace.</summary>
+    /// <summary>The keys that can be written once for all sets: those with equal values, and scalars that every set can
+    /// override.</summary>
     private static YamlMapping Shared(YamlMapping[] all) => all[0] with
     {
         Entries = [.. all[0].Entries.Where(entry => all.All(other =>
@@ -157,8 +156,7 @@ internal static class StudyExpansion
             ("members", groups.Take(count).Select((group, i) => Mapping(("of", group), ("joins", i + 1)))));
     }
 
-    /// <summary>The keys of <c>upgrade</c> that all strategies share, so that they meet the same random events.
-    /// </summary>
+    /// <summary>The <c>upgrade</c> keys shared by all strategies, so that they see the same random events.</summary>
     private static YamlMapping Events(WrittenStudy study, StudyWorld world, StudyClock clock)
     {
         YamlMapping operators = NodesFormat.Roles.Aggregate(study.Operators,

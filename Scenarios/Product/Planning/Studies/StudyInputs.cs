@@ -6,14 +6,13 @@ using static FlowSim.Scenarios.Reading.Yaml;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The inputs of an upgrade study as assumptions, each with a lower and a higher value.</summary>
-/// <remarks>Rates, shares and ages, which nobody has measured, vary tenfold; operators' times threefold. Unlike the
-/// variants under <c>assumed</c>, each gets a schedule of its own, so the runs of the base case stay as they are.
-/// </remarks>
+/// <remarks>Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Unlike variants
+/// under <c>assumed</c>, each gets its own schedule, so the base case's runs are unchanged.</remarks>
 internal sealed class StudyInputs
 {
     private const int Wide = 10, Narrow = 3;
 
-    /// <summary>The longest staging time that a study takes.</summary>
+    /// <summary>The longest staging time that a study accepts.</summary>
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private readonly WrittenScenario text;
@@ -25,12 +24,10 @@ internal sealed class StudyInputs
     private StudyInputs(WrittenScenario text, WrittenStudy study, StudyVariant variant) =>
         (this.text, this.study, this.variant) = (text, study, variant);
 
-    /// <summary>The inputs that <c>assumed</c> does not vary already. Those that the study lacks have no variants.
-    /// </summary>
-    /// <param name="text">Any scenario.</param>
-    /// <param name="profile">Its profile.</param>
-    /// <param name="files">What it mentions.</param>
-    /// <param name="set">The set whose values are varied; null for those of the scenario.</param>
+    /// <summary>The inputs not already varied under <c>assumed</c>. Inputs that the study does not use have no
+    /// variants.</summary>
+    /// <param name="files">The files that the scenario references.</param>
+    /// <param name="set">The set whose values are varied; null for the scenario's values.</param>
     public static IReadOnlyList<Assumption> Of(
         WrittenScenario text, Profile profile, Closure files, WrittenSet? set = null)
     {
@@ -42,10 +39,9 @@ internal sealed class StudyInputs
                 StringComparer.Ordinal)];
     }
 
-    /// <summary>The scenario as if its file had another value of an input.</summary>
-    /// <param name="text">The scenario.</param>
-    /// <param name="input">The value.</param>
-    /// <param name="set">The set that gets it; null for all that have none of their own.</param>
+    /// <summary>Returns the scenario with one input changed.</summary>
+    /// <param name="input">The variant with the new value.</param>
+    /// <param name="set">The set to change; null for all sets that do not override the input.</param>
     public static WrittenScenario Applied(WrittenScenario text, OtherWorld input, WrittenSet? set = null)
     {
         (string nodes, string key) = (WorldFormat.Nodes.Key, StudyFormat.Key.Key);
@@ -128,7 +124,8 @@ internal sealed class StudyInputs
         }
     }
 
-    /// <summary>The shorter one leaves nodes online for most of the time.</summary>
+    /// <summary>A longer and a shorter mean interval; the shorter is limited so that nodes stay mostly online.
+    /// </summary>
     private IEnumerable<Level> Intervals(SimDuration? written) => written is not { } every ? [] :
         from time in (SimDuration[])
         [
@@ -138,7 +135,7 @@ internal sealed class StudyInputs
         where time != every
         select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
 
-    /// <summary>The older backups are no older than the window follows restores.</summary>
+    /// <summary>Younger and older backups; the older are capped at the age that the window covers.</summary>
     private IEnumerable<Level> Ages()
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
@@ -152,7 +149,7 @@ internal sealed class StudyInputs
             $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Of(from)}..{StudyText.Of(to)}");
     }
 
-    /// <summary>None, and twice as many execution nodes as join in the runs.</summary>
+    /// <summary>No joiners, and twice the fraction of execution nodes that join in the base case.</summary>
     private IEnumerable<Level> Joiners()
     {
         if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;
@@ -162,7 +159,7 @@ internal sealed class StudyInputs
             yield return new Level(Invariant($"{percent}%"), Invariant($"at {percent}%"), Invariant($"{percent}%"));
     }
 
-    /// <summary>A third fewer and a third more. A node list has no count to vary.</summary>
+    /// <summary>A third fewer and a third more execution nodes; no variants for an explicit node list.</summary>
     private IEnumerable<Level> ExecutionNodes()
     {
         string key = WorldFormat.Nodes.Key;
@@ -184,7 +181,7 @@ internal sealed class StudyInputs
     private static SimDuration Median(Quantiles time) =>
         SimDuration.FromMilliseconds((long)Math.Round(time.Value(ulong.MaxValue / 2) / 1e6));
 
-    /// <summary>In whole seconds, unless it is shorter than one.</summary>
+    /// <summary>Divides a duration, rounding to whole seconds unless the result is below one.</summary>
     private static SimDuration Part(SimDuration time, int parts) => time.Times(1, parts) is var part
         && part.TotalSeconds >= 1 ? SimDuration.FromSeconds((long)Math.Round(part.TotalSeconds))
         : StudyClock.Milliseconds(part);
@@ -202,7 +199,6 @@ internal sealed class StudyInputs
         var seconds => Invariant($"{seconds:0.###} s"),
     };
 
-    /// <param name="Name">The variant's name.</param>
     /// <param name="Phrase">See <see cref="OtherWorld.Phrase"/>.</param>
     /// <param name="Value">The key's value.</param>
     private sealed record Level(string Name, string Phrase, object Value);

@@ -4,10 +4,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Values of an upgrade study that its schedule cannot show the effect of.</summary>
+/// <summary>Warnings about upgrade-study settings whose effect the schedule cannot show.</summary>
 internal static class StudyNotes
 {
-    /// <summary>The notes on a study, each once however many of its variants it concerns.</summary>
+    /// <summary>The notes on a study, deduplicated across its variants.</summary>
     public static IEnumerable<string> Of(IReadOnlyList<RealStudy> variants) =>
     [
         .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.World.Notes, .. one.Waves.Notes]),
@@ -17,7 +17,8 @@ internal static class StudyNotes
         .. IdleKeys([.. variants[0].All]),
     ];
 
-    /// <summary>Studies that readers will compare, although their rates are counted differently.</summary>
+    /// <summary>Warns about similar studies whose rates are not comparable because their windows or time compression
+    /// differ.</summary>
     public static IEnumerable<string> Incomparable(IEnumerable<PlannedRun> runs)
     {
         Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(one => one.Name, StringComparer.Ordinal)
@@ -59,7 +60,7 @@ internal static class StudyNotes
         }
     }
 
-    /// <summary>Keys that no arm that has them is affected by.</summary>
+    /// <summary>Warns about keys that have no effect under the selected strategies.</summary>
     private static IEnumerable<string> IdleKeys(WrittenStudy[] studies)
     {
         bool IsIdle(Func<WrittenStudy, bool> has, Func<StrategySetup, bool> applies) =>
@@ -90,12 +91,12 @@ internal static class StudyNotes
                 + "the change; check 'upgrades-passed' before comparing its rates");
     }
 
-    /// <summary>A node with the wrong rules diverges only at an affected chunk.</summary>
-    /// <remarks>A change is exposed during the rollout, a bug until the window ends.</remarks>
+    /// <summary>Warns if affected chunks, without which no node diverges, are too rare.</summary>
+    /// <remarks>A rule change matters during the rollout, a bug until the window ends.</remarks>
     private static IEnumerable<Note> FewAffectedChunks(RealStudy real)
     {
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
-        // At real durations a small risk is the answer, unless it is too small for any usual number of seeds.
+        // With real durations a small risk is a valid result, unless it is undetectable with typical seed counts.
         double enough = real.Clock.HasRealDurations ? 0.05 : 1;
         // An upper bound: every view has a block with its system chunk, and every transaction its own collection.
         double perSecond = (1 / world.TargetView.TotalSeconds)

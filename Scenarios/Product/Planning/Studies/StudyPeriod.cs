@@ -4,8 +4,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The divergence window and the duration of an upgrade study, in simulated time: its schedule's, or those
-/// that the scenario gives in real time.</summary>
+/// <summary>The divergence window and duration of an upgrade study in simulated time, taken from the schedule or
+/// converted from the scenario's real times.</summary>
 internal sealed class StudyPeriod
 {
     private readonly List<string> notes = [];
@@ -46,24 +46,25 @@ internal sealed class StudyPeriod
 
     public DivergenceWindow Window { get; }
 
-    /// <summary>Whether the window is the scenario's own.</summary>
+    /// <summary>Whether the scenario sets <c>divergence-window</c> explicitly.</summary>
     public bool IsWritten { get; }
 
-    /// <summary>Whether the window includes the one that the schedule gives.</summary>
+    /// <summary>Whether the window contains the schedule's default window.</summary>
     public bool CoversUpgrade { get; }
 
-    /// <summary>The last block that the release's bug can affect. Later blocks only give nodes time to finish, and the
-    /// real time that they stand for depends on the compression. A shorter window of the scenario's keeps the runs.
-    /// Null if it can affect any block.</summary>
+    /// <summary>The last block that the release's bug can affect; null for no limit. Later blocks only let nodes
+    /// finish, and their real time depends on the compression. A shorter explicit window does not lower it, so runs are
+    /// unchanged.</summary>
     public ulong? LastBugHeight { get; }
 
-    /// <summary>The value of <c>duration</c>. With a window of blocks it is a time, as only such a run waits for them.
-    /// </summary>
+    /// <summary>The value of <c>duration</c>. With a window in blocks it must be a time, because only timed runs wait
+    /// for those blocks.</summary>
     public YamlNode Duration { get; }
 
     public IReadOnlyList<string> Notes => notes;
 
-    /// <summary>That release's window has no last block and includes the follow-up, so the run ends with it.</summary>
+    /// <summary>In release 0.2.0 the window has no last block and includes the follow-up, so the run ends with the
+    /// window.</summary>
     private static (DivergenceWindow, YamlNode) OfRelease020(
         WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
     {

@@ -4,14 +4,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What an upgrade study needs of the scenario's parameters.</summary>
+/// <summary>Validates the scenario parameters that an upgrade study depends on.</summary>
 internal static class StudyRules
 {
-    /// <summary>A network of mainnet's size that is spread over regions needs about half of it for a view.</summary>
+    /// <summary>The minimum target view time, about twice what a mainnet-size, multi-region network needs.</summary>
     private static readonly SimDuration ShortestView = SimDuration.FromMilliseconds(500);
 
-    /// <summary>Waves are planned in seconds, epochs and activation in views: views must keep to their target.
-    /// </summary>
+    /// <summary>Requires an achievable target view time, because waves are planned in seconds but epochs and activation
+    /// in views.</summary>
     public static void ViewTime((WrittenScenario Text, ParameterSet Set) read)
     {
         if (read.Text.Expanded is not { Scenario: var written }) return;

@@ -6,15 +6,15 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The times that may differ between the variants of a study.</summary>
 /// <param name="WavesFrom">When the first wave after any canaries begins.</param>
-/// <param name="StagedAt">When the new image is put on all disks; null if it is not.</param>
-/// <param name="FirstEpochViews">Views of epoch 0; 0 if it is as long as the others and ends after the window.</param>
-/// <param name="StakingViews">Views of the staking phase of every other epoch.</param>
-/// <param name="EpochViews">Views of every other epoch.</param>
+/// <param name="StagedAt">When the new image is staged on all disks; null without staging.</param>
+/// <param name="FirstEpochViews">Views in epoch 0; 0 if it has the normal length and ends after the window.</param>
+/// <param name="StakingViews">Views in the staking phase of each remaining epoch.</param>
+/// <param name="EpochViews">Views in each remaining epoch.</param>
 internal sealed record StudyTimes(
     SimDuration WavesFrom, SimDuration? StagedAt, long FirstEpochViews, long StakingViews, long EpochViews);
 
-/// <summary>When everything in an upgrade study happens, in simulated time at the target view time. It is the same for
-/// all arms, and does not depend on the scenario's <c>duration</c>.</summary>
+/// <summary>The timeline of an upgrade study, in simulated time at the target view time. It is shared by all arms and
+/// independent of the scenario's <c>duration</c>.</summary>
 /// <remarks>
 /// In order: the history that backups and staged images need; the setup phase of epoch 0, in which the early joiners
 /// arrive; the waves, with the first switchover before or among them; activation; the setup phase of epoch 1, in which
@@ -32,17 +32,17 @@ internal sealed class StudySchedule
 
     private static readonly SimDuration Longest = SimDuration.FromSeconds(360 * 86_400);
 
-    /// <summary>The view time for which the lengths below are chosen; they grow with a longer one.</summary>
+    /// <summary>The view time that the durations below assume; they scale up with longer views.</summary>
     private static readonly SimDuration UsualView = SimDuration.FromMilliseconds(800);
 
     private readonly SimDuration view;
     private readonly IReadOnlyList<StudyVariant> variants;
     private readonly StudyClock clock;
 
-    /// <summary>Until a transaction or a service event is sealed, with a margin.</summary>
+    /// <summary>The time to seal a transaction or service event, with a margin.</summary>
     private readonly SimDuration seal;
 
-    /// <summary>From the setup phase of an epoch until its end, at least.</summary>
+    /// <summary>The minimum time from the start of an epoch's setup phase to the epoch's end.</summary>
     private readonly SimDuration transition;
 
     /// <summary>From the first canaries or wave of any arm until the longest rollout begins.</summary>
@@ -50,7 +50,7 @@ internal sealed class StudySchedule
 
     private readonly Lead lead;
 
-    /// <summary>When the rules change, before it is rounded to a view.</summary>
+    /// <summary>The activation time before rounding to a view.</summary>
     private readonly SimDuration planned;
 
     private readonly SimDuration secondSetup;
@@ -90,7 +90,8 @@ internal sealed class StudySchedule
             if (variants.Any(one => one.Study.SwapsVerifiers)) WindowUntil = SimDuration.Max(WindowUntil, settled);
         }
 
-        // An epoch transition during an outage would end in fallback mode only because these epochs are short.
+        // Delay the next transition: during an outage it would trigger epoch fallback mode only because these epochs
+        // are short.
         SimDuration extension =
             variants.Any(one => one.Study.Runbook is not null) ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
         bool hasLateJoiners = Joiners > 1;
@@ -126,8 +127,7 @@ internal sealed class StudySchedule
 
     public SimDuration WindowUntil { get; }
 
-    /// <summary>When a run ends at the earliest. It goes on while the blocks of the window are being executed.
-    /// </summary>
+    /// <summary>The earliest end of a run, which continues until the window's blocks are executed.</summary>
     public SimDuration End { get; }
 
     public StudyTimes TimesOf(StudyVariant variant)
@@ -140,7 +140,7 @@ internal sealed class StudySchedule
             Whole(staking + ViewsIn(transition)));
     }
 
-    /// <summary>The window of a period, with the last block that is planned in it.</summary>
+    /// <summary>Builds a divergence window, including the last height planned within it.</summary>
     public DivergenceWindow WindowOf(SimDuration from, SimDuration until) =>
         new(SimTime.Zero + from, SimTime.Zero + until)
         {
@@ -156,7 +156,7 @@ internal sealed class StudySchedule
     public static SimDuration Seconds(SimDuration time) => SimDuration.FromSeconds(
         (time.Nanoseconds + SimDuration.NanosecondsPerSecond - 1) / SimDuration.NanosecondsPerSecond);
 
-    /// <summary>What precedes the waves of a short study: no more than the protocol needs.</summary>
+    /// <summary>The lead-in before the waves of a short study: the minimum that the protocol needs.</summary>
     private Lead ShortestLead()
     {
         SimDuration dkg = TimeOf(3 * DkgPhaseViews);
@@ -178,9 +178,9 @@ internal sealed class StudySchedule
         return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
     }
 
-    /// <summary>The same in shares of the rollout, which leave the protocol enough time at every allowed factor.
+    /// <summary>The lead-in in fractions of the rollout, which leave the protocol enough time at every allowed factor.
     /// </summary>
-    /// <param name="rollout">Its real length.</param>
+    /// <param name="rollout">The rollout's real length.</param>
     private Lead ProportionalLead(SimDuration rollout)
     {
         // The first node to get the new image must be able to restore a backup of full age.
@@ -208,7 +208,7 @@ internal sealed class StudySchedule
 
     private bool HasSwitchover => Joiners > 0 || variants.Any(one => one.Study.Rollout.CrossesSwitchover);
 
-    /// <summary>The longest rollout that crosses a switchover, whose middle comes first.</summary>
+    /// <summary>The length of the longest rollout that crosses a switchover; its midpoint is the earliest.</summary>
     private SimDuration? Crossing(Func<StudyVariant, SimDuration?> length) =>
         variants.Where(one => one.Study.Rollout.CrossesSwitchover).Max(length);
 
@@ -223,9 +223,9 @@ internal sealed class StudySchedule
 
     private SimDuration Activated(StudyVariant variant) => ActivationTime + HeightLag(variant) + ReadinessLag(variant);
 
-    /// <summary>By then the nodes that stop at activation are back. Under hcu there are two swaps in a row:
-    /// verification nodes reach the height only once the execution nodes are back. Catching up adds a quarter.
-    /// Operators who restart verification nodes may take longer.</summary>
+    /// <summary>When the nodes that stop at activation are back online. Under hcu two swaps occur in sequence, because
+    /// verification nodes reach the height only after execution nodes are back. Catch-up adds 25%. Manual restarts of
+    /// verification nodes may take longer.</summary>
     private SimDuration Settled(StudyVariant variant) => Activated(variant) + seal + seal
         + SimDuration.Max(Swap(variant).Times(5, 4) + variant.World.SwapDelay, variant.Overrun);
 
@@ -241,9 +241,8 @@ internal sealed class StudySchedule
         ? TimeOf(3 * variant.World.Nodes.Count(node => node.Role == Role.Consensus) + 60 + SafetyThreshold + 1)
         : SimDuration.Zero;
 
-    /// <summary>How much later than a view the same height is expected. An offline leader costs two blocks and
-    /// misses more while it catches up; each consensus node is offline for its wave and whenever it restarts.
-    /// </summary>
+    /// <summary>The expected delay of a height behind the view of the same number. An offline leader costs two blocks,
+    /// and more during catch-up; each consensus node is offline for its wave and for every restart.</summary>
     private SimDuration HeightLag(StudyVariant variant)
     {
         (_, WrittenStudy study, StudyWorld world) = variant;
@@ -259,7 +258,7 @@ internal sealed class StudySchedule
 
     private long ViewsIn(SimDuration time) => (time.Nanoseconds + view.Nanoseconds - 1) / view.Nanoseconds;
 
-    /// <summary>An epoch lasts whole seconds: a few more views make it so, unless the view time is odd.</summary>
+    /// <summary>Rounds views up so that an epoch lasts whole seconds, unless that needs steps above 20 views.</summary>
     private long Whole(long views)
     {
         const long LargestStep = 20;
@@ -270,7 +269,7 @@ internal sealed class StudySchedule
 
     /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
     /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves.</param>
-    /// <param name="CrossedEpoch">Views of epoch 0 if it ends among those of the longest rollout.</param>
+    /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves.</param>
     /// <param name="Until">When the first node of any arm may be upgraded.</param>
     private sealed record Lead(SimDuration FirstSetup, long EarlierEpoch, long CrossedEpoch, SimDuration Until);
 }

@@ -5,13 +5,13 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The values of an upgrade study as text, and what it assumes in a few lines.</summary>
+/// <summary>Formats an upgrade study's values and summarizes its assumptions.</summary>
 internal static class StudyText
 {
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
     public static string Of(SimDuration time) => Scalars.Short(GoDuration.Format(time));
 
-    /// <summary>A time of the run as the answer writes it: <c>716 s</c>, <c>26.5 h</c>.</summary>
+    /// <summary>A time as reports print it: <c>716 s</c>, <c>26.5 h</c>.</summary>
     public static string Span(SimDuration time) => time < CompressionText.HoursFrom
         ? FormattableString.Invariant($"{time.TotalSeconds:0.###} s")
         : CompressionText.Time(SimTime.Zero + time);
@@ -153,8 +153,8 @@ internal static class StudyText
         return sentences.Count == 0 ? [] : [string.Join(' ', sentences)];
     }
 
-    /// <summary>Each chunk has a fixed number of verifiers, and a seal needs two receipts, whatever the counts.
-    /// </summary>
+    /// <summary>States the node counts. Rates depend on them, because verifiers per chunk and the two receipts per seal
+    /// do not scale.</summary>
     private static string Counts(StudyWorld world)
     {
         Role[] roles = [Role.Execution, Role.Verification];
@@ -172,7 +172,8 @@ internal static class StudyText
             : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
     }
 
-    /// <summary>What a network with fewer nodes in the other roles cannot tell (docs/evidence.md).</summary>
+    /// <summary>Warns what a network with fewer consensus, collection or access nodes cannot show (docs/evidence.md).
+    /// </summary>
     private static IEnumerable<string> Reduction(StudyWorld world)
     {
         Role[] roles = [Role.Consensus, Role.Collection, Role.Access];

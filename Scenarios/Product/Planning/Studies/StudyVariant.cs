@@ -3,19 +3,18 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An upgrade study as one set overrides it, at one cell of its sweep. Each of its strategies is an arm.
-/// </summary>
-/// <param name="Set">The set, with the cell.</param>
+/// <summary>An upgrade study with the overrides of one set and sweep cell. Each of its strategies is an arm.</summary>
+/// <param name="Set">The set, including its sweep cell.</param>
 /// <param name="Study">The study with the set's overrides.</param>
-/// <param name="World">Its network.</param>
+/// <param name="World">The study's network.</param>
 internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWorld World)
 {
     public StudyWaves Waves { get; } = new(Study, World);
 
-    /// <summary>The same in real time, which is itself unless it is compressed.</summary>
+    /// <summary>This variant in real time; itself if uncompressed.</summary>
     public StudyVariant Real { get => field ?? this; private init; }
 
-    /// <summary>The conditions and variants of assumptions that override the study here, the lowest first.</summary>
+    /// <summary>The conditions and assumption variants applied to the study, in ascending precedence.</summary>
     public IReadOnlyList<OtherWorld> Overrides { get; private init; } = [];
 
     /// <summary>How long before the activation height the first execution or verification node restarts under
@@ -23,10 +22,11 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     public SimDuration Reach => SimDuration.Max(Study.HasEarlyNodes ? EarlyLead : SimDuration.Zero,
         Study.SwapsVerifiers ? Study.Procedure.Restarts.Before : SimDuration.Zero);
 
-    /// <summary>How long before that height early nodes restart, so that they are at work in time.</summary>
+    /// <summary>How long before the activation height early nodes restart, so that they are running in time.</summary>
     public SimDuration EarlyLead => Study.Procedure.EarlyBy + World.Downtime + World.LoadState;
 
-    /// <summary>How long after that height the last verification node that an operator restarts is back.</summary>
+    /// <summary>How long after the activation height the last manually restarted verification node is back online.
+    /// </summary>
     public SimDuration Overrun =>
         Study.SwapsVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
 
@@ -37,11 +37,9 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
 
     /// <summary>The variants that share a scenario's schedule, in real time: its sets in the base case, then under
     /// each override of the study.</summary>
-    /// <param name="text">The scenario.</param>
-    /// <param name="profile">Its profile.</param>
-    /// <param name="files">What it mentions.</param>
+    /// <param name="files">The files that the scenario references.</param>
     /// <param name="wanted">The overrides of the model variant that is being planned.</param>
-    /// <exception cref="ScenarioException">One contradicts itself or the scenario's other keys.</exception>
+    /// <exception cref="ScenarioException">A variant contradicts itself or the scenario's other keys.</exception>
     public static List<StudyVariant> AllOf(
         WrittenScenario text, Profile profile, Closure files, IReadOnlyList<OtherWorld> wanted)
     {
@@ -60,7 +58,7 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
         })];
     }
 
-    /// <summary>The keys of the study in a set, which lies over any conditions and assumptions.</summary>
+    /// <summary>The study's merged keys. The set takes precedence over conditions and assumptions.</summary>
     public static YamlNode Merged(WrittenScenario text, WrittenSet set, params IEnumerable<OtherWorld> overrides) =>
         Layers.Merged(StudyFormat.Key.Shape, text.At,
             [text.Source!.Find(StudyFormat.Key.Key), .. overrides.Select(other => other.Study), set.Study]);
@@ -80,7 +78,8 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     private static StrategySetup OfRelease020(StrategySetup strategy) =>
         strategy == StrategySetup.Rolling ? StrategySetup.RollingOfRelease020 : strategy;
 
-    /// <summary>An error may stand at a key of the study that is wrong only with some overrides.</summary>
+    /// <summary>Adds the set and overrides to error messages, since a key may be invalid only in combination with them.
+    /// </summary>
     private static StudyVariant Naming(
         WrittenScenario text, WrittenSet set, IReadOnlyList<OtherWorld> overrides, Func<StudyVariant> make)
     {

@@ -4,9 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The waves of an upgrade study as one rollout per role.</summary>
-/// <remarks>Every wave has a slot of the same length, and every node is back within its wave's slot. Roles do not
-/// wait for each other, so a strategy that leaves out a role changes no other node's wave or time. Canaries get a
-/// slot of their own before the others, which keep their waves and times.</remarks>
+/// <remarks>All waves have slots of equal length, and every node is back online within its slot. Roles are independent,
+/// so a strategy that skips a role changes no other node's wave or time. Canaries get an extra slot before the waves,
+/// which keep their nodes and times.</remarks>
 internal sealed class StudyWaves
 {
     private const long Everything = StudyFormat.Everything;
@@ -49,10 +49,10 @@ internal sealed class StudyWaves
     /// <summary>How long before the first wave the canaries' slot begins; zero without canaries.</summary>
     public SimDuration CanaryLead => rollout.Canary is null ? SimDuration.Zero : Slot + Soak;
 
-    /// <summary>The most restarts in a row that a wave can take.</summary>
+    /// <summary>The maximum number of sequential restart batches in a wave.</summary>
     public int Batches { get; }
 
-    /// <summary>Roles for which the written <c>max-offline</c> is less than one node.</summary>
+    /// <summary>Warns about roles for which <c>max-offline</c> is less than one node.</summary>
     public IEnumerable<Note> Notes
     {
         get
@@ -81,7 +81,8 @@ internal sealed class StudyWaves
         SimDuration skipped = Slot.Times(used.Count > 0 ? used[0] : 0);
         PlannedRollout waves = new("new", FoundersOf(role), from + skipped,
             Slot - world.Downtime.Times(batches), limit, rollout.Never, WaveTime: used.Count > 1 ? Slot : null,
-            // Without waves a rollout counts as done when it begins, and staging during it as pointless.
+            // Keep a single wave when staging: a rollout without waves counts as finished at once, so staging during it
+            // would seem redundant.
             Waves: used.Count == 1 && rollout.Staged is null ? null : [.. used.SkipLast(1).Select(Wave)]);
         return canaries == 0 ? waves : waves with
         {
@@ -110,7 +111,7 @@ internal sealed class StudyWaves
         int canaries = rollout.Canary?.Among(nodes.Length) ?? 0;
         int largest = int.Max(sizes.Max(), canaries);
 
-        // The limit is a share of the members; the key counts the weight of the joiners too.
+        // The study's limit is a fraction of the initial members' weight; the generated key's total includes joiners.
         long heaviest = nodes.Max(node => (long)node.Weight);
         long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
             / Everything);
@@ -125,7 +126,7 @@ internal sealed class StudyWaves
     }
 
     /// <param name="Used">The waves that have nodes of the role, other than canaries.</param>
-    /// <param name="Batches">How many restarts in a row the largest of them can take.</param>
+    /// <param name="Batches">Sequential restart batches in the largest wave.</param>
     /// <param name="Limit">The value of <c>max-offline</c>; null if no wave can reach it.</param>
     /// <param name="IsRaised">Whether the study's limit was less than one node.</param>
     /// <param name="Canaries">How many nodes get the image before the waves.</param>

@@ -7,8 +7,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The network of an upgrade study: the scenario's keys over the study's defaults over the profile, and which
-/// nodes join later.</summary>
+/// <summary>The network of an upgrade study, including which nodes join later. Scenario keys override the study's
+/// defaults, which override the profile.</summary>
 internal sealed class StudyWorld
 {
     /// <summary>A cluster of four keeps its quorum while one member restarts.</summary>
@@ -60,7 +60,7 @@ internal sealed class StudyWorld
 
     public SimDuration TargetView { get; }
 
-    /// <summary>A DKG phase of the profile; zero if it names none.</summary>
+    /// <summary>The profile's DKG phase length; zero if unspecified.</summary>
     public SimDuration DkgPhase { get; }
 
     /// <summary>The <c>pipeline</c> section of the expansion.</summary>
@@ -80,7 +80,7 @@ internal sealed class StudyWorld
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
     public SimDuration LoadState { get; }
 
-    /// <summary>Where the network could not follow the study to the letter.</summary>
+    /// <summary>Notes on settings that had to be adjusted to fit the network.</summary>
     public IReadOnlyList<Note> Notes => notes;
 
     /// <summary>The nodes of a scenario, which all its sets share.</summary>
@@ -95,7 +95,7 @@ internal sealed class StudyWorld
     /// <summary>The members of a role in the first epoch.</summary>
     public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
 
-    /// <summary>Those of them whose operators follow the plan.</summary>
+    /// <summary>The first epoch's members of a role, excluding outdated nodes.</summary>
     public NodeSpec[] Upgraded(Role role) => [.. Founders(role).Except(Outdated)];
 
     /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
@@ -112,7 +112,7 @@ internal sealed class StudyWorld
     private static T Read<T>(Shape<T> shape, Field field, WrittenScenario text, Profile profile) =>
         Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
 
-    /// <summary>The first members of a role by name are early, and the last are outdated.</summary>
+    /// <summary>Picks a role's first members by name as early upgraders and its last as outdated.</summary>
     private (NodeSpec[], NodeSpec[]) EarlyAndOutdated(StudyProcedure procedure)
     {
         (List<NodeSpec> early, List<NodeSpec> outdated) = ([], []);
@@ -147,15 +147,15 @@ internal sealed class StudyWorld
             one => Long(ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
     }
 
-    /// <summary>A light workload and fast restarts keep runs short. A profile of the user's own counts as written.
-    /// </summary>
+    /// <summary>Defaults to a light workload and fast restarts, to keep runs short. A user-supplied profile overrides
+    /// these defaults.</summary>
     private YamlNode PipelineWith(WrittenStudy study, long clusters) => Layers.Merged(PipelineFormat.Section, text.At,
         Yaml.At(study.At, Yaml.Mapping(("clusters", clusters), ("workload", Yaml.Mapping(("rate", 0.5))),
             ("switches", Yaml.Mapping(("ledger", "service"))))),
         ProfileName.IsPath(text.Profile.Text) ? profile.World.Find(WorldFormat.Pipeline.Key) : null,
         text.World.Find(WorldFormat.Pipeline.Key));
 
-    /// <summary>The lightest nodes of a role join, and of equal ones the last by name.</summary>
+    /// <summary>Picks a role's lowest-weight nodes as joiners; ties go to the last by name.</summary>
     private IEnumerable<NodeSpec> JoinersOf(Role role, PipelineSpec pipeline, StudyJoiners? joiners)
     {
         NodeSpec[] staked = [.. Nodes.Where(node => node.Role == role && node.Weight > 0)];
