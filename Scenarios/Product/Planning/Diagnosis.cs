@@ -3,21 +3,22 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds all independent errors of a scenario file that has been refused for one.</summary>
-/// <remarks>Loading stops at the first error, and rules rely on that. So each scenario, and each cell of a grid, is
-/// loaded again without what was wrong (<see cref="Draft"/>), until it loads or the rest depends on an error.</remarks>
+/// <summary>Finds all independent errors in a scenario file that failed to load.</summary>
+/// <remarks>Loading stops at the first error, and validation rules rely on that. So each scenario and grid cell is
+/// reloaded with the invalid part removed (<see cref="Draft"/>), until it loads or the rest depends on an error.
+/// </remarks>
 /// <param name="files">The file and what it includes.</param>
 internal sealed class Diagnosis(Closure files)
 {
-    /// <summary>More errors than these are not shown.</summary>
+    /// <summary>The maximum number of errors shown.</summary>
     private const int Most = 20;
 
-    /// <summary>Cells of a grid beyond these are not examined, so that a refusal stays quick.</summary>
+    /// <summary>The maximum number of grid cells examined, which keeps error reporting fast.</summary>
     private const int MostCells = 400;
 
     private readonly List<ScenarioException> found = [];
 
-    /// <summary>Lets the error that a file was refused for report all others, too.</summary>
+    /// <summary>Attaches a lazy search for all errors to the first one.</summary>
     public static void Offer(ScenarioException first, Closure files) =>
         first.FindAll = () => new Diagnosis(files).Lines(first);
 
@@ -29,11 +30,11 @@ internal sealed class Diagnosis(Closure files)
         }
         catch (ScenarioException)
         {
-            // It is no YAML, or of a later format: nothing more can be said of it.
+            // The file is not valid YAML or has a newer format, so nothing else can be checked.
             return [first.Message];
         }
 
-        // Loading knows more than the format alone, for instance a metric's name in format 1.
+        // Keep the loader's error if format validation missed it, for instance a metric's name in format 1.
         if (!found.Exists(error => TextOf(error).StartsWith(TextOf(first), StringComparison.Ordinal)))
         {
             found.RemoveAll(error => error.At is not null && error.At == first.At);
@@ -80,7 +81,7 @@ internal sealed class Diagnosis(Closure files)
         }
     }
 
-    /// <summary>The scenario without its errors of format; null if the rest depends on one.</summary>
+    /// <summary>The scenario with its format errors removed; null if the rest depends on one.</summary>
     private Draft? Readable(Draft draft)
     {
         for (int round = 0; round <= Most; round++)
@@ -142,14 +143,14 @@ internal sealed class Diagnosis(Closure files)
         return errors;
     }
 
-    /// <summary>What an error says after its place.</summary>
+    /// <summary>An error's message without its source position.</summary>
     private static string TextOf(ScenarioException error) =>
         error.Message[(error.Message.IndexOf(": ", StringComparison.Ordinal) + 1)..];
 
     private static bool IsKnown(ScenarioException error, List<ScenarioException> known) =>
         known.Exists(other => other.At == error.At);
 
-    /// <summary>Which cells of a grid have an error; nothing if all have it.</summary>
+    /// <summary>Describes which grid cells have an error; empty if all do.</summary>
     private static string Where(Cell[] some, Cell[] all)
     {
         if (some.Length == all.Length) return "";
@@ -179,7 +180,8 @@ internal sealed class Diagnosis(Closure files)
                   select new Cell(scenario.With("grid", one is null ? alone : alone.With("cases", Yaml.List(one))),
                       NameOf(strategy), NameOf(one));
 
-        /// <summary>Whether an error is placed at a layer of <c>protocol</c> or <c>upgrade</c> itself.</summary>
+        /// <summary>Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of any layer.
+        /// </summary>
         public bool BeginsSection(ScenarioException error) => Scenario.Find("grid") is YamlMapping grid
             && grid.Entries.SelectMany(entry => entry.Value.Each).OfType<YamlMapping>().Append(Scenario)
                 .Any(layer => layer.Find("protocol")?.At.AsTuple == error.At

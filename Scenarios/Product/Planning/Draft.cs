@@ -3,13 +3,13 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario from which errors are taken out, so that the rest can be checked. It is never simulated.
+/// <summary>A scenario with its invalid parts removed, so that the rest can be validated. It is never simulated.
 /// </summary>
-/// <param name="Scenario">What is left of it.</param>
-/// <param name="Unchecked">The plan rules that would take the absence of what was removed for an error.</param>
+/// <param name="Scenario">The remaining YAML.</param>
+/// <param name="Unchecked">The plan rules to skip, because they would report the removed parts as missing.</param>
 internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Unchecked)
 {
-    /// <summary>No part lies deeper: a behaviour of an image of a grid's strategy.</summary>
+    /// <summary>The maximum depth of a removable part: a behaviour of an image of a grid's strategy.</summary>
     private const int Deepest = 7;
 
     private const string Metrics = "QuestionRules.Metrics";
@@ -22,7 +22,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static readonly string[] NeedGovernance =
         ["StrategyRules.Awaited", Releases, NothingNew, "ImageRules.Specified", "ImageRules.Bugs"];
 
-    /// <summary>What can be removed, by the end of its path, and the rules that then cannot be trusted.</summary>
+    /// <summary>The removable parts by path suffix, each with the rules that its removal invalidates.</summary>
     private static readonly (string Path, string[] Rules)[] Parts =
     [
         (".faults[]", [Metrics]), (".liars[]", [Metrics]), (".outages", [Metrics]), (".expect[]", []),
@@ -38,8 +38,8 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         (".images[].bugs[]", []), (".images[].messages", []), (".images[].parameters", []),
     ];
 
-    /// <summary>Rules that no later rule relies on, and the rules that would repeat their error in other words.
-    /// </summary>
+    /// <summary>Rules that can be skipped because no later rule relies on them, each with the rules that would
+    /// duplicate its error.</summary>
     private static readonly (string Rule, string[] Rules)[] Skippable =
     [
         ("StrategyRules.Awaited", NeedGovernance), ("StrategyRules.HeightInImage", []), ("ImageRules.First", []),
@@ -48,7 +48,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             "OperatorRules.Recoveries", "OperatorRules.AbsentNodes", "MemberRules.ThinEpochs", Metrics]),
     ];
 
-    /// <summary>Required keys on which no rule depends, with a value that will do.</summary>
+    /// <summary>Required keys on which no rule depends, with placeholder values.</summary>
     private static readonly (string Key, string Value)[] Fillers =
         [("name", "unnamed"), ("question", "Why?"), ("seeds", "1")];
 
@@ -56,7 +56,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     internal static IEnumerable<string> RuleNames =>
         Parts.SelectMany(part => part.Rules).Concat(Skippable.SelectMany(one => one.Rules.Append(one.Rule)));
 
-    /// <summary>The draft without an error; null if what else is found might only follow from it.</summary>
+    /// <summary>Removes the cause of an error; null if further errors might only be its consequences.</summary>
     public Draft? Without(ScenarioException error)
     {
         if (error.At is not var (file, line, column)) return null;
@@ -76,8 +76,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             is ({ } rule, { } others) ? this with { Unchecked = [.. Unchecked, rule, .. others] } : null;
     }
 
-    /// <summary>The scenario with another value, or none, under one of its own keys; null if that does not help.
-    /// </summary>
+    /// <summary>Replaces or removes an invalid top-level key; null if that does not fix the error.</summary>
     private YamlMapping? Filled(ScenarioException error, Place at)
     {
         foreach ((string key, string value) in Fillers)
@@ -94,11 +93,12 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             : null;
     }
 
-    /// <summary>A node without the parts that hold a place; null if it is one itself.</summary>
+    /// <summary>Prunes the removable parts that contain a source position; null if the node itself is removed.
+    /// </summary>
     private static YamlNode? Pruned(
         YamlNode node, string path, int depth, Place at, List<string> rules, List<YamlNode> removed)
     {
-        // Another world that has lost a part may change nothing any more, which is refused.
+        // Never prune a variant: it might end up changing nothing, which is itself an error.
         if (depth > Deepest || path is ".conditions" or ".assumed" || !Holds(node, at, [])) return node;
         if (Array.Find(Parts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } untrusted)
         {
@@ -130,7 +130,8 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         };
     }
 
-    /// <summary>A set without its flags and constants, if the place is among them: they depend on each other.</summary>
+    /// <summary>Removes all of a set's flags and constants if the position is in one, since they depend on each other.
+    /// </summary>
     private static YamlMapping? WithoutParameters(YamlMapping set, Place at)
     {
         ILookup<bool, YamlEntry> entries = set.Entries.ToLookup(entry =>
@@ -139,7 +140,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             ? set with { Entries = [.. entries[false]] } : null;
     }
 
-    /// <summary>The rules about later acts of governance that cannot be trusted without the act at a place.</summary>
+    /// <summary>The governance rules invalidated by removing the action at a source position.</summary>
     private static IEnumerable<string> AfterAct(YamlList acts, Place at)
     {
         static bool Has(YamlNode act, params string[] keys) => keys.Any(key => (act as YamlMapping)?.Find(key) is { });
@@ -152,7 +153,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         }
     }
 
-    /// <remarks>Aliases make one node stand in many places; it is looked at once.</remarks>
+    /// <remarks>Memoized, because YAML aliases can reference one node many times.</remarks>
     private static YamlNode Renamed(YamlNode node, Place at, string key, Dictionary<YamlNode, YamlNode> done)
     {
         if (node is YamlScalar) return node;

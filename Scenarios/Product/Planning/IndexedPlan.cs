@@ -33,10 +33,10 @@ internal sealed class IndexedPlan
         }
     }
 
-    /// <summary>The selected runs, without those under conditions and in model variants.</summary>
+    /// <summary>The number of selected runs, excluding conditions and model variants.</summary>
     public int Count { get; }
 
-    /// <summary>The selected runs, with those.</summary>
+    /// <summary>The number of selected runs, including conditions and model variants.</summary>
     public int Total { get; }
 
     /// <summary>Some runs of every selected set; see <see cref="Plan.Sample"/>.</summary>
@@ -56,7 +56,7 @@ internal sealed class IndexedPlan
     }
 
     /// <summary>The runs of a shard, each as <see cref="At"/> gives it.</summary>
-    /// <exception cref="ScenarioException">They do not fit in memory.</exception>
+    /// <exception cref="ScenarioException">The runs do not fit in memory.</exception>
     public PlannedRun[][] Of(Shard shard)
     {
         RunLimits.RefuseShard(file, Total / shard.Count);

@@ -4,41 +4,37 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Which nodes of a population a choice means, under one seed or before any is known.</summary>
-/// <remarks>
-/// A draw takes the nodes with the least draws of luck by their own names, so that another node or another fault
-/// elsewhere changes at most one of those chosen. Without a seed all candidates stand for those that would be drawn.
-/// </remarks>
+/// <summary>Resolves node selectors to nodes, for one seed or independently of any seed.</summary>
+/// <remarks>A random selector takes the nodes with the lowest draws, keyed by node name, so that adding a node or an
+/// unrelated fault changes at most one chosen node. Without a seed, all candidates count as chosen.</remarks>
 /// <param name="nodes">The population.</param>
-/// <param name="regions">The names of the regions.</param>
-/// <param name="luck">The seed's; null before one is known.</param>
+/// <param name="luck">The seeded random source; null without a seed.</param>
 public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<string> regions, Luck? luck)
 {
-    /// <summary>Whether a choice was drawn, so that another seed may mean other nodes.</summary>
+    /// <summary>Whether any resolved selector was random, so that the nodes depend on the seed.</summary>
     public bool IsDrawn { get; private set; }
 
-    /// <summary>The names of those in a choice that is the same under every seed.</summary>
-    /// <exception cref="ScenarioException">A name is wrong, or nobody is meant.</exception>
+    /// <summary>The names of the nodes matching a non-random selector.</summary>
+    /// <exception cref="ScenarioException">A name is unknown, or no node matches.</exception>
     public static IReadOnlySet<string> NamesOf(WrittenChoice choice, Scenario scenario) =>
         new NodeSelection(scenario.Nodes, scenario.Network.Regions, null).Of(choice, "").Members.ToArray()
             .Select(node => scenario.Nodes[node].Name).ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>The nodes of a choice.</summary>
-    /// <param name="choice">What is written.</param>
-    /// <param name="purpose">Names the draw, so that two choices draw apart.</param>
-    /// <exception cref="ScenarioException">A name is wrong, or nobody is meant.</exception>
+    /// <summary>Resolves a selector.</summary>
+    /// <param name="purpose">Names the random stream, so that different selectors draw independently.</param>
+    /// <exception cref="ScenarioException">A name is unknown, or no node matches.</exception>
     public NodeSet Of(WrittenChoice choice, string purpose) => Of(choice, purpose, _ => true, "");
 
-    /// <summary>The members of the committee in a choice: nobody else can lie.</summary>
+    /// <summary>Resolves a selector within the consensus committee, since only its members can be Byzantine.</summary>
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
     public NodeSet Members(WrittenChoice choice, string purpose) => Of(choice, purpose,
         node => node is { Role: Role.Consensus, Weight: > 0 }, " in the consensus committee");
 
-    /// <summary>The nodes of a choice, of those that are not taken.</summary>
+    /// <summary>Resolves a selector among the nodes not yet taken.</summary>
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
     public NodeSet Among(WrittenChoice choice, string purpose, IReadOnlySet<int> taken)
     {
-        // Before a seed is known those drawn earlier are not settled, so nobody counts as taken.
+        // Without a seed, earlier draws are unknown, so no node counts as taken.
         HashSet<string> names = new(StringComparer.Ordinal);
         if (luck is not null)
             foreach (int node in taken) names.Add(nodes[node].Name);
@@ -46,7 +42,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             " that an earlier entry has not already selected");
     }
 
-    /// <summary>Each of some nodes with a probability, independently; before a seed is known all of them.</summary>
+    /// <summary>Keeps each node independently with the given probability; without a seed, keeps all.</summary>
     internal IEnumerable<int> Thinned(NodeSet some, long perMillion, string purpose)
     {
         IsDrawn = true;
@@ -58,7 +54,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     internal static bool IsKept(Luck.Purpose purpose, ulong node, long perMillion) =>
         Luck.Below(purpose.Draw(node), 1_000_000) < perMillion;
 
-    /// <summary>A node's place in <see cref="Ranked"/>, from the keys of all candidates.</summary>
+    /// <summary>A node's rank in <see cref="Ranked"/>, given the keys of all candidates.</summary>
     internal static int RankOf(Luck.Purpose purpose, ulong node, ulong[] candidates)
     {
         (ulong own, int rank) = (purpose.Draw(node), 0);
@@ -66,7 +62,6 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         return rank;
     }
 
-    /// <summary>All nodes.</summary>
     public NodeSet Everyone => new(nodes.Count, All());
 
     /// <summary>The index of a region.</summary>
@@ -78,7 +73,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             : throw name.At.Error($"there is no region '{name.Text}'; {Nearest.Allowed(name.Text, regions)}");
     }
 
-    /// <summary>The candidates of a choice in the order of their draws, and how many of them it means.</summary>
+    /// <summary>A selector's candidates in draw order, and how many of them to take.</summary>
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
     internal Pick Ranked(WrittenChoice choice, string purpose, Predicate<NodeSpec>? isAble = null, string of = "")
     {
@@ -152,7 +147,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         return asked;
     }
 
-    /// <summary>An operator's name as the nodes have it.</summary>
+    /// <summary>An operator's name as spelled in the node list.</summary>
     private string OperatorOf(YamlScalar name)
     {
         string[] operators = [.. nodes.Select(node => node.Operator).Distinct(StringComparer.Ordinal)];
@@ -168,14 +163,13 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     }
 }
 
-/// <summary>Who leads where leaders take turns.</summary>
+/// <summary>The leader order for round-robin leader selection.</summary>
 internal static class Turns
 {
-    /// <summary>The leaders as indexes into the population, in their order; null where they are drawn by weight.
-    /// </summary>
-    /// <remarks>A testbed orders its committee by the nodes' keys, which say nothing about who or where they are. So
-    /// the seed draws that order.</remarks>
-    /// <exception cref="ScenarioException">A name is no member of the committee.</exception>
+    /// <summary>The leaders' node indexes in order; null for weighted random selection.</summary>
+    /// <remarks>A testbed orders its committee by node key, which is unrelated to identity and location, so the order
+    /// is drawn from the seed.</remarks>
+    /// <exception cref="ScenarioException">A named node is not in the committee.</exception>
     public static IReadOnlyList<int>? Of(WrittenLeaders? text, IReadOnlyList<NodeSpec> nodes, ulong seed)
     {
         if (text is null) return null;

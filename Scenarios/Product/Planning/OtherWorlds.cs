@@ -4,43 +4,39 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What a scenario assumes of its world, and the worlds in which some of it is otherwise.</summary>
-/// <remarks>
-/// A world is called by what is otherwise: <c>tenth-away</c>, a condition, or <c>placement=north-america</c>, an
-/// assumption; several stand with commas. The scenario in it is called <c>NAME@WORLD</c>, and is an ordinary scenario
-/// under that name: <c>--scenario</c> takes it.
-/// </remarks>
-/// <param name="scenario">The scenario.</param>
-/// <param name="profile">Its profile.</param>
+/// <summary>The model variants of a scenario: its conditions and the alternatives to its assumptions.</summary>
+/// <remarks>A variant is named after what it changes: a condition (<c>tenth-away</c>), an assumption
+/// (<c>placement=north-america</c>), or a comma-separated list of these. A scenario in a variant is an ordinary
+/// scenario named <c>NAME@WORLD</c>, which <c>--scenario</c> accepts.</remarks>
 public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 {
     private const char Mark = '@';
     private const string NotAssumed = "there is no assumption or alternative";
 
-    /// <summary>All assumptions; a scenario's own take the place of the profile's of the same name.</summary>
+    /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
     [
         .. profile.Assumed.Where(one => !scenario.Assumed.Any(own => IsCalled(own.Name, one.Name.Text))),
         .. scenario.Assumed,
     ];
 
-    /// <summary>What the scenario mentions; without it, a study's own inputs cannot be varied.</summary>
+    /// <summary>The files that the scenario references; required to vary a study's inputs.</summary>
     internal Closure? Files { get; init; }
 
-    /// <summary>What a world is called.</summary>
+    /// <summary>The name of the variant with these alternatives.</summary>
     public static string NameOf(params IEnumerable<(string Assumption, string Instead)> otherwise) =>
         string.Join(',', otherwise.Select(one => $"{one.Assumption}={one.Instead}"));
 
-    /// <summary>What a scenario is called in a world; null for the world that its file says.</summary>
+    /// <summary>A scenario's name in a variant; a null variant is the base case.</summary>
     public static string NameIn(string scenario, string? world) => world is null ? scenario : scenario + Mark + world;
 
-    /// <summary>A scenario's name without its world, and the world if it names one.</summary>
+    /// <summary>Splits a name into the scenario and its variant, if any.</summary>
     public static (string Scenario, string? World) Parts(string name) =>
         name.Split(Mark, 2) is [var scenario, var world] ? (scenario, world) : (name, null);
 
-    /// <summary>What is otherwise in a world. What a scenario says of its world holds against the profile's
-    /// assumptions, and its own assumptions and conditions against that.</summary>
-    /// <exception cref="ScenarioException">There is no such world.</exception>
+    /// <summary>A variant's overrides. Those from the profile's assumptions rank below the scenario's keys; the
+    /// scenario's own assumptions and conditions rank above them.</summary>
+    /// <exception cref="ScenarioException">The variant is unknown.</exception>
     public (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) LayersOf(string? world)
     {
         (List<OtherWorld> below, List<OtherWorld> above) = ([], []);
@@ -65,7 +61,7 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         return (below, above);
     }
 
-    /// <summary>What a plan has of some runs in other worlds.</summary>
+    /// <summary>The plan's counterparts of the given runs in model variants.</summary>
     public static IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs, IReadOnlyList<PlannedRun> plan)
     {
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];

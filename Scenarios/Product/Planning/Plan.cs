@@ -6,14 +6,14 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A run that is to be made: who asks for it, and what decides it.</summary>
-/// <param name="Scenario">The question; it also has the warm-up and the expectations.</param>
-/// <param name="Set">The parameter set; it also has the epochs the run finishes.</param>
-/// <param name="Spec">What the simulator is given.</param>
-/// <param name="IsWatched">Whether oracles are to watch.</param>
+/// <summary>One run to simulate: a scenario, a parameter set and a seed.</summary>
+/// <param name="Scenario">The scenario, which also defines the warm-up and expectations.</param>
+/// <param name="Set">The parameter set, which also defines the run's epochs.</param>
+/// <param name="Spec">The simulator's input.</param>
+/// <param name="IsWatched">Whether the invariant oracles are enabled.</param>
 public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spec, bool IsWatched)
 {
-    /// <remarks>They take longer than the plan, and who makes a part of a study needs only some.</remarks>
+    /// <remarks>Lazy, because hashing is slower than planning and a shard needs only some ids.</remarks>
     private readonly Lazy<(string Asked, string Id)> names = new(() =>
     {
         string asked = RunId.Asked(Spec, Scenario.WarmupViews);
@@ -22,13 +22,13 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
 
     private readonly Lazy<string> olderAsked = new(() => RunId.AskedByThirdRelease(Spec, Scenario.WarmupViews));
 
-    /// <summary>The hash of what decides the run, whatever program makes it.</summary>
+    /// <summary>The hash of the run's inputs, independent of the build.</summary>
     public string Asked => names.Value.Asked;
 
-    /// <summary>The run's name on record. Two planned runs may have the same: then they are one run.</summary>
+    /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
     public string Id => names.Value.Id;
 
-    /// <summary><see cref="Asked"/>, and then the same as older releases computed it.</summary>
+    /// <summary><see cref="Asked"/>, followed by the hash that older releases computed.</summary>
     internal IEnumerable<string> AskedByAnyRelease
     {
         get
@@ -38,43 +38,41 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         }
     }
 
-    /// <summary>How many runs of its set it stands for: more than one in the sample of a large plan.</summary>
+    /// <summary>The number of runs of its set that this run represents; above one in a sampled plan.</summary>
     internal int Weight { get; init; } = 1;
 
-    /// <summary>The scenario as the run's set meets it.</summary>
+    /// <summary>The scenario with this set's overrides applied.</summary>
     internal Scenario Met => Scenario.In(Set);
 
-    /// <summary>When the run is over by its plan.</summary>
+    /// <summary>The run's planned end time.</summary>
     internal SimTime End => PlannedLength.Of(Set, Scenario.Length).End;
 
-    /// <summary>What reports call the run.</summary>
+    /// <summary>Identifies the run in reports.</summary>
     public RunKey Key => new(Scenario.Name, Set.Name, Spec.Seed);
 
-    /// <summary>What messages call the run.</summary>
+    /// <summary>Identifies the run in messages.</summary>
     public string Name => FormattableString.Invariant($"{Scenario.Name}, set {Set.Name}, seed {Spec.Seed}");
 }
 
-/// <summary>Scenarios to runs: every set under every seed. Pure.</summary>
+/// <summary>Expands scenarios into runs, one per set and seed, without side effects.</summary>
 public static class Plan
 {
     /// <summary>Plans up to this many runs are never sampled.</summary>
     private const int SampleSize = 2_000;
 
     /// <summary>All runs of a file: by scenario, then set, then seed.</summary>
-    /// <exception cref="ScenarioException">No run can have a metric that is asked for.</exception>
-    /// <param name="file">The file.</param>
-    /// <param name="isWatched">Whether oracles are to watch.</param>
+    /// <exception cref="ScenarioException">A requested metric cannot be measured in any run.</exception>
+    /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
     public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
     {
         RunLimits.RefusePlan(file);
         return Of(file, isWatched, scenario => scenario.Seeds);
     }
 
-    /// <summary>A plan that is quick to make at any size: all runs of a small file; of a large one every scenario and
-    /// set under its first seeds and its last.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="seed">The only seed that is wanted; null for all.</param>
-    /// <param name="isWatched">Whether oracles are to watch.</param>
+    /// <summary>A plan that is fast to compute at any size: all runs of a small file; for a large file, the first seeds
+    /// and the last of every scenario and set.</summary>
+    /// <param name="seed">The selected seed; null for all.</param>
+    /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
     /// <exception cref="ScenarioException">The file has too many runs, or an error.</exception>
     public static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool isWatched = true)
     {
@@ -93,7 +91,7 @@ public static class Plan
         ];
     }
 
-    /// <summary>Plans the runs of one set one at a time, by seed.</summary>
+    /// <summary>Returns a function that plans one set's run for a given seed.</summary>
     internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool isWatched)
     {
         Scenario met = scenario.In(set);
@@ -142,7 +140,7 @@ public static class Plan
         return runs;
     }
 
-    /// <summary>What goes wrong under each seed.</summary>
+    /// <summary>Resolves the scenario's node selectors for each seed.</summary>
     private static List<ResolvedScenario> Meet(Scenario world, IReadOnlyList<ulong> seeds)
     {
         ResolvedScenario any = ResolvedScenario.OfAnySeed(world);
@@ -181,20 +179,20 @@ public static class Plan
     };
 }
 
-/// <summary>Which runs of a plan are meant; null means all.</summary>
+/// <summary>Filters the runs of a plan; a null member matches all.</summary>
 public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
 {
-    /// <summary>Only so many seeds of each scenario, from the first on; null for all.</summary>
+    /// <summary>Keeps only the first N seeds of each scenario; null for all.</summary>
     public int? FirstSeeds { get; init; }
 
-    /// <summary>Whether the file's other scenarios are only checked, so that their seeds need no screening.</summary>
+    /// <summary>Whether the file's other scenarios are only validated, so that their seeds need no screening.</summary>
     public bool IsAlone { get; init; }
 
     /// <summary>Whether runs of a scenario may match.</summary>
     public bool IsOf(Scenario scenario) =>
         Scenario is null || string.Equals(Scenario, scenario.Name, StringComparison.Ordinal);
 
-    /// <summary>The runs that match, in the order of the plan. Those in other worlds have to be named.</summary>
+    /// <summary>The matching runs in plan order. Variants match only if named explicitly.</summary>
     /// <exception cref="ScenarioException">Nothing matches.</exception>
     public IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs)
     {

@@ -7,11 +7,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A plan for human eyes.</summary>
+/// <summary>Formats a plan as human-readable text.</summary>
 public static class PlanText
 {
-    /// <summary>Writes runs by scenario and set. Of a scenario in another world it says what is otherwise there.
-    /// </summary>
+    /// <summary>Writes runs by scenario and set. For a model variant, only the differences are listed.</summary>
     public static void Write(TextWriter to, IReadOnlyList<PlannedRun> runs)
     {
         Dictionary<string, string[]> told = new(StringComparer.Ordinal);
@@ -35,7 +34,7 @@ public static class PlanText
         to.Write(Line($"{Runs(total)}, about {Messages(runs):N0} {what} if no view times out"));
     }
 
-    /// <summary>What a parameter set and its world are, without what depends on how many runs there are.</summary>
+    /// <summary>Describes a parameter set and its scenario, omitting whatever depends on the number of runs.</summary>
     public static IReadOnlyList<string> Of(Scenario scenario, ParameterSet set)
     {
         using StringWriter text = new();
@@ -46,7 +45,8 @@ public static class PlanText
         return [.. text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Trim())];
     }
 
-    /// <summary>Proposals to every other node and a vote of each other replica, per view.</summary>
+    /// <summary>The expected message count: per view, a proposal to every other node and a vote from every other
+    /// replica.</summary>
     public static decimal Messages(IReadOnlyList<PlannedRun> runs)
     {
         decimal messages = 0;
@@ -245,7 +245,7 @@ public static class PlanText
         return string.Join(", ", parts);
     }
 
-    /// <summary>What no flag can reproduce on a real node.</summary>
+    /// <summary>The changed constants, which no flag can set on a real node.</summary>
     private static string ChangedConstants(Parameters parameters) => string.Join(", ",
         from constant in ParameterFormat.ConstantSettings
         let text = constant.TextIn(parameters)
@@ -255,11 +255,9 @@ public static class PlanText
     private static string Line(FormattableString text) => FormattableString.Invariant(text) + "\n";
 }
 
-/// <summary>How long runs will likely take: reckoned from their nodes and views, and not measured.</summary>
-/// <remarks>
-/// Fitted to CPU times that were measured on one machine: a view costs each node a little, and
-/// a lost one much more, as every consensus node tells every other that it gives up. Which views are lost for another
-/// reason than an absent leader only the runs show.
+/// <summary>Estimates the wall-clock time of runs from their node and view counts.</summary>
+/// <remarks>Fitted to CPU times measured on one machine. Each view has a small cost per node; a timed-out view costs
+/// much more, because every consensus node broadcasts a timeout. Only timeouts caused by offline leaders are predicted.
 /// </remarks>
 public static class LikelyTime
 {
@@ -268,9 +266,8 @@ public static class LikelyTime
     private const double OfNodeWithTransactions = 35e-6;
     private const double OfPairInLostView = 0.75e-6;
 
-    /// <summary>For instance <c>about 4 min with 2 workers, reckoned from nodes and views …</c>.</summary>
-    /// <param name="runs">The runs.</param>
-    /// <param name="workers">How many are made at a time.</param>
+    /// <summary>For instance <c>about 4 min with 2 workers: estimated from nodes and views …</c>.</summary>
+    /// <param name="workers">Number of concurrent runs.</param>
     public static string Text(IReadOnlyList<PlannedRun> runs, int workers)
     {
         PlannedRun[] each = [.. runs.DistinctBy(run => run.Id, StringComparer.Ordinal)];
@@ -283,17 +280,17 @@ public static class LikelyTime
             + "from nodes and views; many timeouts or a busy machine can multiply this, and cached runs take no time";
     }
 
-    /// <summary>Processor time of runs.</summary>
+    /// <summary>Estimated CPU time of the runs.</summary>
     public static double Seconds(IEnumerable<PlannedRun> runs) => runs.Sum(run => run.Weight * Seconds(run));
 
-    /// <summary>Processor time of a run.</summary>
+    /// <summary>Estimated CPU time of one run.</summary>
     private static double Seconds(PlannedRun run)
     {
         int[] voters = [.. run.Spec.Nodes.Index()
             .Where(node => node.Item is { Role: Role.Consensus, Weight: > 0 }).Select(node => node.Index)];
         double away = Math.Min(1, run.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway)
             .Sum(fault => ShareOfRun(fault.During, run) * voters.Count(fault.Nodes.Contains) / voters.Length));
-        // A view needs its own leader, and the next one for the votes.
+        // A view succeeds only if both its leader and the next, who collects the votes, are online.
         double lost = 1 - (1 - away) * (1 - away);
         return run.Set.Timeline.PlannedViews * (lost * OfPairInLostView * voters.Length * voters.Length
             + run.Spec.Nodes.Count * (run.Spec.Pipeline is null ? OfNode : OfNodeWithTransactions));

@@ -5,13 +5,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An upgrade with all in its world that could contradict it.</summary>
-/// <param name="Scenario">The world.</param>
+/// <summary>An upgrade with the context that validation rules need.</summary>
 /// <param name="Text">The upgrade as written.</param>
-/// <param name="Spec">The same with nodes, entry by entry.</param>
-/// <param name="Starters">Whom each entry of <c>initial</c> means.</param>
+/// <param name="Spec">The upgrade with resolved nodes; its entries parallel those of <paramref name="Text"/>.</param>
+/// <param name="Starters">The nodes selected by each entry of <c>initial</c>.</param>
 /// <param name="Nodes">The population.</param>
-/// <param name="IsOfOneSeed">Whether draws are made; else all candidates stand for those that a seed would draw.
+/// <param name="IsOfOneSeed">Whether random selectors are resolved for one seed; otherwise they yield all candidates.
 /// </param>
 internal record PlannedUpgrade(
     Scenario Scenario, WrittenUpgrade Text, UpgradeSpec Spec, IReadOnlyList<NodeSet> Starters,
@@ -19,25 +18,27 @@ internal record PlannedUpgrade(
 {
     public PlannedLength PlannedLength { get; } = PlannedLength.Of(Scenario);
 
-    /// <summary>What governance does, in the order of its times.</summary>
+    /// <summary>The governance actions in time order.</summary>
     public IReadOnlyList<WrittenGovernance> Governance { get; } =
         [.. (Scenario.Protocol?.Governance ?? []).OrderBy(act => act.Time)];
 
-    /// <summary>Whether it is known who is meant.</summary>
+    /// <summary>Whether a selector's nodes are known.</summary>
     public bool IsSettled(WrittenChoice? choice) => IsOfOneSeed || choice is not { IsDrawn: true };
 
-    /// <summary>Whether this is the time to look at a choice's nodes: once before any seed is known, or under each
-    /// seed if that draws them.</summary>
+    /// <summary>Whether to validate a selector in this pass: a fixed one once without a seed, a random one for each
+    /// seed.</summary>
     public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
 
-    /// <summary>Whether this seed has drawn who joins or leaves: a plan is not refused over that.</summary>
+    /// <summary>Whether epoch membership was drawn for this seed, which must not cause the plan to be rejected.
+    /// </summary>
     public bool HasDrawnMembers => IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => entry.Of.IsDrawn);
 
-    /// <summary>Whether beacons make anybody stop.</summary>
+    /// <summary>Whether version beacons stop any node.</summary>
     public bool HasStops => Spec.Images.Any(image =>
         NodesFormat.Roles.Any(role => Spec.Strategy.StopOf(role.Role, image, default) is not null));
 
-    /// <summary>From when on a node may say that it is too old, by the targets; null for never.</summary>
+    /// <summary>The earliest time at which a node may exit as outdated, at the target view time; null for never.
+    /// </summary>
     public SimTime? OutdatedFrom
     {
         get
@@ -53,17 +54,17 @@ internal record PlannedUpgrade(
     }
 }
 
-/// <summary>An upgrade before any seed is known.</summary>
+/// <summary>An upgrade validated independently of any seed.</summary>
 internal sealed record UpgradeOfAnySeed(PlannedUpgrade Upgrade) : PlannedUpgrade(Upgrade);
 
-/// <summary>A scenario with only those of its sets that meet one world.</summary>
+/// <summary>A scenario restricted to sets that share the same nodes, protocol and upgrade.</summary>
 internal sealed record SharedWorld(Scenario Scenario);
 
-/// <summary>How far the longest run of a scenario gets by its plan.</summary>
-/// <remarks>A run of so many views or epochs may take longer than planned when it stands still; who wants something to
-/// happen then gives the run a time.</remarks>
-/// <param name="End">When it is over.</param>
-/// <param name="Last">Its last view; blocks are no more than views.</param>
+/// <summary>The planned end of a scenario's longest run.</summary>
+/// <remarks>A run whose length is in views or epochs takes longer than planned if it stalls. To schedule events during
+/// a stall, the length must be given as a time.</remarks>
+/// <param name="End">The end time.</param>
+/// <param name="Last">The last view, which also bounds the block height.</param>
 internal sealed record PlannedLength(SimTime End, View Last)
 {
     public static PlannedLength Of(Scenario scenario)
@@ -79,18 +80,18 @@ internal sealed record PlannedLength(SimTime End, View Last)
         return farthest;
     }
 
-    /// <summary>When a view is entered by the targets.</summary>
+    /// <summary>When a view begins, at the target view time.</summary>
     public static SimTime TimeOf(ulong view, ParameterSet set) => SimTime.Zero + new SimDuration((long)(
         (Int128)view * set.Epoch.TargetSeconds * SimDuration.NanosecondsPerSecond / set.Epoch.Views));
 
-    /// <summary>The view that is entered last before an instant by the targets.</summary>
+    /// <summary>The current view at an instant, at the target view time.</summary>
     public static ulong ViewAt(SimTime at, ParameterSet set) => (ulong)((Int128)(at - SimTime.Zero).Nanoseconds
         * set.Epoch.Views / ((Int128)set.Epoch.TargetSeconds * SimDuration.NanosecondsPerSecond));
 
     /// <summary>An instant as users write it.</summary>
     public static string Format(SimTime at) => GoDuration.Format(at - SimTime.Zero);
 
-    /// <exception cref="ScenarioException">Something is to happen when the run is over.</exception>
+    /// <exception cref="ScenarioException">The time is not before the run's planned end.</exception>
     public void Refuse(Place at, SimTime when)
     {
         if (when < End) return;
@@ -106,7 +107,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
             + "greater; reduce it, or write a longer 'duration'");
     }
 
-    /// <summary>How far the runs of one set get.</summary>
+    /// <summary>The planned end of one set's runs.</summary>
     public static PlannedLength Of(ParameterSet set, RunLength length)
     {
         Timeline timeline = set.Timeline;
@@ -116,7 +117,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
             return new PlannedLength(TimeOf(timeline.PlannedViews, set) + behind, timeline.Stop.View);
         }
 
-        // Nothing holds views to their target when the controller is off.
+        // Without cruise control, views may be faster than their target.
         return new PlannedLength(timeline.Stop.Time, set.Parameters.CruiseControl.Enabled
             ? new View(timeline.PlannedViews)
             : timeline.Stop.View);

@@ -8,9 +8,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The window in which a scenario counts divergence: the one in its file, or one around its planned steps.
-/// </summary>
-/// <remarks>It is the same for all sets, and reads neither the duration nor the outcome of any run.</remarks>
+/// <summary>The window in which a scenario counts divergence: explicit in the file, or derived from the planned upgrade
+/// steps.</summary>
+/// <remarks>The window is the same for all sets, and independent of run duration and outcomes.</remarks>
 internal static class PlannedWindow
 {
     /// <summary>How long before the first step the window opens, and its length if nothing is planned.</summary>
@@ -18,11 +18,11 @@ internal static class PlannedWindow
 
     private static readonly SimDuration Step = SimDuration.FromSeconds(10);
 
-    /// <summary>Rollouts are drawn under these many fixed seeds, so that the scenario's own do not move the window.
-    /// </summary>
+    /// <summary>Rollout lengths are sampled with this many fixed seeds, so that the scenario's seeds cannot move the
+    /// window.</summary>
     private const ulong ReferenceSeeds = 20;
 
-    /// <summary>Heights fall behind their target times while nodes restart. An allowance, in percent.</summary>
+    /// <summary>The allowance, in percent, for heights falling behind their target times while nodes restart.</summary>
     private const int Lateness = 15;
 
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
@@ -139,7 +139,7 @@ internal static class PlannedWindow
             nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? load : SimDuration.Zero;
     }
 
-    /// <summary>The heights or views from which other rules are planned to apply.</summary>
+    /// <summary>The planned activation heights or views.</summary>
     private static IEnumerable<ulong> Activations(PlannedRun run) =>
     [
         .. (run.Met.Protocol?.Governance ?? []).Select(act => act.NewSoftwareFrom).OfType<ulong>(),

@@ -3,19 +3,19 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The nodes of a world, ordered by name.</summary>
+/// <summary>Builds a scenario's nodes, ordered by name.</summary>
 public static class Population
 {
-    /// <summary>From a node list, or from counts and a placement.</summary>
-    /// <param name="nodes">Who exists, as written.</param>
-    /// <param name="list">The list that it names, read; null for counts.</param>
-    /// <param name="network">The network as written.</param>
-    /// <param name="matrix">Its regions.</param>
+    /// <summary>Builds the nodes from a node list, or from counts and a placement.</summary>
+    /// <param name="nodes">The <c>nodes</c> section.</param>
+    /// <param name="list">The parsed node list; null for counts.</param>
+    /// <param name="network">The <c>network</c> section.</param>
+    /// <param name="matrix">Round-trip times between regions.</param>
     /// <param name="files">The scenario file.</param>
     public static IReadOnlyList<NodeSpec> Of(
         WrittenNodes nodes, NodeList? list, WrittenNetwork network, RttMatrix matrix, Closure files)
     {
-        // A placement that nobody needs may name regions of another matrix.
+        // Validate the placement only if it is used, since it may name regions of another matrix.
         long[] shares = list is null || list.Nodes.Any(node => node.Region is null)
             ? Shares(network, matrix, files)
             : [];
@@ -24,12 +24,12 @@ public static class Population
         return all;
     }
 
-    /// <summary>The round-trip times that a network names.</summary>
+    /// <summary>Loads the network's round-trip time matrix.</summary>
     internal static RttMatrix MatrixOf(WrittenNetwork network, Closure files) =>
         (MatrixName.IsPath(network.Rtt.Text) ? RttMatrix.Read(files.Include(network.Rtt)) : RttMatrix.Aws)
             .With(network.ExtraRtt);
 
-    /// <summary>Nodes without a region are spread as those of counts are, whatever the order of the list.</summary>
+    /// <summary>Nodes without a region follow the placement, independently of the list's order.</summary>
     private static List<NodeSpec> Listed(NodeList list, RttMatrix matrix, long[] shares)
     {
         Dictionary<Role, Placement> placements = [];
@@ -39,7 +39,7 @@ public static class Population
             if (!placements.TryGetValue(node.Role, out Placement? placement))
                 placements.Add(node.Role, placement = new Placement(shares));
             int region = node.Region is null ? placement.Next() : matrix.IndexOf(node.Region);
-            // Who has no operator in the list fails alone.
+            // A node without an operator is its own failure domain.
             string owner = node.Operator.Text.Length > 0 ? node.Operator.Text : node.Id.Text;
             all.Add(new NodeSpec(node.Id.Text, node.Role, node.Weight, region, owner));
         }
@@ -57,7 +57,7 @@ public static class Population
             for (int i = 1; i <= count; i++)
             {
                 string name = $"{NodesFormat.NameOf(role)}-{i.ToString("D3", CultureInfo.InvariantCulture)}";
-                // Nobody knows who runs it, so it fails alone.
+                // Each generated node is its own operator and failure domain.
                 all.Add(new NodeSpec(name, role, nodes.Weight, placement.Next(), name));
             }
         }
@@ -83,7 +83,8 @@ public static class Population
                 "the shares of all regions are 0; at least one must be more");
     }
 
-    /// <summary>A profile's placement over the user's own matrix is the user's to replace.</summary>
+    /// <summary>If the profile's placement does not fit the user's matrix, points at the matrix and asks for a
+    /// placement.</summary>
     private static ScenarioException Unplaceable(YamlScalar region, YamlScalar rtt, RttMatrix matrix, Closure files)
     {
         string problem = Placement.UnknownRegion(region.Text, matrix);

@@ -1,18 +1,18 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The nodes that an entry of a plan may get.</summary>
+/// <summary>The candidate nodes for one entry of an upgrade plan.</summary>
 /// <param name="Ranked">The candidates, in the order of their draws.</param>
-/// <param name="Count">How many of them it gets.</param>
+/// <param name="Count">The number of nodes to select.</param>
 internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
 {
-    /// <summary>Whether it gets all its candidates, so that nothing is left to chance.</summary>
+    /// <summary>Whether all candidates are selected, so that nothing is random.</summary>
     public bool IsFixed => Count >= Ranked.Count;
 }
 
-/// <summary>Gives the entries of a plan their random nodes without collisions.</summary>
-/// <remarks>An entry gets its first candidates unless they collide or are unfit. Otherwise it gets the next ones, and
-/// where none is free an earlier entry moves on. Among entries that all exclude each other this is a bipartite matching
-/// by augmenting paths, so whether it succeeds does not depend on the draws.</remarks>
+/// <summary>Assigns random nodes to plan entries without collisions.</summary>
+/// <remarks>Each entry gets its first candidates that are fit and do not collide; if none is free, an earlier entry is
+/// reassigned. Among mutually exclusive entries this is bipartite matching by augmenting paths, so success does not
+/// depend on the draws.</remarks>
 /// <param name="picks">The entries.</param>
 /// <param name="excludes">Whether two entries must not share a node.</param>
 internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
@@ -23,7 +23,7 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
     /// <summary>Whether two entries share a node only when no other is left.</summary>
     public Func<int, int, bool> Avoids { get; init; } = (_, _) => false;
 
-    /// <summary>Whether an entry can do nothing with some nodes.</summary>
+    /// <summary>Whether the given nodes are unusable for an entry.</summary>
     public Func<int, IReadOnlyList<int>, bool> IsUnfit { get; init; } = (_, _) => false;
 
     /// <summary>The nodes of each entry.</summary>

@@ -1,8 +1,8 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The members of a specification that a release hashed even at their default value.</summary>
-/// <remarks>These lists describe programs that no longer change. Never extend them or add another: every member that
-/// they lack is left out of a run's id while it is at its default, so later releases have the ids of 0.2.0.</remarks>
+/// <summary>The specification members that past releases hashed even at their default value.</summary>
+/// <remarks>These lists are frozen: never extend them or add another. Any unlisted member is omitted from a run's id
+/// while at its default, so later releases keep the ids of 0.2.0.</remarks>
 internal static class ReleasedMembers
 {
     /// <summary>Release f6adba19, as <c>Type.Member</c>.</summary>

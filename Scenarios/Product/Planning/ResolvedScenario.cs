@@ -6,8 +6,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What goes wrong in a run: faults and liars with their nodes, and the nodes with their twins.</summary>
-/// <remarks>It belongs to the world, so all sets under one seed meet the same.</remarks>
+/// <summary>A scenario with its node selectors resolved: faults, Byzantine nodes, twins and upgrades.</summary>
+/// <remarks>Parameters do not affect the resolution, so all sets see the same faults for one seed.</remarks>
 public sealed class ResolvedScenario
 {
     private readonly List<LinkFault> linkFaults = [];
@@ -39,52 +39,52 @@ public sealed class ResolvedScenario
         Upgrade = scenario.Upgrade is { } upgrade
             ? new ResolvedUpgrade(scenario, upgrade, Nodes, cast, IsOfOneSeed).Spec()
             : null;
-        // Before a seed is known nobody counts as taken by an earlier entry of members.
+        // Without a seed, 'members' entries may overlap, so they must always be resolved per seed.
         IsDrawn = natives.IsDrawn || cast.IsDrawn || scenario.Protocol?.Members is { Count: > 0 };
         PlanRules.Refuse(this);
     }
 
-    /// <summary>What goes wrong under one seed.</summary>
-    /// <exception cref="ScenarioException">A choice is wrong.</exception>
+    /// <summary>Resolves the scenario for one seed.</summary>
+    /// <exception cref="ScenarioException">A node selector is invalid.</exception>
     public static ResolvedScenario Under(Scenario scenario, ulong seed) => new(scenario, new Luck(seed));
 
-    /// <summary>The same for all seeds: all candidates stand for those that a seed would draw.</summary>
-    /// <exception cref="ScenarioException">A choice is wrong.</exception>
+    /// <summary>Resolves the scenario without a seed; random selectors yield all their candidates.</summary>
+    /// <exception cref="ScenarioException">A node selector is invalid.</exception>
     public static ResolvedScenario OfAnySeed(Scenario scenario) => new(scenario, null);
 
     public Scenario Scenario { get; }
 
-    /// <summary>Whether draws are made; else all candidates stand for those that a seed would draw.</summary>
+    /// <summary>Whether random selectors are resolved for one seed; otherwise they yield all candidates.</summary>
     public bool IsOfOneSeed { get; }
 
-    /// <summary>Who exists; second processes of twins come last.</summary>
+    /// <summary>All nodes; the second processes of twins come last.</summary>
     public IReadOnlyList<NodeSpec> Nodes { get; }
 
     public IReadOnlyList<LinkFault> LinkFaults => linkFaults;
 
     public IReadOnlyList<NodeFault> NodeFaults => nodeFaults;
 
-    /// <summary>Who goes down now and then; null for nobody.</summary>
+    /// <summary>Random node outages; null for none.</summary>
     public Outages? Outages { get; }
 
     public IReadOnlyList<Liar> Liars => liars;
 
-    /// <summary>Who executes or verifies otherwise than specified.</summary>
+    /// <summary>The nodes whose execution or verification deviates from the specification.</summary>
     public IReadOnlyList<Deviation> Deviations => deviations;
 
     /// <summary>Consensus nodes that seal without approvals in an emergency; null for all or none.</summary>
     public NodeSet? EmergencySealers { get; }
 
-    /// <summary>What governance asks of the contracts.</summary>
+    /// <summary>The governance calls to the system contracts.</summary>
     public IReadOnlyList<GovernanceAct> Governance { get; }
 
-    /// <summary>Which software nodes run; null when all run what is specified.</summary>
+    /// <summary>The software upgrade; null if all nodes run the specified software.</summary>
     public UpgradeSpec? Upgrade { get; }
 
-    /// <summary>Whether it differs by seed.</summary>
+    /// <summary>Whether the resolution depends on the seed.</summary>
     public bool IsDrawn { get; }
 
-    /// <summary>Names the draws of an entry of <c>members</c>, counted from 1.</summary>
+    /// <summary>Names the random stream of a <c>members</c> entry (1-based).</summary>
     internal static string PurposeOfMembers(int entry) => FormattableString.Invariant($"choice of members {entry}");
 
     private List<GovernanceAct> Acts(Scenario scenario)
@@ -103,8 +103,8 @@ public sealed class ResolvedScenario
         return acts;
     }
 
-    /// <summary>The nodes with the epochs that they are members of.</summary>
-    /// <remarks>An entry chooses among the nodes that no earlier entry has.</remarks>
+    /// <summary>The nodes with their first and last epochs.</summary>
+    /// <remarks>Each entry selects only among nodes that no earlier entry selected.</remarks>
     private static List<NodeSpec> Members(Scenario scenario, NodeSelection natives)
     {
         List<NodeSpec> nodes = [.. scenario.Nodes];
@@ -175,12 +175,12 @@ public sealed class ResolvedScenario
     private NodeSet Side(WrittenChoice? choice, string purpose) =>
         choice is null ? cast.Everyone : cast.Of(choice, purpose);
 
-    /// <summary>No side hears another; who is on none hears all.</summary>
+    /// <summary>Cuts all links between different sides. Nodes on no side stay connected to all.</summary>
     private void Part(WrittenFault.Partition partition, string purpose)
     {
         int[] sideOf = new int[Nodes.Count];
         Array.Fill(sideOf, -1);
-        // Before a seed is known every candidate stands for those drawn; who is on which side is not settled then.
+        // Without a seed, random sides contain all their candidates and may overlap.
         bool isSettled = IsOfOneSeed || !partition.Sides.Any(side => side?.IsDrawn == true);
         for (int side = 0; side < partition.Sides.Count; side++)
         {
@@ -221,7 +221,8 @@ public sealed class ResolvedScenario
         return [.. nodes];
     }
 
-    /// <summary>Names the draws of the k-th entry of a kind: entries of other kinds do not change them.</summary>
+    /// <summary>Names the random stream of the k-th entry of a kind, so that entries of other kinds do not affect it.
+    /// </summary>
     private string Purpose(string kind)
     {
         int occurrence = occurrences[kind] = occurrences.GetValueOrDefault(kind) + 1;

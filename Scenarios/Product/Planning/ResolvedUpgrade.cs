@@ -4,14 +4,13 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An upgrade with its nodes, under one seed or before any is known.</summary>
-/// <remarks>Random picks avoid each other. Picks that a rule still refuses, for instance a rollout whose nodes all have
-/// its image already, are drawn again, so that a file is valid under all seeds or under none.</remarks>
-/// <param name="scenario">The world.</param>
-/// <param name="text">What is written.</param>
+/// <summary>Resolves an upgrade's node selectors, for one seed or independently of any seed.</summary>
+/// <remarks>Random picks avoid collisions. Picks that still violate a rule, such as a rollout whose nodes all have its
+/// image already, are redrawn, so that a file is valid for all seeds or for none.</remarks>
+/// <param name="text">The <c>upgrade</c> section.</param>
 /// <param name="nodes">The population.</param>
-/// <param name="cast">Chooses nodes.</param>
-/// <param name="isOfOneSeed">Whether draws are made: only then do they say who is meant twice.</param>
+/// <param name="cast">Resolves node selectors.</param>
+/// <param name="isOfOneSeed">Whether a seed is known; only then can random selectors be checked for overlap.</param>
 internal sealed class ResolvedUpgrade(
     Scenario scenario, WrittenUpgrade text, IReadOnlyList<NodeSpec> nodes, NodeSelection cast, bool isOfOneSeed)
 {
@@ -21,7 +20,7 @@ internal sealed class ResolvedUpgrade(
     private int attempt;
     private bool hasDrawn;
 
-    /// <exception cref="ScenarioException">Names are wrong, or plans contradict themselves.</exception>
+    /// <exception cref="ScenarioException">A name is unknown, or the plan is inconsistent.</exception>
     public UpgradeSpec Spec()
     {
         ScenarioException? first = null;
@@ -40,7 +39,7 @@ internal sealed class ResolvedUpgrade(
         throw first!;
     }
 
-    /// <summary>Names the draws of an entry of <c>initial</c>, counted from 1.</summary>
+    /// <summary>Names the random stream of an <c>initial</c> entry (1-based).</summary>
     public static string PurposeOfInitial(int entry) => FormattableString.Invariant($"initial image {entry}");
 
     private UpgradeSpec Attempt()
@@ -145,7 +144,7 @@ internal sealed class ResolvedUpgrade(
         return SetOf(pick.Ranked.Take(pick.Count));
     }
 
-    /// <summary>Before a seed is known all candidates stand for those that would be drawn.</summary>
+    /// <summary>Without a seed, all candidates are selected.</summary>
     private Pick PickOf(WrittenChoice? choice, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
     {
         if (choice is null)

@@ -12,29 +12,27 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Names of runs: SHA-256 in lower-case hexadecimal of all that decides them.</summary>
-/// <remarks>
-/// The file that asks for a run is no part of it, nor are the names of scenario and set. So a run is made once, whoever
-/// asks for it.
-/// </remarks>
+/// <summary>Run ids: the lower-case hexadecimal SHA-256 of all inputs of a run.</summary>
+/// <remarks>File, scenario and set names are not hashed, so identical runs are simulated only once.</remarks>
 public static class RunId
 {
-    /// <summary>What is asked of any program: the same in every version that knows the same specification.</summary>
-    /// <param name="spec">What the simulator is given.</param>
-    /// <param name="warmupViews">First views that the measurement leaves out.</param>
+    /// <summary>The hash of a run's inputs, equal across all builds that support the same specification.</summary>
+    /// <param name="spec">The simulator's input.</param>
+    /// <param name="warmupViews">Initial views excluded from the measurement.</param>
     public static string Asked(RunSpec spec, ulong warmupViews) => Hash(new Question(spec, warmupViews));
 
-    /// <summary>The same as release f6adba19 computed it. It differs only for a run with a protocol or an upgrade.
-    /// </summary>
+    /// <summary><see cref="Asked"/> as release f6adba19 computed it. It differs only for runs with a protocol or an
+    /// upgrade.</summary>
     internal static string AskedByThirdRelease(RunSpec spec, ulong warmupViews) => Convert.ToHexStringLower(
         SHA256.HashData(CanonicalForm.Json(new Question(spec, warmupViews), ReleasedMembers.Third)));
 
-    /// <summary>The name of its record by this program.</summary>
-    /// <param name="asked">What is asked.</param>
-    /// <param name="isWatched">Whether oracles watch: a watched run must not take an unwatched one for its own.</param>
+    /// <summary>The cache key of a run in this build.</summary>
+    /// <param name="asked">The hash of the run's inputs.</param>
+    /// <param name="isWatched">Whether the invariant oracles are enabled, so that an unchecked run never passes as
+    /// checked.</param>
     public static string Recorded(string asked, bool isWatched) => Recorded(Build.Hash, asked, isWatched);
 
-    /// <summary>The name of its record by any build.</summary>
+    /// <summary>The cache key of a run in any build.</summary>
     internal static string Recorded(string build, string asked, bool isWatched) =>
         Hash(new Deciding(build, asked, isWatched));
 
@@ -48,17 +46,15 @@ public static class RunId
 
     private sealed record Question(RunSpec Spec, ulong WarmupViews);
 
-    /// <summary>Equal values give equal records.</summary>
+    /// <summary>Everything that determines a run's record.</summary>
     private sealed record Deciding(string Build, string Asked, bool IsWatched);
 }
 
-/// <summary>An object as text: equal texts are equal objects.</summary>
-/// <remarks>
-/// The text has every value that the object stores, found by reflection, so that nobody can forget one here.
-/// Each object stands under the name of its type, its values in the ordinal order of their names.
-/// A member at its default (null, zero, false or an empty list) is left out, so a new optional input changes no
-/// existing text. The exceptions are the <see cref="ReleasedMembers"/>, and the types of other assemblies.
-/// </remarks>
+/// <summary>Canonical serialization for hashing: equal texts imply equal objects.</summary>
+/// <remarks>Fields are found by reflection, so none can be forgotten. Each object is written with its type name and its
+/// fields in ordinal name order. A member at its default (null, zero, false or an empty list) is omitted, so a new
+/// optional input changes no existing text. The exceptions are the <see cref="ReleasedMembers"/> and types of other
+/// assemblies.</remarks>
 public static class CanonicalForm
 {
     private static readonly ConcurrentDictionary<Type, Stored[]> StoredBy = new();
@@ -69,9 +65,8 @@ public static class CanonicalForm
     /// <summary>UTF-8 JSON without white space.</summary>
     public static byte[] Json(object value) => Json(value, ReleasedMembers.Fourth);
 
-    /// <summary>The text that a release wrote.</summary>
-    /// <param name="value">The object.</param>
-    /// <param name="released">The members that it wrote even at their default.</param>
+    /// <summary>Serializes as a past release did.</summary>
+    /// <param name="released">The members that the release wrote even at their default.</param>
     internal static byte[] Json(object value, IReadOnlySet<string> released)
     {
         ArrayBufferWriter<byte> buffer = new();
@@ -125,7 +120,7 @@ public static class CanonicalForm
         json.WriteEndObject();
     }
 
-    /// <remarks>The declared type decides: zero is a value like any other where null is possible.</remarks>
+    /// <remarks>For a nullable or reference type, zero is not the default.</remarks>
     private static bool IsDefault(FieldInfo field, object? value) => value switch
     {
         null or IList { Count: 0 } => true,
@@ -135,14 +130,13 @@ public static class CanonicalForm
             .All(part => IsDefault(part.Field, part.Field.GetValue(value))),
     };
 
-    /// <summary>What objects of a type store, in their base types too.</summary>
-    /// <exception cref="NotSupportedException">The type is not FlowSim's own: nobody knows which of its fields matter.
-    /// </exception>
+    /// <summary>The instance fields of a type, including inherited ones.</summary>
+    /// <exception cref="NotSupportedException">A foreign type, whose relevant fields are unknown.</exception>
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "fields.xml keeps them, and no others pass")]
     private static Stored[] StoredIn(Type type)
     {
         Assembly simulator = typeof(RunSpec).Assembly;
-        // Who adds a strategy in a program of their own compiles that one.
+        // Allow subclasses, such as custom strategies, that users compile into their own programs.
         bool isAdded = type.BaseType?.Assembly == simulator && type.Assembly != typeof(RunId).Assembly;
         if (type.Assembly != simulator && type.DeclaringType != typeof(RunId) && !isAdded)
             throw new NotSupportedException($"what decides a run cannot store a {type}");
@@ -152,7 +146,7 @@ public static class CanonicalForm
             foreach (FieldInfo field in level.GetFields(BindingFlags.Instance | BindingFlags.DeclaredOnly
                 | BindingFlags.Public | BindingFlags.NonPublic))
             {
-                // The hash of a user's code stands for it.
+                // A user's rule is identified by the hash of its code, not by its factory.
                 if (level == typeof(UserRule) && NameOf(field) is nameof(UserRule.Create)) continue;
                 stored.Add(new Stored(NameOf(field), field,
                     level.Assembly == simulator ? $"{ReleasedMembers.NameOf(level)}.{NameOf(field)}" : null));
@@ -163,11 +157,11 @@ public static class CanonicalForm
         return [.. stored];
     }
 
-    /// <summary>The name that the source gives: a property's field is called &lt;Name&gt;k__BackingField.</summary>
+    /// <summary>The source name of a field; a property's backing field is called &lt;Name&gt;k__BackingField.</summary>
     private static string NameOf(FieldInfo field) =>
         field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : field.Name;
 
-    /// <summary>A distribution's table, which is what decides a draw, as a hash.</summary>
+    /// <summary>Hashes a distribution's quantile table, which determines its samples.</summary>
     private static string HashOf(Quantiles quantiles)
     {
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -176,7 +170,6 @@ public static class CanonicalForm
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>A value that an object stores, and its name; for the simulator's types also with the type's name.
-    /// </summary>
+    /// <summary>A field with its source name and, for the simulator's types, its <c>Type.Member</c> name.</summary>
     private readonly record struct Stored(string Name, FieldInfo Field, string? Member);
 }

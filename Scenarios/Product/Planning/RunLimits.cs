@@ -13,10 +13,10 @@ internal static class RunLimits
     /// <summary>Arms of one upgrade study.</summary>
     private const int MostArms = 1_000;
 
-    /// <summary>The least memory that a planned run takes, with its id.</summary>
+    /// <summary>A lower bound on the memory per planned run, including its id.</summary>
     private const long PlannedBytes = 1_500;
 
-    /// <summary>The least memory that a run takes in a report: 7 KB were measured with four nodes.</summary>
+    /// <summary>A lower bound on the memory per run in a report; 7 KB were measured with four nodes.</summary>
     private const long ReportedBytes = 6_000;
 
     private static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;

@@ -7,21 +7,20 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario file with everything it draws in, read and checked.</summary>
-/// <param name="Name">The path as its user wrote it.</param>
-/// <param name="Files">The file and all it draws in, as read.</param>
+/// <summary>A parsed and validated scenario file with its includes.</summary>
+/// <param name="Name">The path as the user gave it.</param>
+/// <param name="Files">The contents of the file and its includes.</param>
 /// <param name="Scenarios">The scenarios, in the order of the file.</param>
-/// <param name="LeastSeeds">Scenarios that name fewer go on with the seeds after their largest.</param>
-/// <param name="Others">Names of scenarios in other worlds, which are wanted beside the file's own.</param>
-/// <param name="MoreSeeds">Seeds that all scenarios have beside those in the file.</param>
+/// <param name="LeastSeeds">The minimum seed count; shorter lists are extended after their largest seed.</param>
+/// <param name="Others">Additional model variants to load, as <c>NAME@WORLD</c>.</param>
+/// <param name="MoreSeeds">Additional seeds for all scenarios.</param>
 public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scenario> Scenarios, int LeastSeeds,
     IReadOnlyList<string> Others, IReadOnlyList<ulong> MoreSeeds)
 {
-    /// <summary>Reads a file from the disk.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="asked">What is wanted of it. That may be a scenario in another world, or a seed that the file does
-    /// not name; null for what it names.</param>
-    /// <exception cref="ScenarioException">The first mistake found.</exception>
+    /// <summary>Reads a file from disk.</summary>
+    /// <param name="asked">The selection, which may add a model variant or a seed that the file does not list; null for
+    /// none.</param>
+    /// <exception cref="ScenarioException">The first error found.</exception>
     public static ScenarioFile Load(string path, Selection? asked = null)
     {
         ScenarioFile file = Of(new Closure(path), 0, asked?.Scenario is { } scenario ? [scenario] : [], null,
@@ -31,25 +30,24 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             : file;
     }
 
-    /// <summary>Reads a file that a command of FlowSim wrote itself.</summary>
-    /// <param name="name">How messages call it.</param>
-    /// <param name="text">Its text.</param>
-    /// <exception cref="ScenarioException">The first mistake found.</exception>
+    /// <summary>Parses a scenario file that FlowSim generated.</summary>
+    /// <param name="name">The file name for messages.</param>
+    /// <exception cref="ScenarioException">The first error found.</exception>
     public static ScenarioFile Of(string name, string text) =>
         Of(new Closure(new InputFile(name, Encoding.UTF8.GetBytes(text), text)));
 
-    /// <summary>The same file with scenarios of so many seeds or more.</summary>
+    /// <summary>Reloads the file with at least this many seeds per scenario.</summary>
     public ScenarioFile WithSeeds(int least) => Of(Files, least, Others);
 
-    /// <summary>The same file under more seeds.</summary>
+    /// <summary>Reloads the file with additional seeds.</summary>
     public ScenarioFile With(params IReadOnlyList<ulong> seeds) => Of(Files, LeastSeeds, Others, seeds);
 
-    /// <summary>The same file with a scenario in other worlds, too.</summary>
+    /// <summary>Reloads the file with additional variants of a scenario.</summary>
     public ScenarioFile With(Scenario scenario, IEnumerable<string> worlds) =>
         Of(Files, LeastSeeds, [.. worlds.Select(world => OtherWorlds.NameIn(scenario.Name, world))]);
 
-    /// <summary>Reads what is in memory already.</summary>
-    /// <exception cref="ScenarioException">The first mistake found.</exception>
+    /// <summary>Parses files that are already in memory.</summary>
+    /// <exception cref="ScenarioException">The first error found.</exception>
     public static ScenarioFile Of(Closure files, int leastSeeds = 0, IReadOnlyList<string>? others = null,
         IReadOnlyList<ulong>? moreSeeds = null) => Of(files, leastSeeds, others, moreSeeds, alone: null);
 
@@ -58,7 +56,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         YamlNode written = YamlText.Parse(files.Root);
         FileFormat format = FileFormat.Of(written);
-        // No other errors are looked for in a file that is too large, as that means planning it.
+        // Check the size outside the try block: searching for further errors would plan the oversized file.
         WrittenSize.Refuse(written, leastSeeds, others ?? []);
         try
         {
@@ -72,14 +70,14 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
     }
 
-    /// <summary>A file without the screening of its seeds, for a worker, which is told each seed.</summary>
+    /// <summary>Loads a file without seed screening, for workers, which receive each seed explicitly.</summary>
     internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
     {
         YamlNode written = YamlText.Parse(files.Root);
         return Of(files, FileFormat.Of(written), TextsOf(written, files), 0, others, null, screens: _ => false);
     }
 
-    /// <summary>A file whose upgrade studies have the runs that release 0.2.0 stored for them.</summary>
+    /// <summary>Loads a file with its upgrade studies planned as in release 0.2.0.</summary>
     internal static ScenarioFile OfRelease020(Closure files, IReadOnlyList<string> others)
     {
         YamlNode written = YamlText.Parse(files.Root);
@@ -87,7 +85,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             [.. TextsOf(written, files).Select(text => text with { IsOfRelease020 = true })], 0, others, null);
     }
 
-    /// <summary>One scenario in place of those of a file, without some plan rules.</summary>
+    /// <summary>Loads a single scenario instead of the file's, skipping some plan rules.</summary>
     internal static ScenarioFile Of(
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
         Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
@@ -140,7 +138,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
     }
 
-    /// <summary>An error at what may be a number with a decimal comma, with that hint; null elsewhere.</summary>
+    /// <summary>Adds a hint if the error points at a number with a decimal comma; otherwise null.</summary>
     private static ScenarioException? WithDecimalComma(ScenarioException wrong, Closure files) =>
         YamlMistake.PairAt(files.Root, wrong.At) is var (whole, decimals)
             ? wrong.Reworded($"{wrong.Message}; if '{whole},{decimals}' has a decimal comma, write {whole}.{decimals}")
@@ -196,7 +194,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
         IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world, PopulationOf);
         WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
-        // What all sets override may be incomplete.
+        // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
         WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? world.Upgrade() : null;
         var scenario = new Scenario
         {
@@ -324,28 +322,24 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         return sets;
     }
 
-    /// <summary>A profile with a scenario's keys laid over it.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="profile">The profile.</param>
-    /// <param name="own">What lies over the profile, the lowest first: the scenario's keys, and what another world
-    /// changes.</param>
+    /// <summary>Merges a profile with a scenario's overrides.</summary>
+    /// <param name="own">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
     private sealed class WorldLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> own)
     {
         public T Read<T>(Shape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
             shape, scenario.At, [profile.World.Find(field.Key), .. Own(field), .. top]);
 
-        /// <summary>Where the scenario, or what lies over it, says something; the scenario itself if nothing does.
-        /// </summary>
+        /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
         public Place PlaceOf(Field field) =>
             Own(field).OfType<YamlNode>().LastOrDefault() is { At: var own } ? own : scenario.At;
 
-        /// <summary>The costs of the profile with its calibrated ones, and the scenario's own over them.</summary>
+        /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
         public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> over) => Layers.Read(
             ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
                 .. profile.Calibrations.Select(c => c.Layer), .. Own(WorldFormat.Processing), .. over]);
 
-        /// <summary>The pipeline, if the profile or the scenario has one. Consensus nodes alone run without the
-        /// profile's.</summary>
+        /// <summary>The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's
+        /// pipeline.</summary>
         public WrittenPipeline? PipelineFor(IReadOnlyList<NodeSpec> nodes, bool isNeeded) =>
             !isNeeded && nodes.All(node => node.Role == Role.Consensus)
             && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
@@ -353,20 +347,20 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 ? null
                 : IfAny(PipelineFormat.Section, WorldFormat.Pipeline, []);
 
-        /// <summary>The protocol state, if the scenario or a layer over it has one. The profile only says where they
-        /// start from.</summary>
+        /// <summary>The <c>protocol</c> section, if the scenario or an override has one. The profile only supplies
+        /// defaults.</summary>
         public WrittenProtocol? Protocol(params IReadOnlyList<YamlNode?> over) =>
             Own(WorldFormat.Protocol).Concat(over).All(layer => layer is null)
                 ? null
                 : Read(ProtocolFormat.Section, WorldFormat.Protocol, over);
 
-        /// <summary>The software, if the scenario or a layer over it says anything of it.</summary>
+        /// <summary>The <c>upgrade</c> section, if the scenario or an override has one.</summary>
         public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> over) =>
             scenario.Upgrade is null && over.All(layer => layer is null)
                 ? null
                 : Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. over]);
 
-        /// <summary>The profile's calibrations as far as the scenario keeps to them.</summary>
+        /// <summary>The profile's calibrations, each marked if the scenario overrides it.</summary>
         public IReadOnlyList<CalibrationInForce> Calibrations =>
         [
             .. profile.Calibrations.Select(calibration => new CalibrationInForce(calibration,
@@ -374,7 +368,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                     (layer as YamlMapping)?.Find(calibration.Constant.Text) is not null))),
         ];
 
-        /// <summary>What the scenario, or what lies over it, says of links and costs.</summary>
+        /// <summary>The <c>network</c> and <c>processing</c> overrides as text.</summary>
         public IReadOnlyList<string> Written =>
         [
             .. from section in (Field[])[WorldFormat.Network, WorldFormat.Processing]

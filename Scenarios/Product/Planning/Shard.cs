@@ -1,15 +1,15 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A part of a study for one machine among several: each Nth run, so that dear and cheap ones mix.</summary>
-/// <param name="Number">Which part, from 1 on.</param>
-/// <param name="Count">How many there are.</param>
+/// <summary>One machine's share of a study: every Nth run, so that expensive and cheap runs mix.</summary>
+/// <param name="Number">The 1-based shard number.</param>
+/// <param name="Count">The number of shards.</param>
 public readonly record struct Shard(int Number, int Count)
 {
-    /// <summary>More than any queue takes as one job.</summary>
+    /// <summary>The maximum shard count, more than any job queue accepts in one job.</summary>
     public const int Most = 100_000;
 
-    /// <summary>Reads what was given to <c>--shard</c>.</summary>
-    /// <exception cref="ScenarioException">It is no part.</exception>
+    /// <summary>Parses the value of <c>--shard</c>.</summary>
+    /// <exception cref="ScenarioException">The text is not a valid shard.</exception>
     public static Shard Read(string text)
     {
         string[] parts = text.Split('/');
@@ -25,8 +25,8 @@ public readonly record struct Shard(int Number, int Count)
         return new Shard(number, count);
     }
 
-    /// <summary>Refuses runs of a search: which come next hangs on those before.</summary>
-    /// <exception cref="ScenarioException">There are some.</exception>
+    /// <summary>Rejects <c>tune</c> searches, whose later runs depend on earlier results.</summary>
+    /// <exception cref="ScenarioException">A run belongs to a search.</exception>
     public static void RefuseSearches(IReadOnlyList<PlannedRun> runs)
     {
         if (runs.FirstOrDefault(run => run.Scenario.Tune is not null) is { } one)
@@ -34,12 +34,12 @@ public readonly record struct Shard(int Number, int Count)
                 + "depends on the one before; select another scenario with --scenario, or run it without shards");
     }
 
-    /// <summary>The part of a run.</summary>
-    /// <param name="place">Its place among the runs, from 0 on.</param>
-    /// <param name="count">How many parts there are.</param>
+    /// <summary>The shard number of a run.</summary>
+    /// <param name="place">The run's 0-based index.</param>
+    /// <param name="count">The number of shards.</param>
     public static int NumberOf(int place, int count) => place % count + 1;
 
-    /// <summary>The runs of this part.</summary>
+    /// <summary>The runs of this shard.</summary>
     public IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs)
     {
         (int number, int count) = this;

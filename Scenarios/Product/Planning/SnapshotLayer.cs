@@ -44,13 +44,13 @@ internal sealed class SnapshotLayer
     /// <summary>The lengths and members that the file provides.</summary>
     public IReadOnlyList<string> Read => read;
 
-    /// <summary>What the file lacks.</summary>
+    /// <summary>The values assumed because the snapshot lacks them.</summary>
     public IReadOnlyList<string> Assumed => assumed;
 
     /// <summary>The values in which file and profile differ, the file's first.</summary>
     public IReadOnlyList<string> Conflicts => conflicts;
 
-    /// <summary>The account as notes.</summary>
+    /// <summary>What was read, assumed and overridden, as notes.</summary>
     public IReadOnlyList<string> Notes =>
     [
         .. Note($"read {Position(snapshot)}", read, "; "),
@@ -59,7 +59,7 @@ internal sealed class SnapshotLayer
         .. Note("the scenario's own values (first) override the snapshot's", overridden, ": "),
     ];
 
-    /// <summary>Where the network was when a snapshot was saved.</summary>
+    /// <summary>Describes the snapshot's epoch, phase, view and time.</summary>
     public static string Position(ProtocolSnapshot saved) => FormattableString.Invariant(
         $"{(saved.ChainId is { } chain ? chain + ", " : "")}epoch {saved.Epoch.Counter} in the {saved.PhaseName} ")
         + (saved is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback }
@@ -194,7 +194,8 @@ internal sealed class SnapshotLayer
         ];
     }
 
-    /// <summary>A section of some layers; null if it is absent or incomplete. Whoever uses it reports why.</summary>
+    /// <summary>Reads a section from merged layers; null if absent or incomplete. The error is reported later, where
+    /// the section is used.</summary>
     private T? Section<T>(Shape<T> shape, Field field, params YamlMapping[] layers)
         where T : class
     {

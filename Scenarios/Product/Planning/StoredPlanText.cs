@@ -2,8 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Baselines store the lines of <see cref="PlanText.Of"/> to report edits of a scenario. Older ones have
-/// other wording, which is no edit.</summary>
+/// <summary>Baselines store the lines of <see cref="PlanText.Of"/> to detect scenario edits. This translates the
+/// wording of older baselines, so that it is not reported as an edit.</summary>
 internal static class StoredPlanText
 {
     private static readonly (string Older, string Current)[] Wordings =
@@ -25,7 +25,7 @@ internal static class StoredPlanText
         (@"(?<=^recovery: .*)final block", "finalized block"),
     ];
 
-    /// <summary>The current lines without the one that release 19dbc6b9 did not store, if the stored plan lacks it.
+    /// <summary>Drops the emergency-sealing line if the stored plan lacks it, as plans from release 19dbc6b9 do.
     /// </summary>
     public static IReadOnlyList<string> Comparable(IReadOnlyList<string> now, IReadOnlyList<string> stored)
     {

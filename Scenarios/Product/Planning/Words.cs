@@ -2,7 +2,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Numbers as people say them.</summary>
+/// <summary>Formats durations, counts and lists as English text.</summary>
 public static class Words
 {
     private const double Minute = 60;
@@ -23,7 +23,8 @@ public static class Words
     /// <inheritdoc cref="Time(double)"/>
     public static string Time(SimDuration time) => Time(time.TotalSeconds);
 
-    /// <summary>What is known of the time that something was not as usual; the first 10 s of it are.</summary>
+    /// <summary>Formats the possibly censored length of a disruption. Its first 10 s count as normal operation.
+    /// </summary>
     public static string Pause(double seconds, Bound bound) => bound switch
     {
         Bound.None when seconds == 0 => "less than 10 s",
@@ -37,11 +38,11 @@ public static class Words
     /// <summary>For instance <c>1 node</c>, <c>2 nodes</c>.</summary>
     public static string Count(int number, string one) => Count(number, one, one + "s");
 
-    /// <summary>The same for a noun with another plural.</summary>
+    /// <summary>Formats a count with an irregular plural.</summary>
     internal static string Count(int number, string one, string several) =>
         FormattableString.Invariant($"{number} {(number == 1 ? one : several)}");
 
-    /// <summary>All names of some nodes, short if they are numbered: <c>verification-003, 004 and 007</c>.</summary>
+    /// <summary>Lists all node names, abbreviating numbered ones: <c>verification-003, 004 and 007</c>.</summary>
     public static string Nodes(IEnumerable<NodeSpec> nodes) => Nodes(nodes.Select(node => node.Name));
 
     /// <inheritdoc cref="Nodes(IEnumerable{NodeSpec})"/>
@@ -64,7 +65,7 @@ public static class Words
         return List(all, all.Count);
     }
 
-    /// <summary>Names in a sentence, the first few of many.</summary>
+    /// <summary>Joins names for a sentence, truncating long lists.</summary>
     public static string List(IReadOnlyCollection<string> names, int most = 6) => names.Count switch
     {
         0 => "nobody",

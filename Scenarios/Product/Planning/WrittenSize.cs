@@ -5,8 +5,8 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Counts the arms and runs of a file from the lengths of its lists, before anything is read or planned.
 /// </summary>
-/// <remarks>The counts are never too high. They can be too low for a list without brackets and for screened seeds, so
-/// <see cref="RunLimits"/> counts again later. Errors of format are left to the reader.</remarks>
+/// <remarks>The counts are lower bounds: they can be too low for a list without brackets and for screened seeds, so
+/// <see cref="RunLimits"/> counts again later. Format errors are left to the parser.</remarks>
 internal static class WrittenSize
 {
     /// <summary>Keeps products of counts far from overflow.</summary>
@@ -21,7 +21,7 @@ internal static class WrittenSize
         ILookup<string, string?> variants = others.Select(OtherWorlds.Parts).Where(other => other.World is not null)
             .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
         decimal runs = 0;
-        // The reader refuses more scenarios, and aliases can make each of them long.
+        // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
         foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Most).OfType<YamlMapping>())
         {
             IEnumerable<string?> worlds =
@@ -38,7 +38,7 @@ internal static class WrittenSize
         RunLimits.RefuseRuns(file.At.File, runs);
     }
 
-    /// <summary>The parameter sets of a scenario, with all that it generates.</summary>
+    /// <summary>The number of parameter sets in a scenario, including generated ones.</summary>
     private static long SetsOf(YamlMapping scenario)
     {
         IReadOnlyList<YamlNode> sets = Under(scenario, "sets");

@@ -14,15 +14,15 @@ internal static class OrderingExpansion
     private static readonly string[] StudyKeys =
         ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
 
-    /// <summary>The cases that every arm meets.</summary>
+    /// <summary>The cases simulated for every arm.</summary>
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
         .. OrderingGrid.OtherCases(),
         .. Ordering.All.DistinctBy(one => one.Name, StringComparer.Ordinal).Select(OrderingGrid.Case),
     ];
 
-    /// <summary>Whether a scenario asks for it.</summary>
-    /// <exception cref="ScenarioException">Only some of its sets do.</exception>
+    /// <summary>Whether a scenario requests <c>orderings</c>.</summary>
+    /// <exception cref="ScenarioException">Only some of its sets request them.</exception>
     public static bool IsAsked(WrittenScenario text)
     {
         bool isAsked = text.Study?.Orderings is not null;
@@ -60,7 +60,7 @@ internal static class OrderingExpansion
             },
         };
 
-        // Different sets can give one name, as a+b and a-b do.
+        // Different sets can yield the same name, such as a+b and a-b.
         string Free(string name) => Enumerable.Range(1, arms.Length)
             .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
             .First(taken.Add);
@@ -111,7 +111,8 @@ internal static class OrderingExpansion
     }
 }
 
-/// <summary>The scoreboard of a grid of orderings: what the limitations and goals ask of the whole network.</summary>
+/// <summary>The scoreboard of a grid of orderings: the network-wide criteria behind the limitations and goals.
+/// </summary>
 internal static class PlanCriteria
 {
     public const string AllRoles = "no role stays outdated", NoStandby = "no node waits for its operator",
@@ -125,7 +126,8 @@ internal static class PlanCriteria
         Criterion(NoAmbiguity, LateJoin.Name, ("version-ambiguity", "max", 0)),
     ];
 
-    /// <summary>A node that joins after the announcement, and that only its snapshot can tell of it.</summary>
+    /// <summary>A node that joins after the announcement and can learn of it only from its bootstrap snapshot.
+    /// </summary>
     public static Ordering LateJoin { get; } = new(
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);
 

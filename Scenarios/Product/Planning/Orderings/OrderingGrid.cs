@@ -6,35 +6,33 @@ using static FlowSim.Scenarios.Reading.Yaml;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Writes orderings as the cases of a grid, and study arms as its strategies, on one small network.</summary>
-/// <remarks>
-/// A case holds the same ordering of one execution node and of one verification node. A seal needs two receipts, so the
-/// other executors decide every result, and the other verifiers approve it. The two nodes can then affect each other
-/// only if the executor gets past the activation before the others, so orderings without an event have their own cases.
-/// An arm's keys say how all nodes get the new image, and a case's keys only what happens to these two.
-/// </remarks>
+/// <remarks>A case applies the same ordering to one execution node and one verification node. A seal needs two
+/// receipts, so the other executors decide every result and the other verifiers approve it. The two nodes can then
+/// interact only if the executor passes the activation before the others, so orderings without an event get separate
+/// cases. An arm defines how all nodes get the new image; a case defines only what happens to these two.</remarks>
 internal static class OrderingGrid
 {
     /// <summary>The case in which all nodes follow the plan.</summary>
     public const string AsPlanned = "as-planned";
 
-    /// <summary>The case in which a node of each role that does not execute is on the old image at activation.
+    /// <summary>The case in which one consensus, collection and access node each still run the old image at activation.
     /// </summary>
     public const string Laggards = "other-roles-old";
 
-    /// <summary>The images.</summary>
+    /// <summary>The image names.</summary>
     public const string Old = "old", New = "new";
 
     public const int DowntimeSeconds = 3, SwapDelaySeconds = 20;
 
-    /// <summary>A height or view; about 56 s. Governance announces it at 20 s.</summary>
+    /// <summary>The activation height or view, reached at about 56 s. Governance announces it at 20 s.</summary>
     private const long Activation = 70;
 
     private const int ActivationSeconds = 56, EndSeconds = 218;
 
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
 
-    /// <summary>The first epoch needs three verifiers without a joiner; after it, the same three check every chunk.
-    /// </summary>
+    /// <summary>A fourth verifier, so that the first epoch has three without a joiner. It then leaves, so that the same
+    /// three verify every chunk.</summary>
     private static readonly YamlMapping Leaver = Mapping(("of", Verifiers(4)), ("leaves-after", 0));
 
     /// <summary>The node whose orderings are simulated.</summary>
@@ -69,8 +67,9 @@ internal static class OrderingGrid
                 Cap = arm.Cap,
                 SwapsVerifiers = arm.SwapsVerifiers,
             });
-        // Without a stop, no time to swap a verifier suits every chunk: the last old ones can be fetched only when the
-        // executors are back, along with the first new ones. An early and a late verifier keep sealing alive.
+        // If verifiers do not stop, no single swap time suits every chunk: the last old chunks become available only
+        // when the executors are back, together with the first new ones. An early and a late verifier keep sealing
+        // live.
         (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
             [
                 (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
@@ -78,7 +77,7 @@ internal static class OrderingGrid
                 (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
             ]
             : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))]
-            // Their signals activate the version a safety threshold later.
+            // Consensus nodes' readiness signals activate the version one safety threshold later.
             : plan.ActivatesItself ? [(Role.Consensus, All(Role.Consensus), ActivationSeconds - 26)]
             : [];
         plan = plan with
@@ -97,7 +96,7 @@ internal static class OrderingGrid
             ("upgrade", plan.Written(images, New, StudyText.Of)));
     }
 
-    /// <summary>The cases that are no orderings.</summary>
+    /// <summary>The cases that are not orderings.</summary>
     public static YamlMapping[] OtherCases() =>
     [
         Mapping(("name", AsPlanned)),
@@ -109,7 +108,7 @@ internal static class OrderingGrid
     public static YamlMapping Case(Ordering ordering) =>
         Case(ordering, isAlone: ordering.Event is OrderingEvent.None or OrderingEvent.Copy);
 
-    /// <summary>The same with or without the node of the other role.</summary>
+    /// <summary>Builds an ordering's case, with or without the other role's node.</summary>
     public static YamlMapping Case(Ordering ordering, bool isAlone)
     {
         (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
@@ -136,9 +135,9 @@ internal static class OrderingGrid
                 ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
     }
 
-    /// <summary>The second from which the node's outcome counts. Up to an event after the activation it follows the
-    /// plan, which has its own orderings. Before any other, and before a late upgrade, no rollout has reached it.
-    /// </summary>
+    /// <summary>The time in seconds from which the node's outcome counts. Before a post-activation event the node
+    /// follows the plan, which other orderings cover. Before any other event, or a late upgrade, no rollout has reached
+    /// it.</summary>
     public static int BeginOf(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
             ? 0
@@ -146,8 +145,9 @@ internal static class OrderingGrid
 
     private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
-    /// <summary>Seconds that keep an event, its downtime and a backup before it clear of the period's ends. After the
-    /// activation, nodes that stopped for it are back: verifiers last, as they wait for the executors.</summary>
+    /// <summary>A time in seconds that keeps an event, its downtime and its backup inside the period. The
+    /// post-activation time is after all stopped nodes are back, including verifiers, which wait for the executors.
+    /// </summary>
     private static int TimeIn(UpgradePeriod period) => period switch
     {
         UpgradePeriod.BeforeAnnouncement => 13,

@@ -20,7 +20,7 @@ internal static class OrderingOutcomes
             return [.. Ordering.Roles.Select(role => In(run, ordering with { Role = role }))];
         })).Value[ordering.Role == Role.Execution ? 0 : 1];
 
-    /// <summary>What became of an ordering's node in the run of its case.</summary>
+    /// <summary>The outcome for an ordering's node in the run of its case.</summary>
     public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
         if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
@@ -35,7 +35,8 @@ internal static class OrderingOutcomes
             : OrderingOutcome.Correct;
     }
 
-    /// <summary>The case in which its node diverged; null if it did not, or was repaired before the event.</summary>
+    /// <summary>The case in which the ordering's node diverged; null if it did not, or was repaired before the event.
+    /// </summary>
     public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
         run.Divergence!.Cases.FirstOrDefault(one => IsOf(ordering, one.Node) && one.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));

@@ -8,13 +8,13 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Whether the nodes that an activation stops can resume.</summary>
 internal static class ActivationRules
 {
-    /// <summary>Nodes stop as too old, and nothing in the plan gives them an image that suffices.</summary>
+    /// <summary>Warns if nodes exit as outdated and the plan never gives them a compatible image.</summary>
     public static IEnumerable<Note> Stranded(PlannedRun run)
     {
-        // A call that is refused or comes too late may stop nobody, and has its own note.
+        // A rejected or late governance call may stop no node, and has its own warning.
         if (run.Spec is not { Upgrade: { } upgrade, Protocol: { } protocol, Nodes: var nodes }
             || TimingRules.TooLate(run).Any()) yield break;
-        // A scenario that expects such stops means them.
+        // If the scenario expects such stops, they are intended.
         if (run.Scenario.Expectations.Any(expected => expected is { Metric: "outdated-stops", Min: > 0 })) yield break;
         foreach (Activation activation in Activations(protocol, upgrade.Strategy))
         {
@@ -36,7 +36,8 @@ internal static class ActivationRules
         }
     }
 
-    /// <summary>The boundaries that governance does not take back, and the versions that it asks for.</summary>
+    /// <summary>The version boundaries that are never replaced or deleted, and the requested version upgrades.
+    /// </summary>
     private static IEnumerable<Activation> Activations(ProtocolSpec protocol, Strategy strategy)
     {
         ContractCall[] calls = [.. protocol.Governance.OrderBy(act => act.At).Select(act => act.Call)];
@@ -75,14 +76,14 @@ internal static class ActivationRules
         _ => false,
     };
 
-    /// <param name="Name">How a note names it.</param>
-    /// <param name="Stops">Whether it stops a node of a role whose image does not suffice.</param>
-    /// <param name="Suffices">Whether an image can run past it.</param>
-    /// <param name="Boundary">Its boundary, if it is one.</param>
+    /// <param name="Name">The activation's name in notes.</param>
+    /// <param name="Stops">Whether a node of this role stops if its image is too old.</param>
+    /// <param name="Suffices">Whether an image is new enough to continue after the activation.</param>
+    /// <param name="Boundary">The version boundary, if the activation is one.</param>
     private sealed record Activation(
         string Name, Func<Role, Image, bool> Stops, Func<Image, bool> Suffices, VersionBoundary Boundary = default)
     {
-        /// <summary>Whether an image suffices, and is not too new for a role.</summary>
+        /// <summary>Whether an image is neither too old nor too new for a role.</summary>
         public bool Allows(Role role, Image image) =>
             Suffices(image) && !(role is Role.Execution or Role.Verification && image.Exceeds(Boundary));
     }

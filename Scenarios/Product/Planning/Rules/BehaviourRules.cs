@@ -5,13 +5,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plans in which nodes diverge because of how the change of behaviour is written, whatever operators do.
-/// </summary>
-/// <remarks>What stands under <c>mistakes</c> or <c>initial</c> is meant to be what it is.</remarks>
+/// <summary>Warnings about plans whose behaviour change makes nodes diverge regardless of what operators do.</summary>
+/// <remarks>Entries under <c>mistakes</c> and <c>initial</c> are taken as intentional.</remarks>
 internal static class BehaviourRules
 {
-    /// <summary>Under <c>hcu</c> a rollout gives nodes that execute or verify the new rules before their height.
-    /// </summary>
+    /// <summary>Warns if, under <c>hcu</c>, a rollout gives execution or verification nodes the new rules before the
+    /// upgrade height.</summary>
     /// <remarks>flow-go's verification nodes do not stop, so a window around the height is the best plan for them.
     /// </remarks>
     public static IEnumerable<Note> EarlyRollout(PlannedRun run)
@@ -46,7 +45,7 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>A behaviour does not begin with the version or height that the strategy goes by.</summary>
+    /// <summary>Warns if a behaviour is not tied to the strategy's activation, or is never activated.</summary>
     public static IEnumerable<Note> Untied(PlannedRun run)
     {
         if (run.Met.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
@@ -80,7 +79,8 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>Under <c>rolling</c> nothing says from where on the new rules are the right ones.</summary>
+    /// <summary>Warns if, under <c>rolling</c>, nothing specifies the height from which the new rules are correct.
+    /// </summary>
     public static IEnumerable<Note> Unspecified(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: RollingUpgrade, HasNetworkReference: false } upgrade) yield break;
@@ -138,7 +138,7 @@ internal static class BehaviourRules
         [.. rollout.Nodes.Members.ToArray().Select(node => run.Spec.Nodes[node].Role)
             .Where(Executes).Distinct().Order()];
 
-    /// <summary>Whether some chunk comes out differently under two behaviours.</summary>
+    /// <summary>Whether two behaviours can give different results for some chunk.</summary>
     public static bool Differ(Behaviour one, Behaviour other) =>
         one != other && one.SensitivityPerBillion + other.SensitivityPerBillion > 0;
 
@@ -147,7 +147,7 @@ internal static class BehaviourRules
         entry is { ExecutionVersion: null or 0, FromHeight: null, FromTime: null, FromVersion: null }
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
 
-    /// <summary>Where behaviours add up: the first one without a condition that another image lacks as such.</summary>
+    /// <summary>For cumulative forks: the image's first unconditional behaviour that the other image lacks.</summary>
     private static Behaviour UntiedOnlyIn(Image image, Image other) =>
         image.FirstOf(entry => entry is { FromHeight: null, FromTime: null } && !other.Behaviours.Contains(entry));
 
@@ -167,7 +167,8 @@ internal static class BehaviourRules
         || (entry.FromVersion is { } from
             && BoundariesAsked(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0));
 
-    /// <summary>The condition to write in a behaviour, and what the image then lacks, if anything.</summary>
+    /// <summary>Suggested fixes: the condition to add to a behaviour, and any version support that its image also
+    /// needs.</summary>
     private static (string Tie, string Handles) Tie(PlannedRun run, string key, Image image)
     {
         if (key is "from-version") return ($"'{key}: {BoundariesAsked(run).FirstOrDefault()}'", "");

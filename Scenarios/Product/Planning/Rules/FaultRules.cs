@@ -3,15 +3,15 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>When faults begin and end.</summary>
+/// <summary>Validates the timing of faults.</summary>
 internal static class FaultRules
 {
     private const double Alike = 1.05;
     private static readonly SimDuration Room = SimDuration.FromSeconds(60);
     private static readonly SimTime Latest = SimTime.FromSeconds(365 * 86_400);
 
-    /// <summary>One process cannot be down twice at a time: crashes of one node do not overlap or touch.</summary>
-    /// <remarks>Before a seed is known candidates stand for draws, which say nothing about overlap.</remarks>
+    /// <summary>Rejects overlapping or adjacent crashes of one node.</summary>
+    /// <remarks>Random selectors are checked only once a seed is known.</remarks>
     public static void Crashes(ResolvedScenario world)
     {
         List<(WrittenFault Text, NodeFault Fault)> crashes = [];
@@ -38,7 +38,7 @@ internal static class FaultRules
         }
     }
 
-    /// <summary>Whether faults begin before the run is over by its plan.</summary>
+    /// <summary>Warns about faults that begin after the run's planned end.</summary>
     public static IEnumerable<Note> Late(PlannedRun run)
     {
         return run.Met.Faults.Where(fault => fault.During.From >= run.End)
@@ -47,16 +47,16 @@ internal static class FaultRules
                 + $"at {PlannedLength.Format(run.End)}; {Advice(fault)}, or an earlier fault"));
     }
 
-    /// <summary>What to write so that runs meet a fault, whatever the views take.</summary>
+    /// <summary>Suggests a duration that covers a fault regardless of view times.</summary>
     public static string Advice(WrittenFault fault)
     {
         SimTime last = fault.During.Until == SimTime.Never ? fault.During.From : fault.During.Until;
         return $"write 'duration: {{ time: {PlannedLength.Format(SimTime.Min(last, Latest) + Room)} }}' or longer";
     }
 
-    /// <summary>Whether a fault of one length is set against runs of several.</summary>
-    /// <remarks>Runs given as epochs or views are the shorter the shorter views are. An outage of a minute is then a
-    /// larger share of them, and what it costs looks like the fault of the set.</remarks>
+    /// <summary>Warns if a fixed-length fault is compared across runs of different lengths.</summary>
+    /// <remarks>Runs defined in epochs or views are shorter when views are shorter. The same outage then covers a
+    /// larger fraction of the run, which biases the comparison against that set.</remarks>
     public static IEnumerable<Note> UnequalLengths(PlannedRun[] sets)
     {
         if (sets[0].Scenario is not { Map: null, Grid: null, Length.Time: null } scenario) yield break;
@@ -75,22 +75,20 @@ internal static class FaultRules
     private static double Seconds(SimTime at) => (at - SimTime.Zero).TotalSeconds;
 }
 
-/// <summary>How many views at the start no mean counts, unless a scenario says it.</summary>
-/// <remarks>
-/// Controllers begin without a past, which shows in maxima however long the run is. What a fault or an upgrade does
-/// must count, though. Views are not always as fast as planned, so only half of those that fit before the first such
-/// event are left out: a chain that stops in the midst of the warm-up would look as if it had never stood still.
-/// </remarks>
+/// <summary>The default warm-up: initial views excluded from means.</summary>
+/// <remarks>Controllers start without history, which distorts maxima at any run length. Faults and upgrades must still
+/// be measured, and views may be slower than planned, so the warm-up covers at most half the views planned before the
+/// first such event. Otherwise a halt during the warm-up would go unnoticed.</remarks>
 internal static class UsualWarmup
 {
     private const ulong Most = 100;
     private const ulong OneOf = 10;
 
-    /// <summary>The views for all sets of a scenario.</summary>
-    /// <param name="faults">What goes wrong in all of them.</param>
-    /// <param name="upgrade">The software of those that have none of their own.</param>
-    /// <param name="protocol">The protocol of those that have none of their own.</param>
-    /// <param name="sets">The sets, with what happens in one of them only.</param>
+    /// <summary>The warm-up length shared by all sets of a scenario.</summary>
+    /// <param name="faults">The faults common to all sets.</param>
+    /// <param name="upgrade">The upgrade for sets without their own.</param>
+    /// <param name="protocol">The protocol for sets without their own.</param>
+    /// <param name="sets">The sets, with their own faults.</param>
     public static ulong Of(IReadOnlyList<WrittenFault> faults, WrittenUpgrade? upgrade, WrittenProtocol? protocol,
         IReadOnlyList<ParameterSet> sets)
     {
@@ -102,7 +100,7 @@ internal static class UsualWarmup
             .Select(one => Before(one, view)).Append(views).Min();
     }
 
-    /// <summary>Events that begin where a scenario says that no mean counts.</summary>
+    /// <summary>Warns about events that begin during the warm-up.</summary>
     public static IEnumerable<Note> EarlyEvents(PlannedRun run)
     {
         ulong views = run.Scenario.WarmupViews;
@@ -115,14 +113,13 @@ internal static class UsualWarmup
                 + FormattableString.Invariant($"{Before(one, run.Set.Epoch.TargetView)}', or a later {one.Kind}")));
     }
 
-    /// <summary>What lasts from the first to the last moment is no event of the run but the world that it is about.
-    /// </summary>
+    /// <summary>The faults that count as events. One that lasts the whole run is part of the environment.</summary>
     private static IEnumerable<Event> Faults(IEnumerable<WrittenFault> faults, SimTime end) => faults
         .Where(fault => fault.During.From > SimTime.Zero || fault.During.Until < end)
         .Select(fault => new Event("fault", fault.Name, fault.During.From));
 
-    /// <summary>What takes nodes down. A release takes none: who gets it has stopped before, for a boundary or a
-    /// version.</summary>
+    /// <summary>The upgrade events that take nodes offline. Releases do not: their recipients have already stopped at
+    /// an activation.</summary>
     private static IEnumerable<Event> Upgrades(WrittenUpgrade? upgrade, WrittenProtocol? protocol, ParameterSet set)
     {
         if (upgrade is null) yield break;
@@ -144,9 +141,6 @@ internal static class UsualWarmup
     private static ulong Before(Event one, SimDuration view) =>
         (ulong)((one.From - SimTime.Zero).Nanoseconds / view.Nanoseconds) / 2;
 
-    /// <summary>Something that happens in a run.</summary>
-    /// <param name="Kind">What it is.</param>
-    /// <param name="Name">Which one is meant.</param>
-    /// <param name="From">When it begins.</param>
+    /// <summary>A fault or upgrade step, with its start time.</summary>
     private readonly record struct Event(string Kind, string Name, SimTime From);
 }

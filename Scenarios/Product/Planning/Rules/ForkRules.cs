@@ -4,13 +4,13 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What releases do to each other's compiled-in forks.</summary>
+/// <summary>Validates how releases change each other's compiled-in forks.</summary>
 internal static class ForkRules
 {
     /// <summary>The entry with the earliest fork of all releases, and whether the newest release has it.</summary>
     /// <param name="plan">An upgrade with compiled-in forks.</param>
-    /// <param name="key">The key that its strategy reads.</param>
-    /// <param name="what">What that key gives.</param>
+    /// <param name="key">The behaviour key that sets the activation, such as <c>from-height</c>.</param>
+    /// <param name="what">The key's noun for messages, such as "height".</param>
     /// <exception cref="ScenarioException">No release has a fork.</exception>
     public static (WrittenImageBehaviour Entry, bool IsOfNewest) Earliest(PlannedUpgrade plan, string key, string what)
     {
@@ -28,7 +28,7 @@ internal static class ForkRules
         bool IsFork(WrittenImageBehaviour entry) => schedule.PositionOf(entry.Value) is not null;
     }
 
-    /// <summary>A release comes too late to move a fork, or may have dropped one by mistake.</summary>
+    /// <summary>Warns if a release comes too late to move a fork, or may have dropped one by mistake.</summary>
     public static IEnumerable<Note> Revised(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
@@ -63,7 +63,8 @@ internal static class ForkRules
             run.Spec.HasTimestamps ? PlannedLength.Format(new SimTime(position)) : Invariant($"height {position}");
     }
 
-    /// <summary>An image is no later release than another of its version, and so moves no fork.</summary>
+    /// <summary>Warns if an image has different forks but the same version as an earlier one, so that its forks are not
+    /// the reference.</summary>
     public static IEnumerable<Note> SameVersion(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade

@@ -6,10 +6,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What governance asks for beside an upgrade: boundaries, versions, and when.</summary>
+/// <summary>Validates the governance actions of an upgrade: version boundaries, versions and their timing.</summary>
 internal static class GovernanceRules
 {
-    /// <summary>Version boundaries beside the images that they are about.</summary>
+    /// <summary>Validates version boundaries against the images and each other.</summary>
     public static void Boundaries(PlannedUpgrade plan)
     {
         if (plan.Scenario.Protocol is not { } protocol) return;
@@ -63,7 +63,7 @@ internal static class GovernanceRules
                 + "permanently at this height; write a higher 'max-version', or add such an image");
     }
 
-    /// <summary>What governance moves or deletes later may say what it likes until then.</summary>
+    /// <summary>Whether a later action replaces or deletes the boundary, which then needs no matching image.</summary>
     private static bool IsTakenBack(PlannedUpgrade plan, int act, ulong height) => plan.Governance.Skip(act + 1)
         .Any(later => later.Call switch
         {
@@ -79,7 +79,7 @@ internal static class GovernanceRules
         plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
-    /// <summary>A boundary must be further ahead than the freeze period, from height 0 or above.</summary>
+    /// <summary>A boundary must lie beyond the freeze period, even if it is set at height 0.</summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
@@ -99,9 +99,8 @@ internal static class GovernanceRules
         }
     }
 
-    /// <summary>Versions of the protocol state, and of execution, that governance asks for.</summary>
-    /// <remarks>Whether any image handles them is not asked: what a network does that cannot follow is a question.
-    /// </remarks>
+    /// <summary>Validates the protocol state and execution versions that governance requests.</summary>
+    /// <remarks>No image needs to support them: how a network fails to follow an upgrade is a valid question.</remarks>
     public static void Versions(PlannedUpgrade plan)
     {
         if (plan.Scenario.Protocol is not { } protocol) return;
@@ -145,8 +144,8 @@ internal static class GovernanceRules
             + $"the next version; allowed here: {allowed}, or add 'specified' to simulate the rejection");
     }
 
-    /// <summary>Whether the consensus nodes that stop at a boundary leave enough others to certify blocks.</summary>
-    /// <remarks>Nodes that a rollout reaches before do not stop, whatever image it gives them.</remarks>
+    /// <summary>Warns if the consensus nodes stopping at a boundary leave no quorum.</summary>
+    /// <remarks>Nodes that a rollout reaches earlier are assumed not to stop, whichever image they get.</remarks>
     public static IEnumerable<Note> ConsensusStops(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { } upgrade) yield break;
@@ -165,7 +164,7 @@ internal static class GovernanceRules
         }
     }
 
-    /// <summary>Which consensus nodes stop at which boundary, and when by the targets.</summary>
+    /// <summary>The planned stops of consensus nodes at each boundary, at the target view time.</summary>
     public static IEnumerable<(Height At, int Node, SimTime When)> Stops(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } stretch } } upgrade)
@@ -187,7 +186,7 @@ internal static class GovernanceRules
     private static bool IsOld(int node, UpgradeSpec upgrade, VersionBoundary boundary) =>
         upgrade.Images[upgrade.Initial[node]].Version?.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0;
 
-    /// <remarks>Twice the range that would do if everybody took the median: half of them take longer.</remarks>
+    /// <remarks>Suggests twice the range needed at the median swap time, since half the swaps take longer.</remarks>
     private static string Advice(int all, int spare, SimDuration away, ParameterSet set)
     {
         if (spare == 0) return "";

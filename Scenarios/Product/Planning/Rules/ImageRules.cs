@@ -6,10 +6,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What images are said to do, and who gets them.</summary>
+/// <summary>Validates software images and their assignment to nodes.</summary>
 internal static class ImageRules
 {
-    /// <summary>Nodes execute by their images, and not by the pipeline's behaviours too.</summary>
+    /// <summary>Rejects pipeline behaviours alongside an upgrade, whose images determine execution.</summary>
     public static void BesideBehaviours(SharedWorld world)
     {
         if (world.Scenario is { Upgrade: { } upgrade, Pipeline.Behaviours.Count: > 0 })
@@ -17,7 +17,7 @@ internal static class ImageRules
                 + "'pipeline', or move them to 'images'");
     }
 
-    /// <summary>Each behaviour comes to something, and one name is one behaviour.</summary>
+    /// <summary>Every behaviour must be able to apply, and behaviours with the same name must be equal.</summary>
     public static void Behaviours(PlannedUpgrade plan)
     {
         Dictionary<string, WrittenImageBehaviour> known = new(StringComparer.Ordinal);
@@ -68,7 +68,7 @@ internal static class ImageRules
     private static string StrategyWith(Field condition) =>
         StrategyFormat.Kinds.First(kind => kind.Condition == condition).Name;
 
-    /// <summary>Each bug can strike, and one name is one bug.</summary>
+    /// <summary>Every bug must be able to trigger, and bugs with the same name must be equal.</summary>
     public static void Bugs(PlannedUpgrade plan)
     {
         Dictionary<string, WrittenBug> known = new(StringComparer.Ordinal);
@@ -105,7 +105,8 @@ internal static class ImageRules
                 + FormattableString.Invariant($"{image.Image.Protocol.NewestRead} (see protocol-versions)"));
     }
 
-    /// <summary>Nodes do not end as they begin: their first image handles the versions of the first block.</summary>
+    /// <summary>Each node's initial image must support the first block's versions, or it would exit on startup.
+    /// </summary>
     public static void First(PlannedUpgrade plan)
     {
         if (plan.Scenario.Protocol is not { } protocol) return;
@@ -128,9 +129,9 @@ internal static class ImageRules
             + FormattableString.Invariant($"'{key}: [{oldest}, {newest}]', or start the nodes with another image"));
     }
 
-    /// <summary>The changes of what is specified.</summary>
-    /// <remarks>A height beyond the run is no contradiction: it says that a change is still to come, and restarts are
-    /// told apart by whether they are ahead of it.</remarks>
+    /// <summary>Validates the entries under <c>specified</c>.</summary>
+    /// <remarks>A height beyond the run is allowed: it marks a pending change, and restarts are classified by whether
+    /// they are ahead of it.</remarks>
     public static void Specified(PlannedUpgrade plan)
     {
         int image = 0;
@@ -142,7 +143,7 @@ internal static class ImageRules
             Place at = text.Image.At;
             if (plan.Scenario.Pipeline is null)
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
-            // An image may have another behaviour from a version on, but not from a height on.
+            // One image can change behaviour at a version, but not at a height.
             if (change.Image == image && change is SpecifiedChange.FromHeight)
                 throw at.Error($"'{text.Image.Text}' is already the specified image before this change; remove the "
                     + "change, or name another image (list an image's errors under its 'bugs')");
@@ -189,7 +190,7 @@ internal static class ImageRules
             + FormattableString.Invariant($"those that governance activates are {known}"));
     }
 
-    /// <summary>Images that no node gets in any set: what one cell of a grid lacks another has.</summary>
+    /// <summary>Warns about images that no node gets in any set or grid cell.</summary>
     public static IEnumerable<Note> Unused(PlannedRun[] sets) => sets
         .Select(run => run.Spec.Upgrade is { } upgrade ? UnusedIn(upgrade).Select(image => image.Name) : [])
         .Aggregate((some, others) => some.Intersect(others, StringComparer.Ordinal))
@@ -202,7 +203,7 @@ internal static class ImageRules
         return upgrade.Images.Where((_, i) => !given.Contains(i));
     }
 
-    /// <summary>A grid varies how much images differ, and none does.</summary>
+    /// <summary>Warns if a grid varies the fraction of affected chunks but no image has behaviours.</summary>
     public static IEnumerable<Note> Alike(PlannedRun[] sets)
     {
         if (sets[0].Scenario.Grid is { KeepsSensitivities: false }
@@ -211,14 +212,14 @@ internal static class ImageRules
                 + "has no effect; add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image");
     }
 
-    /// <summary>A factor changes nothing where the scenario has no cost.</summary>
+    /// <summary>Warns if an image scales a processing time that is zero.</summary>
     public static IEnumerable<Note> FactorsOfZero(PlannedRun run) =>
         from image in run.Met.Upgrade?.ImageTexts ?? []
         from key in image.Costs?.FactorsOfZero(run.Spec.Processing) ?? []
         select new Note($"factor {image.Name.Text} {key}", $"'{key}' takes no time in this scenario, so the factor of "
             + $"image '{image.Name.Text}' has no effect; write a duration such as '{key}: 5ms' instead");
 
-    /// <summary>A database that was migrated keeps older images from starting.</summary>
+    /// <summary>Warns about a downgrade to an image that cannot start on the migrated database.</summary>
     public static IEnumerable<Note> NoWayBack(PlannedRun run)
     {
         if (run.Spec is not { Upgrade: { } upgrade, Nodes: var nodes }) return [];
@@ -247,12 +248,12 @@ internal static class ImageRules
         return [];
     }
 
-    /// <summary>Whether nodes of a role may say that they are too old, and then get a release.</summary>
+    /// <summary>Whether nodes of a role can exit as outdated and then receive a release.</summary>
     private static bool IsHeld(Role role, UpgradeSpec upgrade) =>
         upgrade.Strategy.Awaits == AwaitedEvent.ProtocolVersion
         || upgrade.Images.Any(image => upgrade.Strategy.StopOf(role, image, default) is not null);
 
-    /// <summary>The numbers of the images that some nodes may get in a run. A release or a spork is for everybody.
+    /// <summary>The indexes of the images that the selected nodes may get. Releases and sporks apply to all nodes.
     /// </summary>
     public static SortedSet<int> Given(UpgradeSpec upgrade, Func<int, bool> isMeant)
     {

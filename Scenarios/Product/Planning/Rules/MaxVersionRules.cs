@@ -5,10 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Whether a maximum version can do what it is for.</summary>
+/// <summary>Validates plans that use <c>max-version</c>.</summary>
 internal static class MaxVersionRules
 {
-    /// <summary>The strategy enforces the maximum, and nothing else decides where nodes stop.</summary>
+    /// <summary>The strategy must enforce the maximum, and no other setting may decide where nodes stop.</summary>
     public static void Enforced(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Text.WrittenStrategy;
@@ -34,7 +34,8 @@ internal static class MaxVersionRules
         Place At(Field key) => text.Find(key)?.At ?? text.At;
     }
 
-    /// <summary>The blocks before a boundary allow the image of that boundary, whose rules differ.</summary>
+    /// <summary>Warns if the version range below a boundary admits that boundary's image although its rules differ.
+    /// </summary>
     public static IEnumerable<Note> TooWide(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: not null, Specified.Count: 0 } upgrade) yield break;
@@ -56,7 +57,7 @@ internal static class MaxVersionRules
         }
     }
 
-    /// <summary>The price of an exact maximum: a release without a boundary cannot execute or verify.</summary>
+    /// <summary>Warns if an exact maximum keeps a release without a boundary from executing or verifying.</summary>
     public static IEnumerable<Note> NoBoundary(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
@@ -70,7 +71,8 @@ internal static class MaxVersionRules
                 + $"allows '{image.Name}', so such a node exits with it; add a boundary for version {image.Version}");
     }
 
-    /// <summary>An image migrates the database before it finds that it is too new.</summary>
+    /// <summary>Warns if an image migrates the database before detecting that it is too new, which prevents a
+    /// downgrade.</summary>
     public static IEnumerable<Note> NoDowngrade(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
@@ -94,7 +96,7 @@ internal static class MaxVersionRules
     private static Image? ImageOf(UpgradeSpec upgrade, VersionBoundary range) =>
         SpecifiedChange.ImageMeeting(upgrade.Images, range.Version) is { } image ? upgrade.Images[image] : null;
 
-    /// <summary>The boundaries that governance does not take back, by height.</summary>
+    /// <summary>The version boundaries that remain after all governance actions, by height.</summary>
     private static IList<VersionBoundary> Boundaries(PlannedRun run)
     {
         SortedList<Height, VersionBoundary> standing = [];

@@ -13,10 +13,10 @@ internal static class MemberRules
     /// <summary>Receipts by so many execution nodes are needed to seal (incorporated_result_seals.go).</summary>
     private const int LeastExecutors = 2;
 
-    /// <summary>The newest world of Flow in which only consensus works.</summary>
+    /// <summary>The newest consensus-only profile.</summary>
     private const string Plain = "mainnet-2024";
 
-    /// <summary>The pipeline has nodes to run it.</summary>
+    /// <summary>The pipeline must have enough nodes of each role.</summary>
     public static void TooFewNodes(Scenario scenario)
     {
         if (scenario.Pipeline is not { } pipeline) return;
@@ -26,7 +26,7 @@ internal static class MemberRules
             isOfProfile ? $"; add nodes, or use 'profile: {Plain}', whose blocks are empty" : "");
     }
 
-    /// <summary>Every epoch has members of each role, under each seed.</summary>
+    /// <summary>Every epoch must have enough members of each role, for every seed.</summary>
     public static void ThinEpochs(ResolvedScenario world)
     {
         if (!world.IsOfOneSeed || world.Scenario.Protocol is not { Members.Count: > 0 } protocol) return;
@@ -74,7 +74,8 @@ internal static class MemberRules
         }
     }
 
-    /// <summary>Leaders who take turns are consensus nodes, and no protocol draws others.</summary>
+    /// <summary>Round-robin leaders must be consensus nodes, and cannot be combined with a <c>protocol</c> section.
+    /// </summary>
     public static void Leaders(Scenario scenario)
     {
         foreach (ParameterSet set in scenario.Sets)
@@ -119,7 +120,7 @@ internal static class MemberRules
         }
     }
 
-    /// <summary>Whether faults without an end, and liars, leave enough of the committee to certify blocks.</summary>
+    /// <summary>Warns if permanent faults and vote-withholding nodes leave no quorum.</summary>
     public static IEnumerable<Note> NoQuorum(PlannedRun run)
     {
         NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => fault.During.Until >= run.Spec.Stop.Time)];
@@ -151,7 +152,8 @@ internal static class MemberRules
         return [];
     }
 
-    /// <summary>Who may vote for a block, by its leader: who withholds votes gives one to its own block only.</summary>
+    /// <summary>The effective voting weights for each possible leader. A vote withholder votes only for its own block.
+    /// </summary>
     private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members, Liar[] silent)
     {
         bool IsSilent(int node) => silent.Any(liar => liar.Nodes.Contains(node));
@@ -161,7 +163,7 @@ internal static class MemberRules
                 : member));
     }
 
-    /// <summary>Whether crashes and pauses without an end leave enough nodes to execute, verify and seal.</summary>
+    /// <summary>Warns if permanent crashes or pauses leave too few nodes to execute, verify and seal.</summary>
     public static IEnumerable<Note> NoSeals(PlannedRun run)
     {
         const string Advice = "write an end for the fault, or fewer nodes";
@@ -198,11 +200,11 @@ internal static class MemberRules
         return [];
     }
 
-    /// <summary>The chance that all verifiers of a chunk, drawn at random, are among those away.</summary>
+    /// <summary>The probability that all randomly assigned verifiers of a chunk are offline.</summary>
     private static double AllAway(int drawn, int away, int of) =>
         Enumerable.Range(0, drawn).Aggregate(1.0, (chance, i) => chance * Math.Max(0, away - i) / (of - i));
 
-    /// <summary>Who takes part in a role at a time, if views take as long as planned.</summary>
+    /// <summary>The members of a role at a given time, at the target view time.</summary>
     private static int[] MembersAt(PlannedRun run, Role role, SimTime at)
     {
         int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(at, run.Set));

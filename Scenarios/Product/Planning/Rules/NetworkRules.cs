@@ -3,10 +3,9 @@ using FlowSim.Network;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Rules about the network.</summary>
 internal static class NetworkRules
 {
-    /// <summary>Proposals or timeout objects that flow-go would not publish.</summary>
+    /// <summary>Warns about proposals or timeout objects too large for flow-go to publish.</summary>
     public static IEnumerable<Note> Oversized(PlannedRun run)
     {
         NetworkSpec network = run.Spec.Network;

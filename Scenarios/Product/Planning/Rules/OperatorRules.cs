@@ -8,10 +8,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What operators do apart from rollouts, and how long they take.</summary>
+/// <summary>Validates operator actions other than rollouts, and their durations.</summary>
 internal static class OperatorRules
 {
-    /// <summary>What operators are said to do is about somebody.</summary>
+    /// <summary>Every operator setting must apply to some node, migration, release or recovery.</summary>
     public static void Habits(PlannedUpgrade plan)
     {
         foreach ((Role role, Place at) in plan.Text.WrittenOperator.Roles)
@@ -30,7 +30,7 @@ internal static class OperatorRules
                 + "'recovery', or remove this");
     }
 
-    /// <summary>What they do once: when, and whether the nodes can stand it.</summary>
+    /// <summary>Validates the timing and target nodes of one-off operator actions.</summary>
     public static void Acts(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Spec.Acts.Count; i++)
@@ -62,11 +62,11 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>Whether two acts cannot share a node.</summary>
+    /// <summary>Whether two actions must not share a node.</summary>
     public static bool Collide(OperatorAct act, OperatorAct other) =>
         act.At == other.At && act is not OperatorAct.ForgetMigration && other is not OperatorAct.ForgetMigration;
 
-    /// <summary>Random restores have nodes that can be restored, and a period within the run.</summary>
+    /// <summary>Random restores need restorable nodes and a period that begins within the run.</summary>
     public static void Restores(PlannedUpgrade plan)
     {
         if (plan.Text.WrittenOperator.Restores is not { } text) return;
@@ -84,7 +84,7 @@ internal static class OperatorRules
         if (text.DuringAt is { } during) plan.PlannedLength.Refuse(during, text.Rate.During.From);
     }
 
-    /// <summary>Who forgets a migration runs an image of the same version, which must be there and need one.</summary>
+    /// <summary>Forgetting a migration requires an earlier image with the same version and a newer schema.</summary>
     private static void RefuseNothingToForget(PlannedUpgrade plan, WrittenAct text, OperatorAct.ForgetMigration forget)
     {
         Image unmigrated = plan.Spec.Images[forget.Image];
@@ -106,7 +106,7 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>A copied disk must hold nothing that belongs to its node alone, and must be there.</summary>
+    /// <summary>A disk can be cloned only if it exists and holds no node-specific data.</summary>
     private static void RefuseOthersDisks(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
     {
         NodeSpec from = plan.Nodes[clone.From];
@@ -133,8 +133,9 @@ internal static class OperatorRules
             throw entry.From!.At.Error($"{from.Name} joins later and may have no disk; name a node of the first epoch");
     }
 
-    /// <summary>Those to whom operators do something are there, by the targets of the epochs.</summary>
-    /// <remarks>Who has left only follows; who has not joined has nothing to lose, but may be given an image.</remarks>
+    /// <summary>Operator actions must target nodes that are members at that time, at the target view time.</summary>
+    /// <remarks>A node that has left only follows the chain. A node that has not joined has no state to lose, but may
+    /// be given an image.</remarks>
     public static void AbsentNodes(PlannedUpgrade plan)
     {
         if (plan.HasDrawnMembers) return;
@@ -146,8 +147,8 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>Why an act cannot have these nodes; null if it can. Of nodes chosen by name each must be there, of
-    /// others somebody.</summary>
+    /// <summary>Why an action cannot target these nodes; null if it can. Named nodes must all be present; otherwise one
+    /// suffices.</summary>
     public static string? Absence(
         Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenChoice of, OperatorAct act, IReadOnlyList<int> chosen)
     {
@@ -187,7 +188,7 @@ internal static class OperatorRules
         set.Epoch.FirstViewOf((ulong)(epoch - 1))
         + (protocol.Joining.Phase == JoinPhase.AtOnce ? 0 : set.Epoch.Begin(protocol).StakingViewsOf(epoch - 1));
 
-    /// <summary>What they do about incidents.</summary>
+    /// <summary>Validates the runbook and the recovery plans.</summary>
     public static void Recoveries(PlannedUpgrade plan)
     {
         if (plan.Text.Runbook is { Text.At: var at })
@@ -218,7 +219,8 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>An execution node that does not come back within the run diverges from nobody.</summary>
+    /// <summary>Warns if restarted execution nodes return only after the run ends, so that they cannot diverge.
+    /// </summary>
     public static IEnumerable<Note> LateReturn(PlannedRun run)
     {
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: { } pipeline }) return [];
@@ -251,7 +253,8 @@ internal static class OperatorRules
     private static bool HasExecutors(NodeSet who, IReadOnlyList<NodeSpec> nodes) =>
         who.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
 
-    /// <summary>Operators who take longer than the run end no incident, and it costs what the run is long.</summary>
+    /// <summary>Warns if recovery takes longer than the run, so that an incident's impact would reflect the run length.
+    /// </summary>
     public static IEnumerable<Note> LateRecovery(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Recoveries.Count: > 0 } upgrade) return [];
@@ -264,6 +267,6 @@ internal static class OperatorRules
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration', or shorter times under 'recovery'")];
     }
 
-    /// <summary>The median of what operators take.</summary>
+    /// <summary>The median of a duration distribution.</summary>
     public static SimDuration Typical(Quantiles time) => new(time.Value(1UL << 63));
 }

@@ -5,16 +5,17 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Whether the limits of controller and timeout leave room for the target view time.</summary>
+/// <summary>Checks that cruise control limits and timeouts are compatible with the target view time.</summary>
 internal static class ParameterRules
 {
-    /// <summary>What flow-go's defaults leave between a view of 800 ms and the longest one.</summary>
+    /// <summary>The gap between an 800 ms view and the maximum view duration in flow-go's defaults.</summary>
     private static readonly SimDuration RoomToSlowDown = SimDuration.FromMilliseconds(110);
 
-    /// <summary>What they leave between the longest view and the timeout, for proposals on their way.</summary>
+    /// <summary>The gap between the maximum view duration and the timeout in flow-go's defaults, for proposal
+    /// propagation.</summary>
     internal static readonly SimDuration RoomToArrive = SimDuration.FromMilliseconds(135);
 
-    /// <summary>A node would start with what images and governance set.</summary>
+    /// <summary>Rejects parameters from images or governance with which a node would refuse to start.</summary>
     public static void NoStart((Scenario World, ParameterSet Set) met)
     {
         Parameters ofSet = met.Set.Parameters;
@@ -42,7 +43,7 @@ internal static class ParameterRules
             yield break;
         }
 
-        // For a user's rule, the minimum is only a lower limit.
+        // With a custom timeout rule, the minimum is only a lower bound, so check the maximum.
         if (set.Parameters.Rules?.Timeouts is not null) timeout = set.Parameters.Pacemaker.MaxTimeout;
         if (!cruise.Enabled)
         {
@@ -77,7 +78,8 @@ internal static class ParameterRules
         new("timeout below the view", $"views time out after {Text(set.Parameters.Pacemaker.MinTimeout)}, no later "
             + $"than {what}, {Text(than)}, so healthy views can fail; write {advice}");
 
-    /// <summary>Who takes a short timeout for a short target forgot the longest view, and not the timeout.</summary>
+    /// <summary>With a short target, suggests lowering the maximum view duration, the likely oversight, instead of only
+    /// raising the timeout.</summary>
     private static string FitFor(ParameterSet set, SimDuration longest)
     {
         SimDuration fit = RoundedUp(set.Epoch.TargetView + RoomToSlowDown);
@@ -101,8 +103,8 @@ internal static class ParameterRules
 
     private static string Text(SimDuration duration) => GoDuration.FormatFlag(duration);
 
-    /// <summary>What is wrong with the limits of an image, and not with those of the set; and images whose parameters
-    /// nobody goes by.</summary>
+    /// <summary>Warns about limits that conflict only with an image's parameters, and about image parameters that no
+    /// node uses.</summary>
     public static IEnumerable<Note> OfImages(PlannedRun run)
     {
         if (run.Spec.ImageParameters.Count == 0) yield break;
@@ -132,17 +134,17 @@ internal static class ParameterRules
     }
 }
 
-/// <summary>What consensus nodes are set to beside the parameters of their set.</summary>
+/// <summary>Computes the consensus parameters that images and governance override.</summary>
 internal static class SettingParameters
 {
-    /// <summary>By the number of the image with which they run; none when no image says anything.</summary>
+    /// <summary>The parameters by image index; empty if no image sets any.</summary>
     public static IReadOnlyList<Parameters> OfImages(WrittenUpgrade? upgrade, Parameters ofSet) =>
         upgrade?.ImageTexts.Any(image => image.Parameters is not null) == true
             ? [.. upgrade.ImageTexts.Select(image => Over(ofSet, image.Parameters))]
             : [];
 
-    /// <summary>What governance sets, in the order in which its acts are written. Each act changes what those of
-    /// earlier views have set.</summary>
+    /// <summary>The parameters after each governance action, in file order. Actions accumulate in order of activation
+    /// view.</summary>
     public static IReadOnlyList<Parameters> OfGovernance(WrittenProtocol? protocol, Parameters ofSet)
     {
         WrittenGovernance[] acts = [.. (protocol?.Governance ?? []).Where(act => act.Parameters is not null)];

@@ -4,21 +4,19 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Every rule about plans: what is refused, what is noted, and by what one sees it.</summary>
-/// <remarks>
-/// Refused is what contradicts itself, or can never take effect: a number out of such a plan would answer another
-/// question than its author's. What the protocol itself answers, as a boundary in the freeze period, stays possible,
-/// and is noted. Noted too is what contradicts nothing, but cannot work as its author may
-/// mean it. Rules that look at the same speak in this order, and what is refused by one is not shown to the next.
-/// A rule that refuses the absence of something is named in <see cref="Draft"/>, which removes what is wrong.
-/// No rule is that keys have values of their form, or that a choice of nodes means somebody: reading says the one, and
-/// <see cref="NodeSelection"/> the other.
-/// </remarks>
+/// <summary>The registry of plan validation rules: errors (<see cref="Refused{T}"/>) and warnings
+/// (<see cref="Noted{T}"/>).</summary>
+/// <remarks>A setting is an error if it is contradictory or can never take effect, since the results would answer a
+/// different question than intended. Cases that the protocol itself handles, such as a boundary in the freeze period,
+/// can be simulated and get a warning, as do consistent settings that probably do not work as intended. Rules for the
+/// same subject run in this order and stop at the first error. A rule that rejects the absence of something must be
+/// listed in <see cref="Draft"/>, which removes invalid parts. Value formats are checked by the parser, and empty
+/// selectors by <see cref="NodeSelection"/>.</remarks>
 internal static class PlanRules
 {
     public static readonly IReadOnlyList<PlanRule> All =
     [
-        // What is written: each set, then all of them.
+        // The parsed scenario: each set, then the whole.
         new Refused<(WrittenScenario, ParameterSet)>(QuestionRules.Length),
         new Refused<(WrittenScenario, ParameterSet)>(StudyRules.ViewTime),
         new Refused<Scenario>(QuestionRules.Cases),
@@ -28,14 +26,14 @@ internal static class PlanRules
         new Noted<Scenario>(QuestionRules.OneSeed),
         new Noted<Scenario>(QuestionRules.FewSeeds),
 
-        // The world of some sets, and the parameters of each set in it.
+        // The configuration that some sets share, then each set's parameters.
         new Refused<SharedWorld>(ProtocolRules.Missing),
         new Refused<SharedWorld>(ProtocolRules.ShortEpochs),
         new Refused<SharedWorld>(ProtocolRules.AfterTheEnd),
         new Refused<SharedWorld>(ImageRules.BesideBehaviours),
         new Refused<(Scenario, ParameterSet)>(ParameterRules.NoStart),
 
-        // An upgrade with all nodes that may be meant, before any seed is known.
+        // The upgrade without a seed, where selectors yield all candidates.
         new Refused<UpgradeOfAnySeed>(ImageRules.Behaviours),
         new Refused<UpgradeOfAnySeed>(StrategyRules.HeightInImage),
         new Refused<UpgradeOfAnySeed>(StrategyRules.TimeInImage),
@@ -51,7 +49,7 @@ internal static class PlanRules
         new Refused<UpgradeOfAnySeed>(OperatorRules.Habits),
         new Refused<UpgradeOfAnySeed>(OperatorRules.Restores),
 
-        // The same, and also under each seed that draws some of its nodes.
+        // The upgrade without a seed, and again for each seed if selectors are random.
         new Refused<PlannedUpgrade>(RolloutRules.Rollouts),
         new Refused<PlannedUpgrade>(RolloutRules.Waves),
         new Refused<PlannedUpgrade>(RolloutRules.Overlaps),
@@ -60,11 +58,11 @@ internal static class PlanRules
         new Refused<PlannedUpgrade>(RolloutRules.NothingNew),
         new Refused<PlannedUpgrade>(OperatorRules.Recoveries),
 
-        // All else that happens to nodes, likewise.
+        // Faults and membership, in the same two passes.
         new Refused<ResolvedScenario>(FaultRules.Crashes),
         new Refused<ResolvedScenario>(MemberRules.ThinEpochs),
 
-        // The runs of a scenario; for notes one of each set.
+        // All runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths),
         new Noted<PlannedRun[]>(ImageRules.Unused),
@@ -102,7 +100,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(StrategyRules.AheadOfFlowGo),
     ];
 
-    /// <exception cref="ScenarioException">What the first rule says that refuses it.</exception>
+    /// <exception cref="ScenarioException">The error of the first rule that fails.</exception>
     public static void Refuse<T>(T planned)
     {
         IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
@@ -132,38 +130,37 @@ internal static class PlanRules
         _ => null,
     };
 
-    /// <summary>What all rules note about it.</summary>
+    /// <summary>The warnings of all rules for this subject.</summary>
     public static IEnumerable<Note> Notes<T>(T planned) =>
         All.OfType<Noted<T>>().SelectMany(rule => rule.Notes(planned));
 }
 
-/// <summary>A rule about plans.</summary>
-/// <param name="Name">Its function, as the list has it.</param>
+/// <summary>A plan validation rule.</summary>
+/// <param name="Name">The rule's method name, as written in <see cref="PlanRules.All"/>.</param>
 internal abstract record PlanRule(string Name);
 
-/// <summary>A rule that throws a <see cref="ScenarioException"/> for what cannot be meant.</summary>
-/// <typeparam name="T">What it looks at.</typeparam>
+/// <summary>A rule that throws a <see cref="ScenarioException"/> for an invalid plan.</summary>
+/// <typeparam name="T">The subject that it validates.</typeparam>
 internal sealed record Refused<T>(Action<T> Refuse, [CallerArgumentExpression(nameof(Refuse))] string Name = "")
     : PlanRule(Name);
 
-/// <summary>A rule that notes what may not be meant.</summary>
-/// <typeparam name="T">What it looks at.</typeparam>
+/// <summary>A rule that warns about probably unintended settings.</summary>
+/// <typeparam name="T">The subject that it validates.</typeparam>
 internal sealed record Noted<T>(
     Func<T, IEnumerable<Note>> Notes, [CallerArgumentExpression(nameof(Notes))] string Name = "") : PlanRule(Name);
 
-/// <summary>Something in a plan that cannot work as its author may mean it, although it contradicts nothing.</summary>
-/// <param name="Topic">The same for all sets that it concerns, so that it is told once.</param>
+/// <summary>A warning about a valid plan that probably does not work as intended.</summary>
+/// <param name="Topic">The key for deduplicating the warning across sets.</param>
 /// <param name="Text">What is wrong, and what to write instead.</param>
 internal sealed record Note(string Topic, string Text);
 
-/// <summary>The notes on plans as users read them.</summary>
+/// <summary>Formats plan warnings for users.</summary>
 public static class PlanNotes
 {
     /// <summary>More sets than these are counted instead of named.</summary>
     private const int MostNamed = 3;
 
-    /// <summary>Tells the notes on runs, each once. In another world only what is not noted of the scenario itself.
-    /// </summary>
+    /// <summary>Prints each warning once; for a variant, only those that its base scenario lacks.</summary>
     public static void Tell(IEnumerable<PlannedRun> runs, TextWriter error)
     {
         foreach (IGrouping<string, string> note in runs.GroupBy(run => run.Scenario)
@@ -175,12 +172,12 @@ public static class PlanNotes
     }
 
     /// <summary>The notes on a scenario: each once, however many of its sets or cells it concerns.</summary>
-    /// <param name="runs">The scenario's runs that are meant.</param>
+    /// <param name="runs">The scenario's selected runs.</param>
     public static IReadOnlyList<string> Of(IEnumerable<PlannedRun> runs)
     {
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
-        // Generated orderings make on purpose the mistakes that notes warn of.
+        // Generated orderings deliberately contain the mistakes that these rules warn about.
         if (scenario.OrderingArms.Count > 0) return [.. PlanRules.Notes(scenario).Select(note => note.Text)];
         return
         [
@@ -190,13 +187,13 @@ public static class PlanNotes
         ];
     }
 
-    /// <summary>One line for each topic of the notes on some sets, which names them unless it holds for all.</summary>
+    /// <summary>One line per warning topic, naming the affected sets unless all are affected.</summary>
     internal static IEnumerable<string> Once<T>(
         IReadOnlyList<T> sets, Func<T, string> name, Func<T, IEnumerable<Note>> notes) =>
         sets.SelectMany(set => notes(set).Select(note => (name(set), Note: note)))
             .GroupBy(told => told.Note.Topic, StringComparer.Ordinal).Select(same => Line([.. same], sets.Count));
 
-    /// <summary>What the notes on a run are about, wherever in its file that stands.</summary>
+    /// <summary>The topics of a run's warnings, without line numbers or other digits.</summary>
     public static IReadOnlySet<string> Topics(PlannedRun run) => PlanRules.Notes(run)
         .Select(note => Regex.Replace(note.Topic, "[0-9]+", "")).ToHashSet(StringComparer.Ordinal);
 

@@ -7,18 +7,18 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Whether a world can live by its protocol section, and get through its key generations.</summary>
+/// <summary>Validates the <c>protocol</c> section and whether the DKGs can complete.</summary>
 internal static class ProtocolRules
 {
-    /// <summary>Phases of the key generation.</summary>
+    /// <summary>The number of DKG phases.</summary>
     private const ulong Phases = 3;
 
-    /// <summary>How long a phase must last so that what participants write is there for all at its end.</summary>
-    /// <remarks>Simulated: with phases of 12 s 7 and 40 participants of mainnet-2025 all got their keys (n=4 each),
-    /// with 9.6 s not always, with 7.2 s never.</remarks>
+    /// <summary>The shortest DKG phase in which all participants' messages arrive in time.</summary>
+    /// <remarks>Simulated in mainnet-2025 with 7 and 40 participants (n=4 each): all got their keys with 12 s phases,
+    /// not always with 9.6 s, and never with 7.2 s.</remarks>
     private static readonly SimDuration ShortestPhase = SimDuration.FromSeconds(12);
 
-    /// <summary>Who needs a protocol section has one.</summary>
+    /// <summary>Rejects features that need a <c>protocol</c> section if there is none.</summary>
     public static void Missing(SharedWorld world)
     {
         Scenario scenario = world.Scenario;
@@ -34,7 +34,7 @@ internal static class ProtocolRules
             throw state.Error("epoch fallback mode needs a protocol section: without one, the epochs are fixed");
     }
 
-    /// <summary>There is a pipeline, and an epoch is long enough for what it must hold.</summary>
+    /// <summary>Requires a pipeline, and epochs long enough for staking, the DKG and the safety threshold.</summary>
     public static void ShortEpochs(SharedWorld world)
     {
         if (world.Scenario is not { Protocol: { } protocol } scenario) return;
@@ -52,7 +52,7 @@ internal static class ProtocolRules
         }
     }
 
-    /// <summary>What governance does, and who joins or leaves, comes before the end of the run.</summary>
+    /// <summary>Governance actions, joins and departures must occur before the run ends.</summary>
     public static void AfterTheEnd(SharedWorld world)
     {
         if (world.Scenario is not { Protocol: { } protocol } scenario) return;
@@ -84,7 +84,7 @@ internal static class ProtocolRules
         }
     }
 
-    /// <summary>Whether what participants write in a key generation is there in time.</summary>
+    /// <summary>Warns if DKG phases are too short for messages to arrive in time.</summary>
     public static IEnumerable<Note> ShortPhases(PlannedRun run)
     {
         if (run.Spec.Protocol is not { } protocol) return [];
@@ -97,7 +97,7 @@ internal static class ProtocolRules
             + FormattableString.Invariant($"{decimal.Ceiling(ShortestPhase.Nanoseconds / view)}' or more"))];
     }
 
-    /// <summary>Whether consensus nodes restart in a key generation.</summary>
+    /// <summary>Warns if consensus nodes restart during a DKG.</summary>
     public static IEnumerable<Note> Restarts(PlannedRun run)
     {
         if (run.Spec.Protocol is not { } protocol) return [];
@@ -109,10 +109,10 @@ internal static class ProtocolRules
         return [];
     }
 
-    /// <summary>Whether processes die in the key generation that an epoch holds for the next: each loses its part.
+    /// <summary>Warns about restarts during an epoch's DKG for the next epoch; each restarted node gets no beacon key.
     /// </summary>
-    /// <remarks>One that was planned is always told, as another time costs nothing. Faults are meant, so they are told
-    /// only if the generation fails.</remarks>
+    /// <remarks>Planned restarts are always reported, since they are easy to move. Faults are intentional and reported
+    /// only if the DKG fails.</remarks>
     private static Note? RestartsIn(PlannedRun run, ProtocolSpec protocol, int epoch)
     {
         if (epoch == 0 && (protocol.BeginsInFallback || protocol.BeginsCommitted)) return null;

@@ -7,12 +7,12 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What a scenario asks, and whether its runs can answer it.</summary>
+/// <summary>Checks that a scenario's runs can answer its question.</summary>
 internal static class QuestionRules
 {
     private const string OtherMetric = "name another metric";
 
-    /// <summary>A run has views, and some of them count.</summary>
+    /// <summary>A run must have at least one view after the warm-up.</summary>
     public static void Length((WrittenScenario Text, ParameterSet Set) read)
     {
         (WrittenScenario text, ParameterSet set) = read;
@@ -25,14 +25,15 @@ internal static class QuestionRules
                 + FormattableString.Invariant($"{set.Timeline.PlannedViews} views; write fewer 'warmup-views'"));
     }
 
-    /// <summary>The cases of a grid name nodes that there are.</summary>
+    /// <summary>The cases of a grid must name existing nodes.</summary>
     public static void Cases(Scenario scenario)
     {
         foreach (WrittenChoice of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Of).OfType<WrittenChoice>())
             NodeSelection.NamesOf(of, scenario);
     }
 
-    /// <summary>Chances weight something, and nothing asks a single run for their weighted sum.</summary>
+    /// <summary><c>chance</c> requires a study with downtime, and the weighted downtime cannot be tested per run or
+    /// condition.</summary>
     public static void Chances(Scenario scenario)
     {
         if (scenario.Chances.All is not [var (_, _, at), ..]) return;
@@ -48,9 +49,9 @@ internal static class QuestionRules
             throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
     }
 
-    /// <summary>Some run can have each metric that is asked for: else all of them would be made for nothing.</summary>
-    /// <remarks>The runs are those of one condition. A limit needs its metric only where it holds, and an expectation
-    /// only in the scenario as written.</remarks>
+    /// <summary>Every requested metric must be measurable in some run, or the simulation would be wasted.</summary>
+    /// <remarks>The runs belong to one condition. A limit needs its metric only where it applies, and an expectation
+    /// only in the base case.</remarks>
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
@@ -91,7 +92,7 @@ internal static class QuestionRules
 
     private static bool IsOf(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
 
-    /// <summary>A newcomer who writes 5 means five seeds; a large number is hardly a count.</summary>
+    /// <summary>Warns that <c>seeds: 5</c> means one seed, not five. Large numbers are unlikely to be counts.</summary>
     public static IEnumerable<Note> OneSeed(Scenario scenario)
     {
         const ulong MostMeant = 1_000;
@@ -101,7 +102,7 @@ internal static class QuestionRules
                 + FormattableString.Invariant($"write 'seeds: 1..{seed}' for {seed} runs, or [{seed}] for one"));
     }
 
-    /// <summary>Whether there are seeds enough to judge by limits.</summary>
+    /// <summary>Warns if there are too few seeds to test the limits.</summary>
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
         if (scenario.Limits.Count > 0 && scenario.Seeds.Count < Median.Fewest)

@@ -5,12 +5,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>When images come out, and who gets them by rollouts.</summary>
+/// <summary>Validates releases and rollouts.</summary>
 internal static class RolloutRules
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Releases come in order, and somebody waits for them.</summary>
+    /// <summary>Releases must be in time order, and some node must be able to need one.</summary>
     public static void Releases(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Text.Releases.Count; i++)
@@ -29,7 +29,7 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Each rollout for itself: when, and by whom.</summary>
+    /// <summary>Validates each rollout's timing, offline limit and operators.</summary>
     public static void Rollouts(PlannedUpgrade plan)
     {
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
@@ -56,7 +56,7 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Nodes that a count makes have an operator each, so that nothing is done at once.</summary>
+    /// <summary>Rejects <c>by: operator</c> if every node has its own operator, as generated nodes do.</summary>
     private static void RefuseLoneOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
         if (!rollout.IsByOperator || text.Of is { IsDrawn: true }) return;
@@ -70,7 +70,7 @@ internal static class RolloutRules
             + "'by: node', or use a node list with operators");
     }
 
-    /// <summary>Every wave of a rollout has somebody.</summary>
+    /// <summary>Every wave must contain at least one node.</summary>
     public static void Waves(PlannedUpgrade plan)
     {
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
@@ -127,9 +127,9 @@ internal static class RolloutRules
             + "; write a larger share or 'canaries: 1', or remove it";
     }
 
-    /// <summary>No two rollouts change one node to different images over the same time.</summary>
-    /// <remarks>The end of a rollout by habits is open, and that of waves comes later by all downtimes: only what is
-    /// certain counts.</remarks>
+    /// <summary>Two rollouts must not give one node different images in overlapping periods.</summary>
+    /// <remarks>Only certain overlaps count: a rollout paced by operator habits has no fixed end, and downtimes delay
+    /// the end of waves.</remarks>
     public static void Overlaps(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
@@ -157,7 +157,7 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Whether two rollouts cannot share a node.</summary>
+    /// <summary>Whether two rollouts must not share a node.</summary>
     public static bool Collide(Rollout rollout, Rollout other) =>
         rollout.Image != other.Image && rollout.From <= EndOf(other) && other.From <= EndOf(rollout);
 
@@ -169,7 +169,7 @@ internal static class RolloutRules
         return end;
     }
 
-    /// <summary>Nobody is given the image that all meant have already.</summary>
+    /// <summary>Rejects giving an image to nodes that all have it already.</summary>
     public static void NothingNew(PlannedUpgrade plan)
     {
         int?[] has = new int?[plan.Nodes.Count];
@@ -187,7 +187,7 @@ internal static class RolloutRules
         foreach ((_, Action<int?[]> happen) in Events(plan).OrderBy(entry => entry.At)) happen(has);
     }
 
-    /// <summary>What the plan lets one know of nodes' images, in the order of the text.</summary>
+    /// <summary>The events that change what is known about each node's image, in file order.</summary>
     private static List<(SimTime At, Action<int?[]> Happen)> Events(PlannedUpgrade plan)
     {
         List<(SimTime, Action<int?[]>)> events = [];

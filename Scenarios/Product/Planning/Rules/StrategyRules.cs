@@ -3,12 +3,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Whether strategies get what they go by.</summary>
+/// <summary>Checks that each upgrade strategy has the trigger it needs.</summary>
 internal static class StrategyRules
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Some release has a fork at a height of the run, even if a later one postpones it.</summary>
+    /// <summary>Some release must have a fork height within the run, even if a later release postpones it.</summary>
     public static void HeightInImage(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy is not CompiledHeightUpgrade) return;
@@ -17,7 +17,7 @@ internal static class StrategyRules
             isOfNewest ? "height in the newest image" : "first activation height", first.Value.FromHeight!.Value.Value);
     }
 
-    /// <summary>Some release has a fork at a time of the run, even if a later one postpones it.</summary>
+    /// <summary>Some release must have a fork time within the run, even if a later release postpones it.</summary>
     public static void TimeInImage(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy is not CompiledTimeUpgrade) return;
@@ -25,7 +25,7 @@ internal static class StrategyRules
         plan.PlannedLength.Refuse(first.ConditionAt, first.Value.FromTime!.Value);
     }
 
-    /// <summary>A spork that no run comes to, or beside which governance changes the software too.</summary>
+    /// <summary>Rejects a spork after the run's end, or one combined with a governance upgrade.</summary>
     public static void Spork(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy.Spork is not { } spork) return;
@@ -38,7 +38,7 @@ internal static class StrategyRules
         }
     }
 
-    /// <summary>What a strategy waits for comes from governance.</summary>
+    /// <summary>Governance must send the event that the strategy waits for.</summary>
     public static void Awaited(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Text.WrittenStrategy;
@@ -49,7 +49,7 @@ internal static class StrategyRules
             plan.PlannedLength.Refuse(stop.At, "stop-height", (ulong)StrategyFormat.StopHeight.Read(stop));
     }
 
-    /// <summary>The act of governance that brings what a strategy waits for; null if it waits for nothing.</summary>
+    /// <summary>The governance action that produces the awaited event; null if none is awaited.</summary>
     private static (string Name, Predicate<ContractCall?> IsIt)? Act(AwaitedEvent awaited) => awaited switch
     {
         AwaitedEvent.Nothing => null,
@@ -61,7 +61,7 @@ internal static class StrategyRules
         _ => throw new ArgumentOutOfRangeException(nameof(awaited), awaited, "governance has no such act"),
     };
 
-    /// <summary>A network that begins anew after the end of the run does nothing in it but stand still.</summary>
+    /// <summary>Warns if nodes return from a spork only after the run ends.</summary>
     public static IEnumerable<Note> LateSpork(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.Spork: { } spork } upgrade) return [];
@@ -72,7 +72,7 @@ internal static class StrategyRules
             + "'duration', or a shorter 'preparation'")];
     }
 
-    /// <summary>Whether enough consensus nodes get a turn to say that they are ready.</summary>
+    /// <summary>Warns if too few consensus nodes lead a view in time to signal readiness.</summary>
     public static IEnumerable<Note> TooFewTurns(PlannedRun run)
     {
         if (run.Spec.Upgrade?.Strategy.Readiness is not { } asked) yield break;
@@ -88,7 +88,7 @@ internal static class StrategyRules
             + FormattableString.Invariant($"'within: {enough}'"));
     }
 
-    /// <summary>How many nodes lead some view of so many, leaders being drawn: the mean, to the nearest node.</summary>
+    /// <summary>The expected number of distinct random leaders in this many views, rounded.</summary>
     private static long Heard(int members, ulong views)
     {
         double silent = members;
@@ -96,7 +96,8 @@ internal static class StrategyRules
         return (long)Math.Floor(members - silent + 0.5);
     }
 
-    /// <summary>Whether flow-go has a strategy in full: else its nodes would not do today what runs show.</summary>
+    /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.
+    /// </summary>
     public static IEnumerable<Note> AheadOfFlowGo(PlannedRun run) => Ahead(run) is var (name, lack)
         ? [new Note($"ahead {name}", $"'{name}' is not implemented in flow-go, {lack}")]
         : [];

@@ -5,15 +5,15 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Which governance transactions the contracts or the protocol state refuse if views keep to their target.
+/// <summary>Predicts which governance transactions the contracts or the protocol state reject, at the target view time.
 /// </summary>
-/// <remarks>The forecast is made twice, with fast and with slow transactions: what only one refuses may be refused.
-/// </remarks>
+/// <remarks>The prediction uses both a low and a high transaction latency. A rejection under only one is reported as
+/// possible.</remarks>
 internal static class TimingRules
 {
     private static readonly Latency Fast = new(SimDuration.Zero, 2, SimDuration.Zero, 8);
 
-    /// <remarks>Above the slowest of those simulated in mainnet-2025; a test holds that.</remarks>
+    /// <remarks>Exceeds the highest latency simulated in mainnet-2025; a test checks this.</remarks>
     private static readonly Latency Slow = new(SimDuration.FromSeconds(3), 4, SimDuration.FromSeconds(6), 11);
 
     public static IEnumerable<Note> TooLate(PlannedRun run)
@@ -32,13 +32,13 @@ internal static class TimingRules
         }
     }
 
-    /// <summary>From a transaction's submission until the block that executes it, and until the one that seals that:
-    /// each a time and some blocks more.</summary>
+    /// <summary>The latency from submitting a transaction to its execution and to its seal, each as a time plus a
+    /// number of blocks.</summary>
     private sealed record Latency(SimDuration Execution, ulong ExecutionBlocks, SimDuration Seal, ulong SealBlocks);
 
     private sealed record Trouble(string When, string Who, string What, string Advice);
 
-    /// <summary>The contracts and the protocol state under one latency; acts come in the order of their times.
+    /// <summary>Models the contracts and protocol state under one latency. Actions must be passed in time order.
     /// </summary>
     private sealed class Forecast(PlannedRun run, WrittenProtocol protocol, Latency latency)
     {
@@ -66,7 +66,7 @@ internal static class TimingRules
                         Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
                     Invariant($"write {shortest} or more")),
                 ServiceEvent.ExecutionVersionUpgrade upgrade => OfVersion(ref ofExecution, upgrade, sealedIn, when),
-                // With signals of readiness the version also rises without governance.
+                // With readiness signalling, the version can also rise without governance.
                 ServiceEvent.ProtocolStateVersionUpgrade upgrade when run.Spec.Upgrade?.Strategy.Readiness is null =>
                     OfVersion(ref ofProtocol, upgrade, sealedIn, when),
                 _ => null,
