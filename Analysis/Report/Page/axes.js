@@ -1,4 +1,4 @@
-// What all charts share: sizes, ticks, axes, markers and legends.
+// Shared chart code: sizes, ticks, axes, markers and legends.
 
 /** @typedef {{ name: string, colour: number }} Series */
 
@@ -9,10 +9,10 @@ const number = value => {
 };
 
 /**
- * Round places for ticks between two values.
+ * Round tick values between two values.
  * @param {number} low
  * @param {number} high
- * @param {number} about At most about so many.
+ * @param {number} about The approximate maximum count.
  */
 const ticks = (low, high, about) => {
   const step = (high - low) / Math.max(1, about), power = 10 ** Math.floor(Math.log10(step));
@@ -34,7 +34,7 @@ const widthOf = (text, size = 14, isBold = false) => {
 };
 
 /**
- * A text that loses its middle if it is too wide, as labels often differ only at the end. The tooltip has all of it.
+ * A label, elided in the middle if too wide, as labels often differ only at the end. The tooltip has the full text.
  * @param {Attributes} attributes
  * @param {string} text
  * @param {number} width
@@ -48,11 +48,11 @@ const clipped = (attributes, text, width, size = 14, isBold = false) => {
   return shape('text', attributes, short, shape('title', {}, text));
 };
 
-/** Whether cards stand below each other and grow with their charts, as on a phone. */
+/** Whether cards are stacked and grow with their charts, as on a phone. */
 const isNarrow = () => matchMedia('screen and (max-width: 760px)').matches;
 
 /**
- * The room that a chart has in its card, which is emptied. Anything passed stands above the chart.
+ * Clears a card, puts the controls on top, and returns the space left for the chart.
  * @param {HTMLElement} host
  * @param {Content[]} controls
  */
@@ -75,10 +75,10 @@ const chartOf = (width, height, label) =>
     'aria-label': label });
 
 /**
- * A linear scale with room around some values.
+ * A linear scale over some values, with padding.
  * @param {number[]} values
- * @param {number} from The pixel of the lowest.
- * @param {number} to That of the highest.
+ * @param {number} from The low end's pixel.
+ * @param {number} to The high end's pixel.
  */
 const scaleOf = (values, from, to, room = 0.06) => {
   const least = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
@@ -101,7 +101,7 @@ const axisHeight = 36;
  * @param {number} top
  * @param {number} bottom
  * @param {string} label
- * @param {number} width That of the chart, within which the label stays.
+ * @param {number} width The chart's width, which bounds the label.
  */
 const xAxis = (x, top, bottom, label, width) => {
   const half = Math.min(widthOf(label, 13), width) / 2;
@@ -135,7 +135,7 @@ const yAxis = (y, left, right, label) => shape('g', { class: 'axis' },
   yLabel(y.to, y.from, label));
 
 /**
- * The marker of a series: its shape tells it apart without colour.
+ * A series marker, distinguishable by shape without colour.
  * @param {number} colour
  * @param {number} x
  * @param {number} y
@@ -172,7 +172,7 @@ const legendOf = (keys, width, symbolWidth = 18) => {
 };
 
 /**
- * A shape that is pressed like a button, and says what it is.
+ * An SVG group that acts as a button, with `story` as its tooltip.
  * @param {string} classes
  * @param {string} story
  * @param {() => void} act
@@ -181,7 +181,7 @@ const legendOf = (keys, width, symbolWidth = 18) => {
 const pressable = (classes, story, act, ...shapes) => {
   const group = shape('g', { class: `mark ${classes}`, role: 'button', tabindex: 0 },
     shape('title', {}, story), ...shapes);
-  // A label would hide the words that it shows from speech input; its title names it too.
+  // An aria-label would hide visible text from speech input; the title also names the group.
   if (!group.querySelector('text')) group.setAttribute('aria-label', story);
   onPress(group, act);
   return group;

@@ -1,4 +1,4 @@
-// The way from a divergence rate to a run, a node and its first wrong block: the list beside the node timeline.
+// The list beside the node timeline, which leads from a divergence rate to a run, node and first wrong block.
 
 /**
  * @typedef {{ node: string, role: string, kind: string, began: number, at: number, height: number,
@@ -9,14 +9,14 @@
  *   arms: ListedArm[] }} DivergenceList
  * @typedef {{ arm: number, role: string | null, kind: string | null, group: string | null }} CaseFilter
  *
- * @typedef {object} TimelineState What the reader has chosen in the node timeline.
+ * @typedef {object} TimelineState The selection in the node timeline.
  * @property {string} [set]
  * @property {number} [seed]
- * @property {string} [scenario] Set if the run is one under a condition, which has no timeline.
+ * @property {string} [scenario] Set for a run under a condition, which has no timeline.
  * @property {string} [row] The key of the chosen row: a node's name, a role, or a strip's label.
  * @property {number} [at] The chosen time.
  * @property {CaseFilter} [filter]
- * @property {Divergence} [divergence] The chosen one.
+ * @property {Divergence} [divergence] The selected divergence.
  */
 
 /** @param {Scenario} scenario @returns {TimelineState} */
@@ -49,7 +49,7 @@ const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
     && (!filter?.group || divergence.group === filter.group));
 
 /**
- * Chooses a divergence with its run and node, and tells it.
+ * Selects a divergence with its run and node, and describes it in the footer.
  * @param {Scenario} scenario
  * @param {ListedArm} arm
  * @param {ListedCase} chosen
@@ -79,7 +79,7 @@ const openCases = (scenario, filter) => {
 };
 
 /**
- * The divergences of the set that is drawn; nothing if it has none.
+ * Lists the displayed set's divergences; empty for none.
  * @param {Scenario} scenario
  * @param {string} set
  */

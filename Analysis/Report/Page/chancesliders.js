@@ -1,4 +1,4 @@
-// Expected downtime at other chances: a slider for each, and the weighted sum of each arm's means.
+// Expected downtime with a slider per condition probability: the weighted sum of each arm's means.
 
 /**
  * @typedef {{ label: string, seconds: number[], isCensored: boolean }} WeightedArm
@@ -17,7 +17,7 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
   /** The percentage of each condition. @returns {number[]} */
   const percents = () => scenario.state.chances?.length === written.length ? scenario.state.chances : written;
 
-  /** The percentage that the base case has left. */
+  /** The remaining percentage, for the base case. */
   const rest = () => Number(percents().reduce((left, one) => left - one, 100).toFixed(4));
 
   /** @param {WeightedArm} arm */
@@ -43,7 +43,7 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
     kind: 'intervals', name: 'Chances', title: 'Expected downtime per upgrade at these chances (means)', isRates: false,
     series: arms.map((arm, i) => ({ name: arm.label, colour: i })),
     facets: [{ title: '', axis: 'expected downtime (min)', isDifference: false, band: null,
-      // One axis for all chances, so that a slider moves the marks and not the ticks.
+      // A fixed axis, so that a slider moves the marks and not the ticks.
       spans: [0, Math.max(...arms.flatMap(arm => arm.seconds)) / 60],
       rows: arms.map((arm, i) => ({ label: arm.label, text: textOf(arm), badge: '', tone: 0, isTotal: false,
         marks: [{ series: i, value: minutesOf(arm), story: `${arm.label}: ${textOf(arm)} per upgrade.`, low: null,
@@ -60,7 +60,7 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
   const draw = host => {
     const base = element('p', { class: 'hint' }), charts = element('div', { class: 'charts' });
     const standing = element('div', { id: 'leaders', role: 'status' });
-    // The sliders themselves are not drawn again: that would end a drag.
+    // Do not redraw the sliders: that would end a drag.
     const showChances = () => {
       write(base, `The base case has the other ${rest()}%.`);
       standing.replaceChildren(...leaders());

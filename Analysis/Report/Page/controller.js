@@ -1,4 +1,4 @@
-// Cruise control in single runs: a column per set, with view time, schedule error and the three terms against the view.
+// Cruise control in single runs: a column per set, with view time, schedule error and PID terms by view.
 
 /**
  * @param {Controller} panel
@@ -13,7 +13,7 @@ const controllerTab = (panel, scenario, only) => {
   const seedNow = () => panel.seeds.find(one => one.seed === state.seed) ?? panel.seeds[0];
 
   /**
-   * The first and last view of the runs. A halted chain has no more views, so it gets room in which the halt shows.
+   * The first and last view of the runs. A halted chain has no more views, so the range is extended to show the halt.
    * @param {Trace[]} traces
    */
   const endsOf = traces => {
@@ -23,7 +23,7 @@ const controllerTab = (panel, scenario, only) => {
   };
 
   /**
-   * The views on the screen.
+   * The visible view range.
    * @param {Trace[]} traces
    * @param {number[]} ends
    */
@@ -45,7 +45,7 @@ const controllerTab = (panel, scenario, only) => {
   };
 
   /**
-   * Puts the choice of the seed and the way back to all views into the head of the card.
+   * Adds the seed selector and the zoom button to the card's header.
    * @param {HTMLElement} host
    * @param {Trace[]} traces
    * @param {boolean} isWhole
@@ -71,7 +71,7 @@ const controllerTab = (panel, scenario, only) => {
   const drawColumn = (trace, { x, whole, top, rows, isFirst }) => {
     const name = trace.set + (trace.set === scenario.sets[0] && scenario.sets.length > 1 ? ' (baseline)' : '');
     const width = x.to - x.from, named = widthOf(name, 14, true) + 10, bottom = rows[2].bottom;
-    // Under a slider the colour stays while the set changes.
+    // With a slider, keep the colour fixed as the set changes.
     const colour = only && trace.set !== scenario.sets[0] ? colourClass(1) : colourOf(scenario, trace.set);
     const group = shape('g', { class: `column ${colour}` },
       clipped({ x: x.from, y: top + 13, class: 'name' }, name, width, 14, true),
@@ -122,7 +122,7 @@ const controllerTab = (panel, scenario, only) => {
   };
 
   /**
-   * Pointer and keyboard.
+   * Installs pointer and keyboard handlers.
    * @param {SVGSVGElement} chart
    * @param {ReturnType<typeof drawColumn>[]} columns
    */
@@ -139,7 +139,7 @@ const controllerTab = (panel, scenario, only) => {
     };
     /**
      * @param {PointerEvent} event
-     * @param {{ at: number, isStrip: boolean }} [begun] Where a drag began, whose scale it keeps.
+     * @param {{ at: number, isStrip: boolean }} [begun] The drag's start, which fixes the scale.
      */
     const placeOf = (event, begun) => {
       const box = chart.getBoundingClientRect(), [px, py] = [event.clientX - box.left, event.clientY - box.top];
@@ -206,7 +206,7 @@ const controllerTab = (panel, scenario, only) => {
     if (traces.length === 0) return host.append(element('p', { class: 'soft' }, 'No run of these sets has this seed.'));
     const across = Math.max(1, Math.min(traces.length, Math.floor((room.width - left) / 200)));
     const lines = Math.ceil(traces.length / across), each = Math.max(lines > 1 ? 380 : 250, room.height / lines);
-    // A scroll bar takes room.
+    // Reserve scrollbar width.
     const width = room.width - (each * lines > room.height + 1 && !isNarrow() ? 16 : 0);
     const column = (width - left - right + gap) / across;
     const faults = traces.some(trace => trace.faults.length > 0) ? 16 : 0;

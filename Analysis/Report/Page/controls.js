@@ -1,5 +1,5 @@
 'use strict';
-// HTML elements, and the controls that `flowsim watch` and the report of a sweep share. It needs no other script.
+// HTML helpers and the controls shared by `flowsim watch` and sweep reports. No dependencies.
 
 /**
  * @typedef {object} Control
@@ -41,7 +41,7 @@ const fill = (made, attributes, inside) => {
  */
 const element = (name, attributes = {}, ...inside) => fill(document.createElement(name), attributes, inside);
 
-/** Leaves equal text alone, so that screen readers do not repeat it. @param {Element} target @param {string} text */
+/** Sets text only if changed, so screen readers do not repeat it. @param {Element} target @param {string} text */
 const write = (target, text) => {
   if (target.textContent !== text) target.textContent = text;
 };
@@ -58,7 +58,7 @@ const buildChoices = (control, box, set) => {
   let chosen = [];
   for (const one of boxes) {
     one.addEventListener('change', () => {
-      // The file's order stays. An empty value would put the control back.
+      // Keep the file's order. Send '[]' for none, as an empty value would reset the control.
       chosen = one.checked ? [...chosen, one.value] : chosen.filter(name => name !== one.value);
       set(chosen.join(', ') || '[]');
     });
@@ -128,7 +128,7 @@ const buildField = (control, box, set) => {
 };
 
 /**
- * A control, and the function that shows its state.
+ * Builds a control; returns it with its update function.
  * @param {Control} control
  * @param {(value: string) => void} set Gets each value that the user enters.
  */

@@ -10,7 +10,7 @@ kinds.curves = (panel, scenario) => {
     .flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value]);
 
   /**
-   * The levels are evenly spaced. The marks of one level stand side by side, so that equal ones stay visible.
+   * Levels are evenly spaced. A level's marks are offset so that equal values stay visible.
    * @param {Facet} facet
    * @param {{ from: number, to: number, top: number, bottom: number }} box
    */
@@ -49,7 +49,7 @@ kinds.curves = (panel, scenario) => {
     const across = Math.ceil(count / lines), legend = legendOf(panel.series.map(({ name, colour }) => ({ text: name,
       symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })), whole - 16);
     const each = Math.max((lines > 1 ? 130 : 75) + titleHeight, Math.floor((height - legend.height) / lines));
-    // A scroll bar takes room.
+    // Reserve scrollbar width.
     const total = legend.height + each * lines, width = total > height + 1 ? whole - 16 : whole;
     const column = (width - left + gap) / across, chart = chartOf(width, total, panel.title);
     chart.append(legend.group, ...panel.facets.map((facet, i) => {

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ title: string, shares: number[], curves: { series: Series, seconds: number[] }[], spans?: number[] }}
- *   Distribution Its axis includes the latencies of `spans`.
+ *   Distribution The axis includes the latencies in `spans`.
  */
 
 /** @param {Distribution} panel */

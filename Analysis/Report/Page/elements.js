@@ -21,7 +21,7 @@ const button = (act, attributes, ...inside) => {
 };
 
 /**
- * Lets a shape be pressed like a button.
+ * Makes a shape respond to click, Enter and Space.
  * @param {SVGElement} made
  * @param {() => void} act
  */
@@ -35,7 +35,7 @@ const onPress = (made, act) => {
 };
 
 /**
- * A list to choose from, which redraws the tab. It is hidden if there is no choice.
+ * A dropdown that redraws the tab on change; hidden with fewer than two options.
  * @param {string} label
  * @param {string[]} texts
  * @param {number} at
@@ -53,7 +53,7 @@ const selector = (label, texts, at, choose) => {
 };
 
 /**
- * A sentence in which no line breaks between a number and its unit, or within a short name.
+ * Prevents line breaks between a number and its unit, or within a short name.
  * @param {string} text
  * @returns {Content[]}
  */
@@ -77,7 +77,7 @@ const colourOf = (scenario, set) => colourClass(Math.max(0, scenario.sets.indexO
 const conditionName = condition => condition === 'calm' ? 'base case' : condition;
 
 /**
- * Buttons that choose the sets which a chart draws; none if it draws all.
+ * Toggle buttons for a chart's sets; none if all sets fit.
  * @param {Scenario} scenario
  */
 const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario.sets.map(set => button(() => {
@@ -114,7 +114,7 @@ const drawCards = (host, tabs) => {
 };
 
 /**
- * The chart of a card as a file of its own, with its title and the colours that it has on the screen.
+ * Downloads a card's chart as a standalone SVG, with its title and on-screen colours.
  * @param {HTMLElement} plot
  * @param {string} title
  */

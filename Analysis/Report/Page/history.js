@@ -1,4 +1,4 @@
-// A check over the nights: each primary metric, and the pooled new seeds.
+// The history of regression checks: each primary metric, and the pooled new seeds.
 
 /**
  * @typedef {{ set: number, value: number, range: number[] | null, isCensored: boolean, hasFinding: boolean,
@@ -36,7 +36,7 @@ kinds.history = ({ charts }, { state }) => {
   };
 
   /**
-   * The values that the axis must hold. A rare outlier would flatten all other nights, so it is left out.
+   * The values that the axis must include. Rare outliers are omitted, as they would flatten the rest.
    * @param {HistoryMark[]} marks
    */
   const usualOf = marks => {
@@ -49,7 +49,7 @@ kinds.history = ({ charts }, { state }) => {
   };
 
   /**
-   * A range, with the value of each end that lies beyond the axis.
+   * A range whisker; ends beyond the axis are labelled with their value.
    * @param {number[]} range
    * @param {number} x
    * @param {Scale} y

@@ -70,7 +70,7 @@ kinds.intervals = (panel, scenario) => {
         ...(hasInterval ? [shape('path', { d: `M${low} ${y - 3}v6m0 -3H${high}m0 -3v6`, class: 'whisker thin' })]
           : [])];
     }
-    // Runs spread over the height of the row, so that equal ones can be counted.
+    // Jitter runs vertically, so that equal values stay distinguishable.
     const spread = Math.min(tall - 8, 26);
     return [...mark.runs.map((run, i) =>
       shape('circle', { cx: x.at(run), cy: y + spread * ((i * 0.618) % 1 - 0.5), r: 2.6, class: 'run' })),
@@ -79,7 +79,7 @@ kinds.intervals = (panel, scenario) => {
   };
 
   /**
-   * A facet within a box. If its labels have no column, they stand above their rows.
+   * Draws a facet within a box. Without a label column, labels go above their rows.
    * @param {Facet} facet
    * @param {{ left: number, right: number, top: number, each: number, labels: number, texts: number, width: number,
    *   isAbove: boolean }} box
@@ -136,7 +136,7 @@ kinds.intervals = (panel, scenario) => {
 
   /**
    * @param {HTMLElement} host
-   * @param {boolean} mustFit Whether the last rows give way to a link if they have no room.
+   * @param {boolean} mustFit Whether to replace overflowing rows with a link.
    */
   const draw = (host, mustFit = false) => {
     const { width: whole, height: room } = roomIn(host), count = panel.facets.length;
@@ -158,7 +158,7 @@ kinds.intervals = (panel, scenario) => {
     const { fixed, lines } = sizeOf(facets), hidden = sizeOf(panel.facets).lines - lines;
     const each = Math.max(least, Math.min(mostMarks > 1 ? 100 : 72, (height - fixed) / lines));
     const total = Math.floor(fixed + each * lines);
-    // A scroll bar takes room.
+    // Reserve scrollbar width.
     const width = total > height + 1 ? whole - 16 : whole, chart = chartOf(width, total, panel.title);
     chart.append(legend.group);
     let top = legend.height;

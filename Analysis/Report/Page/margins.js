@@ -14,7 +14,7 @@ kinds.margins = (panel, scenario) => {
   const isLone = panel.sets[0] === panel.baseline, isMany = panel.sets.length > 2;
 
   /**
-   * Five margins to either side. An arrow stands for what lies beyond, and an open end leaves the picture.
+   * An interval on a scale of ±5 equivalence margins. An arrow marks values beyond; open ends reach the edge.
    * @param {(number | null)[]} place
    */
   const bar = ([low, value, high]) => {

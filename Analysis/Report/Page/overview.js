@@ -18,7 +18,7 @@ const statOf = key => element('div', { class: 'stat card' }, element('p', { clas
   element('p', { class: 'stat-note' }, ...unbroken(key.note)));
 
 /**
- * The drawbacks, or without any the limits of the evidence, as far as they fit two lines.
+ * The drawbacks, or else the caveats, truncated to two lines.
  * @param {Scenario} scenario
  */
 const calloutOf = ({ details, against }) => {
@@ -83,12 +83,12 @@ const tabsOf = scenario => {
     ...first.slice(0, 1), ...others.slice(0, sliders), ...first.slice(1), ...others.slice(sliders),
     ...(details ? [detailsTab(details)] : []),
   ];
-  // A tab is known by its title.
+  // Titles identify tabs, so make them unique.
   return tabs.map((tab, i) =>
     tabs.findIndex(other => other.title === tab.title) === i ? tab : { ...tab, title: `${tab.title} ${i + 1}` });
 };
 
-/** How a sentence begins for each `Concern` in C#. The last finding, of other problems, has none. */
+/** The sentence opening for each `Concern` in C#, except `Other`. */
 const findingLeads = ['A check failed in', 'The chain halted or had an outage, as a measured result, in',
   'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
 const failure = 0, exposure = 3;
@@ -110,7 +110,7 @@ const isUnexpected = scenario => {
 };
 
 /**
- * The headline of a file, then a sentence for each finding, the gravest first. Only an unexpected finding leads.
+ * The headline of a file, then a sentence for each finding, most severe first. Only an unexpected finding leads.
  * @param {Scenario[]} scenarios
  * @param {string} count All of them, in words.
  */
@@ -127,7 +127,7 @@ const findingsOf = (scenarios, count) => {
   return [lead, ...all.filter(sentence => sentence !== lead)];
 };
 
-/** The first scenarios of a file are its main ones. */
+/** How many of a file's first scenarios get cards. */
 const mainScenarios = 3;
 
 /**
@@ -152,7 +152,7 @@ const summaryOf = (scenario, isMain) => {
 };
 
 /**
- * The overview of a file: what a check found, and each scenario's answer. Unexpected findings come first, the gravest
+ * The overview of a file: what a check found, and each scenario's answer. Unexpected findings come first, most severe
  * at the top. The other scenarios keep the order of the file.
  * @param {Scenario[]} scenarios
  * @param {Overview | null} check

@@ -1,5 +1,5 @@
 'use strict';
-// The frame: question, failures, answer, tabs, and the command that repeats what was clicked. Each kind of panel has a
+// The page layout: question, failures, answer, tabs, and the replay command for a click. Each kind of panel has a
 // function in `kinds`, which returns its tabs. All verdicts and sentences come with the data, and are written as text.
 
 /**
@@ -8,7 +8,7 @@
  * @typedef {{ title: string, header: string[], rows: string[][], notes: string[] }} Table
  * @typedef {{ scenario: string, data: string }} Block A scenario as deflated JSON in Base64.
  *
- * @typedef {object} Scenario `PageScenario` in C#, and what the reader has chosen in it.
+ * @typedef {object} Scenario `PageScenario` in C#, plus the reader's selections.
  * @property {string} name
  * @property {string} question
  * @property {string[]} answer The answer, then its details.
@@ -26,7 +26,7 @@
  * @property {DivergenceList | null} [divergences]
  * @property {{ set: string, text: string, tone: number }[]} [places]
  * @property {string[]} shown The sets that charts over time draw.
- * @property {Record<string, any>} state Choices by panel, which outlast new data.
+ * @property {Record<string, any>} state Selections by panel, kept across data updates.
  *
  * @typedef {object} Tab
  * @property {string} title
@@ -56,7 +56,7 @@ const page = {
 const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /**
- * Says what was clicked, and which command repeats it.
+ * Shows the clicked item's description and replay command in the footer.
  * @param {string} story
  * @param {string} command
  */
@@ -70,7 +70,7 @@ const tell = (story, command) => {
 };
 
 /**
- * One word of a command, by the rules of `ShellQuoting` in C#.
+ * Quotes one argument by the rules of `ShellQuoting` in C#.
  * @param {string} word
  */
 const quoted = word => {
@@ -112,7 +112,7 @@ const scenarioOf = async block => {
   return scenario;
 };
 
-/** Draws the chosen tab again. Focus and scroll positions stay. */
+/** Redraws the selected tab, preserving focus and scroll positions. */
 const redraw = () => {
   const picture = byId('picture'), tab = page.tabs.find(one => one.title === page.tab);
   /** @param {string} selector */
@@ -196,7 +196,7 @@ const showHeader = (question, size, warnings, [answer, ...more], hasDetails = fa
 };
 
 /**
- * The first sentences, as far as they have at most so many letters; at least one.
+ * The leading sentences that fit in `letters` characters; at least one.
  * @param {string[]} sentences
  * @param {number} letters
  */
@@ -225,7 +225,7 @@ const showScenario = async name => {
   byId('of-check').hidden = Boolean(block);
   if (block) {
     const [scenario] = scenarios, hasAnswer = Boolean(scenario.answer[0]);
-    // The details of a search stand under its parameter values.
+    // A search's details appear below its parameter values instead.
     const sentences = scenario.answer.slice(0, scenario.overview?.charts[0]?.kind === 'settings' ? 1 : Infinity);
     showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '',
       scenario.warnings ?? { errors: [], first: scenario.failures, more: 0 },
@@ -237,17 +237,17 @@ const showScenario = async name => {
   document.documentElement.dataset.ready = String(Math.round(performance.now()));
 };
 
-/** Goes to a scenario as a link does, so that the browser's Back returns. @param {string} name */
+/** Navigates by URL fragment, so that the Back button works. @param {string} name */
 const goTo = name => { location.hash = encodeURIComponent(name); };
 
-/** The scenario that the address names, or else the one that the page opens on. */
+/** The scenario in the URL fragment, or else the default. */
 const addressed = () => page.blocks.find(block => `#${encodeURIComponent(block.scenario)}` === location.hash)?.scenario
   ?? (hasFileOverview() ? '' : page.blocks[0].scenario);
 
 const hasFileOverview = () => page.blocks.length > 1 || document.getElementById('news') !== null;
 
 /**
- * Draws new data. Scenario, tab, choices, focus and scroll positions stay as far as the data has them.
+ * Draws new data, preserving scenario, tab, selections, focus and scroll positions where possible.
  * @param {Block[]} blocks As `ResultPage.Data` writes them.
  */
 const show = async blocks => {
@@ -269,7 +269,7 @@ addEventListener('DOMContentLoaded', () => {
   byId('choice').addEventListener('change', () => goTo(/** @type {HTMLSelectElement} */ (byId('choice')).value));
   byId('copy').addEventListener('click', () => {
     getSelection()?.selectAllChildren(byId('command'));
-    // Where the clipboard is not allowed, the command is selected.
+    // If clipboard access is denied, the command stays selected.
     navigator.clipboard?.writeText(byId('command').textContent ?? '').catch(() => {});
   });
   addEventListener('hashchange', () => page.blocks.length > 0 && showScenario(addressed()));

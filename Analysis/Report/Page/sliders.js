@@ -17,7 +17,7 @@ kinds.sliders = (panel, scenario) => {
     chart.kind !== 'distribution' ? []
       : /** @type {Panel & Distribution} */ (chart).curves.flatMap(one => one.seconds));
 
-  /** The positions of the sliders. They are kept as values, which outlast new data. */
+  /** The slider positions. State stores values, not indices, so that it survives data updates. */
   const placeNow = () => panel.factors.map(({ stops }, i) => stops.includes(scenario.state.sliders?.[i])
     ? stops.indexOf(scenario.state.sliders[i]) : start[i]);
 
@@ -33,7 +33,7 @@ kinds.sliders = (panel, scenario) => {
   };
 
   /**
-   * What the set is, where it stands in the decision, and whether it halted.
+   * Whether the set is the baseline, its rank, and any halts.
    * @param {SweepPoint | undefined} point
    * @returns {Content[]}
    */
@@ -49,7 +49,7 @@ kinds.sliders = (panel, scenario) => {
   const draw = host => {
     const stats = element('div', { class: 'stats' }), charts = element('div', { class: 'charts' });
     const standing = element('p', { id: 'point', role: 'status' });
-    // The sliders themselves are not drawn again: that would end a drag.
+    // Do not redraw the sliders: that would end a drag.
     const showPoint = () => {
       const point = panel.points.find(one => one.place.join() === placeNow().join());
       standing.replaceChildren(...standingOf(point));

@@ -23,7 +23,7 @@ const timelineKeys = run => {
 };
 
 /**
- * Vertical lines with their labels, as far as those have room.
+ * Vertical event lines, labelled where space allows.
  * @param {Run} run
  * @param {number | undefined} windowEnd
  * @param {Scale} x
@@ -130,7 +130,7 @@ kinds.software = (panel, scenario) => {
 
   /** @param {HTMLElement} host */
   const draw = host => {
-    // It opens on a run in which a node diverged.
+    // Initially show a run in which a node diverged.
     const first = panel.runs.find(one => one.events?.divergences.length) ?? panel.runs[0];
     const ofSet = panel.runs.filter(one => one.set === (state.set ?? first.set));
     const run = state.scenario ? undefined : ofSet.find(one => one.seed === (state.seed ?? first.seed));

@@ -1,4 +1,4 @@
-// Tables as the other reports have them.
+// Plain tables, as in the text reports.
 
 /** @param {{ title: string, all: Table[] }} panel */
 kinds.tables = panel => [{
@@ -7,12 +7,12 @@ kinds.tables = panel => [{
 }];
 
 /**
- * The values that a search proposes beside today's, and as much of the advice about them as has room.
+ * A search's proposed values next to the baseline's, with as much advice as fits.
  * @param {{ table: Table, recommended: number | null }} panel
  * @param {Scenario} scenario
  */
 kinds.settings = ({ table, recommended }, scenario) => {
-  /** The sets that the answer is about come first; the tab of details has all. @param {string[]} row */
+  /** The answer's sets come first; the Details tab has all. @param {string[]} row */
   const shown = row => row.slice(0, 4);
   /** @param {number} column */
   const classOf = column => column === recommended ? 'taken' : '';

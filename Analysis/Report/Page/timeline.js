@@ -1,4 +1,4 @@
-// The rows of the node timeline: which there are, how they are drawn, and what they say of a time.
+// The rows of the node timeline: their selection, drawing and descriptions.
 
 /**
  * @typedef {[number, number | null]} Span An open end lasts until the end of the run.
@@ -15,12 +15,12 @@
  * @typedef {object} TimelineRow
  * @property {string} key
  * @property {string} label
- * @property {[number, number]} heights Its least and its largest height.
+ * @property {[number, number]} heights The minimum and maximum height.
  * @property {(x: Scale, y: number, tall: number) => SVGElement[]} draw
  * @property {(at: number) => string} say
  * @property {string} [node]
- * @property {boolean} [isFirst] Whether a gap stands above it.
- * @property {boolean} [isNamed] Whether it is a node that diverged or was chosen.
+ * @property {boolean} [isFirst] Whether the row starts a group.
+ * @property {boolean} [isNamed] Whether the row's node diverged or was selected.
  */
 
 /** @type {Record<string, string>} */
@@ -36,7 +36,7 @@ const stopCauses = {
 const processAt = (node, at) => node.processes.findLast(one => one.from <= at && (one.until ?? Infinity) > at);
 
 /**
- * A shape in the shade of an image, from the oldest to the newest.
+ * Colours a shape by software image, from oldest to newest.
  * @param {Run} run
  * @param {number} image
  * @param {SVGElement} made
@@ -55,7 +55,7 @@ const firstWrongSign = (x, y, r = 6) =>
   shape('path', { d: `M${x} ${y - r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`, class: 'first' });
 
 /**
- * The sign of a process that was stopped by its version or crashed; none for other ends.
+ * The symbol for a version stop or a crash; none for other exits.
  * @param {string} ended
  * @param {number} x
  * @param {number} y
@@ -98,7 +98,7 @@ const periodRow = (label, periods) => ({
 });
 
 /**
- * Finalization, execution or sealing. Like the tables, it gives the longest stall.
+ * The row for finalization, execution or sealing. Reports the longest stall, as the tables do.
  * @param {Run} run
  * @param {Layer} layer
  * @param {boolean} isWithheld Whether time compression makes its lengths meaningless.
@@ -127,7 +127,7 @@ const layerRow = (run, layer, isWithheld) => {
        */
       const bars = (spans, name) => spans.map(([from, until]) => shape('rect', { x: x.at(from), y: y + 2,
         width: Math.max(1, x.at(until ?? run.seconds) - x.at(from)), height: tall - 4, class: name }));
-      // The words stand in the widest gap between outages.
+      // Put the label in the widest gap between outages.
       const gap = [...layer.out, [run.seconds]].map(([until], i) =>
         ({ from: x.at(i === 0 ? 0 : layer.out[i - 1][1] ?? run.seconds), to: x.at(until), isFirst: i === 0 }))
         .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
@@ -197,7 +197,7 @@ const nodeRow = (run, node, isNamed) => ({
 });
 
 /**
- * Many nodes of a role, stacked by what they run: the newest software at the bottom, offline nodes blank.
+ * A stacked area for many nodes of a role: the newest software at the bottom, offline nodes blank.
  * @param {Run} run
  * @param {NodeHistory[]} nodes
  * @param {string} label

@@ -1,4 +1,4 @@
-// The parts of the controller chart: scales, lines, marks, and what a view says.
+// The parts of the controller chart: scales, lines, marks, and view descriptions.
 
 /**
  * @typedef {{ view: number, targetSeconds: number, minSeconds: number, maxSeconds: number,
@@ -12,7 +12,7 @@
  * @typedef {{ low: number, high: number, isLog: boolean }} Extent
  */
 
-/** The rows of the chart: their share of its height, and their places in `values`. */
+/** The rows of the chart: their share of its height, and their indices into `values`. */
 const controllerRows = [
   { title: 'View time (s)', share: 0.42, lines: [{ at: 0, name: '', style: '' }] },
   { title: 'Schedule error (s), late is positive', share: 0.26, lines: [{ at: 1, name: '', style: '' }] },
@@ -39,7 +39,7 @@ const pointsIn = (trace, quantity, from, until) => {
 };
 
 /**
- * A line through every point. Of many points on one pixel the extremes are enough.
+ * A line through every point. Dense data keeps only each pixel column's extremes.
  * @param {{ view: number, value: number }[]} points
  * @param {Scale} x
  * @param {(value: number) => number} y
@@ -57,7 +57,7 @@ const lineThrough = (points, x, y) => {
 };
 
 /**
- * The scale of view times. A few timeouts may leave it, or they would flatten the rest.
+ * The scale of view times. Clips rare timeouts, which would flatten the other values.
  * @param {number[]} values
  * @param {Trace[]} traces
  * @returns {Extent}
@@ -129,7 +129,7 @@ const timeoutTicks = (trace, x, bottom, height) => shape('path', { class: 'timeo
     .map(view => `M${x.at(view).toFixed(1)} ${bottom}v${-height}`))].join('') });
 
 /**
- * The faults that overlap a scale, in pixels; those with the same views are one.
+ * The faults that overlap a scale, in pixels; those with identical ranges are merged.
  * @param {Trace} trace
  * @param {Scale} x
  */
@@ -174,7 +174,7 @@ const faultShapes = (trace, x, strip, rows) => {
 };
 
 /**
- * The whole run in a strip, with the views that the rows show.
+ * An overview strip of the whole run, highlighting the visible range.
  * @param {Trace} trace
  * @param {Scale} whole
  * @param {Scale} x
@@ -199,7 +199,7 @@ const navigatorOf = (trace, whole, x, top, height) => {
 };
 
 /**
- * What a view is called and what happened in it.
+ * Describes a view: its number, leader and outcome.
  * @param {Controller} panel
  * @param {Trace} trace
  * @param {number} i

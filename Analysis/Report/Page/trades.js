@@ -21,7 +21,7 @@ kinds.trades = (panel, scenario) => {
   const chosen = scenario.state[`trades ${panel.metrics} ${panel.conditions}`] ??= { across: 0, up: 1, there: widest };
 
   /**
-   * Sets within a margin of each other do not stand at opposite ends.
+   * Widens an axis to two equivalence margins, so that negligible differences look small.
    * @param {number[]} values
    * @param {number} metric
    */
@@ -49,7 +49,7 @@ kinds.trades = (panel, scenario) => {
       yAxis(y, left, x.to, panel.metrics[chosen.up]));
     const taken = shown.map(({ across, up }) =>
       ({ from: x.at(across[0]) - 6, to: x.at(across[0]) + 6, y: y.at(up[0]) }));
-    // The best set chooses the place of its name first, and is drawn last.
+    // The best set's label is placed first, and its point drawn on top.
     for (const { point, across, up } of shown.toSorted((a, b) => Number(b.point.isTaken) - Number(a.point.isTaken))) {
       const cx = x.at(across[0]), cy = y.at(up[0]);
       const name = point.set + (point.isTaken ? ' ★ best' : '')

@@ -49,12 +49,12 @@
 
 /** @type {State | null} */
 let state = null;
-/** Changes that the server has not acknowledged; the first is on its way. @type {Change[]} */
+/** Changes that the server has not acknowledged; the first is in flight. @type {Change[]} */
 const unsent = [];
 /** The generation of the last acknowledged change. */
 let awaited = 0;
 let isConnected = true;
-/** What the controls were built for. */
+/** The scenario and mode for which the controls were built. */
 let layout = '';
 /** @type {Map<string, (control: Control) => void>} */
 const updaters = new Map();
@@ -71,7 +71,7 @@ const pause = milliseconds => new Promise(resolve => setTimeout(resolve, millise
 /** Whether the state includes every change made here. */
 const isSettled = () => state !== null && unsent.length === 0 && state.generation >= awaited && !state.isPlanning;
 
-/** Sends changes in order. Of a slider's waiting values only the last is sent. @param {Change} change */
+/** Sends changes in order. Only a slider's last queued value is sent. @param {Change} change */
 const send = async change => {
   const last = unsent.at(-1);
   if (unsent.length > 1 && change.action === 'set' && last?.action === 'set' && last.name === change.name) unsent.pop();
@@ -169,7 +169,7 @@ const statusOf = now => {
   if (isSettled() && (!now.isValid || now.error))
     return ['failed', (now.error ? 'Stopped by an error.' : 'A value is invalid.') + (now.isCurrent ? '' : outdated)];
   const halts = isSettled() && now.laterHalts > 0 ? ` ${count(now.laterHalts, 'more run')} halted or failed.` : '';
-  // A study counts halts, so one is no failure.
+  // In a study, a halt is a result, not a failure.
   const pending = halts && !now.panel?.isStudy ? 'failed' : 'interim';
   if (!isSettled() || !now.isCurrent) return [pending, `Simulating…${outdated}${halts}`];
   const fresh = now.panel?.freshSeeds
@@ -183,7 +183,7 @@ const showStatus = () => {
   const [kind, text] = statusOf(state), isCurrent = isSettled() && state.isCurrent;
   byId('bar').className = kind;
   write(byId('status'), text);
-  // They describe the controls' values, and give way to the final result.
+  // Show estimates for the current values only until the final result arrives.
   const estimates = kind === 'interim' && isSettled() ? state.panel?.estimates ?? [] : [];
   showList(byId('estimates'), estimates, estimate => element('li', {}, estimate));
   byId('results').classList.toggle('stale', !isCurrent);
@@ -210,7 +210,7 @@ const draw = async data => {
   await report()?.show(JSON.parse(data));
 };
 
-/** The server answers as soon as it has news. A result is drawn before the status calls it current. */
+/** Long-polls the server for state. A result is drawn before the status calls it current. */
 const follow = async () => {
   for (;;) {
     /** @type {State} */
