@@ -26,6 +26,7 @@ internal sealed class Engines
     private readonly Luck.Purpose sensitivity;
     private readonly Rank[] ranks;
     private readonly ContractReader contracts = new();
+    private readonly SharedResults results = new();
     private readonly EpochPlanner? planner;
     private readonly EpochCommons? commons;
 
@@ -99,8 +100,10 @@ internal sealed class Engines
     {
         Role.Consensus => new ConsensusEngine(start, spec.SealingOf(node), assignments, LedgerOf(node, start)),
         Role.Collection => new CollectionEngine(start, clusters),
-        Role.Execution => new ExecutionEngine(
-            start, spec.Execution, MachineOf(node, start), StopOf(node, start.Image)),
+        Role.Execution => new ExecutionEngine(start, spec.Execution, MachineOf(node, start), StopOf(node, start.Image))
+        {
+            Results = results,
+        },
         Role.Verification => new VerificationEngine(
             start, spec.Verification, assignments, MachineOf(node, start), VerifierStopOf(node, start.Image),
             StopOf(node, start.Image)),

@@ -21,7 +21,7 @@ public sealed record SystemContracts(
         new(planner, EpochClock.In(root), null, null, VersionTable.Empty(planner.Spec.FreezePeriod), []);
 
     /// <summary>The height of the last spork's root. A real spork discards the unsealed blocks below it.</summary>
-    private Height SporkedAt { get; init; }
+    internal Height SporkedAt { get; private init; }
 
     /// <summary>The contracts after a spork (FlowEpoch.cdc, resetEpoch).</summary>
     /// <param name="epoch">The epoch that begins.</param>

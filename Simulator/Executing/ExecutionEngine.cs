@@ -58,6 +58,8 @@ public sealed class ExecutionEngine : IEngine
             spec.LongestCollectionRetry, spec.RequestInterval);
     }
 
+    internal SharedResults? Results { get; init; }
+
     public object? Saved => archive.Written(lastSeal);
 
     public void Start(SimTime now, Effects into)
@@ -195,8 +197,8 @@ public sealed class ExecutionEngine : IEngine
     /// </remarks>
     private bool TryComplete(PlannedBlock planned, ExecutionResult previous, Effects into)
     {
-        if (BlockExecution.Of(planned, previous, previous.Contracts is null ? [] : shelf.CallsOf(planned), machine)
-            is not { } result)
+        IReadOnlyList<ContractCall> calls = previous.Contracts is null ? [] : shelf.CallsOf(planned);
+        if (BlockExecution.Of(planned, previous, calls, machine, Results) is not { } result)
         {
             into.Report(new Notice.ChunkCrashed(planned.Block.Id, planned.Block.Height));
             into.Exit();
@@ -231,8 +233,8 @@ internal static class BlockExecution
     /// <param name="calls">The block's system contract calls, in order.</param>
     /// <param name="machine">The node's virtual machine.</param>
     /// <returns>The result; null if the block crashes the process.</returns>
-    public static ExecutionResult? Of(
-        PlannedBlock planned, ExecutionResult previous, IReadOnlyList<ContractCall> calls, VirtualMachine machine)
+    public static ExecutionResult? Of(PlannedBlock planned, ExecutionResult previous, IReadOnlyList<ContractCall> calls,
+        VirtualMachine machine, SharedResults? shared = null)
     {
         ReadOnlySpan<Guarantee> guarantees = planned.Guarantees.Items();
         var chunks = new Chunk[guarantees.Length + 1];
@@ -249,11 +251,13 @@ internal static class BlockExecution
             state = end;
         }
 
-        if (previous.Contracts is not SystemContracts contracts)
-            return ExecutionResult.Of(planned.Block, previous.Id, chunks);
-        (SystemContracts next, IReadOnlyList<ServiceEvent> events) =
-            contracts.Execute(planned.Block.View, planned.Block.Height, calls);
-        return ExecutionResult.Of(planned.Block, previous.Id, chunks, events, next);
+        if (shared?.Find(planned.Block, previous, chunks) is { } known) return known;
+        (SystemContracts? next, IReadOnlyList<ServiceEvent> events) = previous.Contracts is SystemContracts contracts
+            ? contracts.Execute(planned.Block.View, planned.Block.Height, calls)
+            : (null, []);
+        var result = ExecutionResult.Of(planned.Block, previous.Id, chunks, events.Count > 0 ? events : null, next);
+        shared?.Add(result);
+        return result;
     }
 }
 

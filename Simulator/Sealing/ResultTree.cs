@@ -70,6 +70,7 @@ internal sealed class ResultTree
             foreach (KnownResult old in byHeight.Items()[i].Items)
             {
                 known.Remove(old.Result.Id.Value);
+                old.Detach();
                 foreach (IncorporatedResult incorporated in old.Incorporations)
                     if (incorporated.IsSealable) seals++;
             }
@@ -131,6 +132,10 @@ internal sealed class KnownResult(ExecutionResult result)
     }
 
     public void AddChild(KnownResult child) => children.Add(child);
+
+    /// <summary>Drops the links to newer results and blocks. A node that no longer leads keeps its last
+    /// <see cref="ReceiptSearch"/>, which would retain all later results through them.</summary>
+    public void Detach() => (children, includedIn) = (default, default);
 
     public void AddIncorporation(IncorporatedResult incorporation) => incorporations.Add(incorporation);
 

@@ -1,0 +1,32 @@
+using FlowSim.Contracts;
+
+namespace FlowSim.Executing;
+
+/// <summary>The latest execution results of a run, so that nodes that compute the same result share one object.
+/// </summary>
+/// <remarks>Blocks retain the receipts of all execution nodes for as long as a backup or an offline node needs the
+/// chain. Each node still computes its own chunks.</remarks>
+internal sealed class SharedResults
+{
+    private const int Heights = 64;
+
+    private readonly ExecutionResult?[] latest = new ExecutionResult?[Heights];
+
+    /// <summary>The result that another node computed from the same inputs; null if there is none.</summary>
+    public ExecutionResult? Find(Block block, ExecutionResult previous, ReadOnlySpan<Chunk> chunks) =>
+        latest[block.Height.Value % Heights] is { } known && known.BlockId == block.Id
+        && known.PreviousId == previous.Id && SporkOf(known) == SporkOf(previous)
+        && known.Chunks.Items().SequenceEqual(chunks)
+            ? known
+            : null;
+
+    /// <summary>Offers a result to other nodes, unless its node lags far behind.</summary>
+    public void Add(ExecutionResult result)
+    {
+        ref ExecutionResult? slot = ref latest[result.Height.Value % Heights];
+        if (slot is null || slot.Height <= result.Height) slot = result;
+    }
+
+    /// <summary>A spork replaces the system contracts without changing the sealed result's ID.</summary>
+    private static Height? SporkOf(ExecutionResult result) => (result.Contracts as SystemContracts)?.SporkedAt;
+}
