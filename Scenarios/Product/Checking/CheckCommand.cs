@@ -49,11 +49,11 @@ public sealed class CheckCommand(
         int tried = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
             ? seeds.Try(options.Night, options.NewSeeds, budget.Token)
             : ExitCode.Ok;
-        if (((int[])[code, tried]).Contains(ExitCode.Interrupted))
-        {
-            if (cancel.IsCancellationRequested) return ExitCode.Interrupted;
+        bool isCut = ((int[])[code, tried]).Contains(ExitCode.Interrupted);
+        bool isInterrupted = isCut && cancel.IsCancellationRequested;
+        if (isInterrupted && code is ExitCode.Interrupted) return ExitCode.Interrupted;
+        if (isCut && !isInterrupted)
             error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
-        }
 
         Check check = Judged(tonight.Compared(options.Night, baseline) with
         {
@@ -66,6 +66,14 @@ public sealed class CheckCommand(
                 : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
+        if (isInterrupted)
+        {
+            // Halts are slow to simulate, so a pool without the interrupted nights would miss them most.
+            if (folder is not null && Saved(() => WithHistory(check, file, tonight, folder)) is { } problem)
+                error.Write($"{problem}\n");
+            return ExitCode.Interrupted;
+        }
+
         QuietProgram? quiet = folder is null ? null : new QuietProgram(Path.Combine(folder, "program"));
         AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
         byte[] text = file.Files.Pack().Root;

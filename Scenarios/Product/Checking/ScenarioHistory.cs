@@ -127,12 +127,11 @@ internal sealed class ScenarioHistory
     {
         HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
         int unfinished = pooled.Sum(one => one.Check.Find(set.Set.Name)?.Unfinished?.Count ?? 0);
-        int broken = all.Count(run => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork));
         bool expects = set.Scenario.World is null && set.Scenario.Expectations.Any(one =>
             (one.Set ?? set.Set.Name).Equals(set.Set.Name, StringComparison.Ordinal));
         return
             from kind in RunEvent.All
-            let untold = kind == RunEvent.Violation || kind == RunEvent.Fork ? 0 : broken
+            let untold = all.Count(run => !run.Has(kind) && (run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork)))
             let rate = new PooledRate(set.Set.Name, kind, all.Count(run => run.Has(kind)), all.Length - untold)
             { Unfinished = unfinished, Broken = untold }
             where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Threading;
 using System.Threading.Tasks;
 
 namespace FlowSim.Tests.Scenarios;
@@ -128,6 +129,28 @@ public sealed class HistoryTests : AcceptedNight
         Assert.That(Pool(27, 5).Runs, Is.EqualTo(6));
         Assert.That(Notes(), Is.Empty);
         Assert.That(File.ReadAllText(PathOf(27)), Does.Not.Contain("unfinished"));
+    }
+
+    [Test]
+    public void An_interrupted_night_counts_its_new_seeds_as_unfinished()
+    {
+        Pool(27, 1);
+        string records = Path.Combine(Night.Results, RecordStore.Name);
+        int Cached() => Directory.GetFiles(records, "*", SearchOption.AllDirectories).Length;
+        int before = Cached();
+        using CancellationTokenSource interrupt = new();
+        RunOptions run = new(Night.Scenario, new Selection(null, null, null), Night.Results, 1, IsFresh: false,
+            IsWatched: true);
+        CheckCommand command = new(run, new CheckOptions(null, 900, null, new DateOnly(2026, 12, 28)), TextWriter.Null,
+            TextWriter.Null, null);
+        Task<int> check = Task.Run(() => command.Run(interrupt.Token));
+        SpinWait.SpinUntil(() => check.IsCompleted || Cached() > before + 1);
+        interrupt.Cancel();
+        Assert.That(check.Result, Is.EqualTo(ExitCode.Interrupted));
+
+        Check("--night", "2026-12-29", "--new-seeds", "1");
+        JsonNode rate = NewSeedTests.Json(Path.Combine(Night.Results, "s"), "pooled").First();
+        Assert.That((int)rate["unfinished"]!, Is.Positive.And.EqualTo(902 - (int)rate["runs"]!));
     }
 
     [Test]
