@@ -1,15 +1,45 @@
-# Example scenarios, the three main questions first. `flowsim run scenarios.yaml --scenario NAME` prints one in full,
+# Example scenarios, the main decisions first. `flowsim run scenarios.yaml --scenario NAME` prints one in full,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
-# Not in flow-go: except in the sets hcu-today and hcu-2024, verification nodes stop at the height of a
-# height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
+# Not in flow-go: except in the sets spread, at-height, hcu-today and hcu-2024, verification nodes stop at the height of
+# a height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
 # hypothetical too.
 format: 2
 scenarios:
+  # How to run an upgrade today, and the change to flow-go that helps most. The release changes many chunks, so that few
+  # seeds see outages; mainnet's usual upgrade loses far less time. `flowsim new procedures` writes a larger study.
+  - name: procedures
+    question: Which procedure loses the least time in an upgrade that changes 3% of chunks?
+    profile: mainnet-2026
+    nodes: { consensus: 4, collection: 1, execution: 5, access: 1 }
+    seeds: 1..20
+    decides: [sealing-lost]
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 3%, release: patch }
+      verifiers: by-operator
+      recovery: { diagnosis: 10m }
+    sets:
+      - { name: spread, upgrade-study: { verifier-restarts: { before: 5m, after: 5m } } }
+      - { name: at-height, upgrade-study: { verifier-restarts: { before: 0s, after: 10s } } }
+      - { name: max-version, upgrade-study: { verifiers: like-execution, max-version: exact } }
+
+  # Two rules that flow-go lacks: leaders broadcast each QC at once, and nodes finalize on it.
+  - name: early-finality
+    question: How much does finalizing on a broadcast QC shorten finality?
+    profile: mainnet-2026
+    nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1..10
+    duration: { views: 400 }
+    decides: [wait-to-finality-p50]
+    sets:
+      - name: shipped
+      - { name: early-finality, rules: { broadcast-qc: true, finalize-on-qc: true } }
+
   # A staged upgrade: three waves across an epoch switchover, under three strategies, with restarts, restores and
   # joiners. It keeps the profile's 7 execution and 19 verification nodes, and shrinks the other roles to afford
   # enough seeds. The keys are explained in docs/divergence-study.md.
   - name: staged-upgrade
-    question: How often do rolling or rejoining nodes diverge in a three-minute upgrade with frequent restores?
+    question: Under which strategy do the fewest nodes diverge in a three-minute upgrade with frequent restores?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
     seeds: 1..20
@@ -24,10 +54,10 @@ scenarios:
   # One factor: the cruise controller's integral gain. flow-go's default is 0.6, and its regression test uses 0.06. The
   # epoch starts 20 s behind schedule, to show the recovery.
   - name: integral-gain
-    question: After a 20 s delay, does an integral gain of 0.06 (ki-test) finalize faster than flow-go's 0.6?
+    question: After a 20 s delay, how does an integral gain of 0.06 (ki-test) compare with flow-go's 0.6?
     profile: mainnet-2024
     network: { broadcast: gossip }
-    nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
+    nodes: *consensus-only
     epoch: { views: 2000, target-view-time: 800ms, behind-schedule: 20s }
     seeds: 1..10
     duration: { epochs: 1 }
@@ -42,7 +72,7 @@ scenarios:
 
   # Every ordering of one node's events under five upgrade mechanisms; see docs/orderings.md.
   - name: limitations
-    question: Which upgrade mechanism removes which limitation of the height-coordinated upgrade?
+    question: Which limitations does the height-coordinated upgrade still have, and what is the smallest repair?
     profile: mainnet-2026
     seeds: [1]                                        # with more seeds, the gravest outcome counts
     upgrade-study: { strategies: [hcu], orderings: all }
@@ -57,7 +87,7 @@ scenarios:
   # One factor: the target view time τ0. Both sets use the same flags, wide enough for either target: mainnet's maximum
   # view duration of 910 ms would not allow 1,250 ms.
   - name: view-time
-    question: Does the cruise controller hold the mean view time at its target, both at 1,250 ms and at 800 ms?
+    question: How close does cruise control hold the mean view time to targets of 1,250 ms and 800 ms?
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
@@ -81,7 +111,7 @@ scenarios:
   # One factor: the integral gain, with 10 % of the committee offline. Each offline leader fails two views, which the
   # controller has to make up for. The working group considers 10 % safe (2024-04-25).
   - name: tenth-offline
-    question: Does the epoch still end on time if 10 % of the consensus nodes are offline throughout?
+    question: How close to its schedule does the epoch end if 10 % of the consensus nodes are offline throughout?
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
@@ -99,7 +129,7 @@ scenarios:
 
   # The same with leaders that publish as late as they can without causing a timeout.
   - name: tenth-late
-    question: Does the epoch still end on time if 10 % of the leaders publish as late as they can?
+    question: How close to its schedule does the epoch end if 10 % of the leaders publish as late as they can?
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
@@ -118,7 +148,7 @@ scenarios:
   # A 100 s partition into Virginia, Frankfurt and the rest: no side has a quorum. See recovery-time, which is long if
   # the controller oscillates, because the error keeps leaving the ±1.25 s band.
   - name: partition
-    question: Does an integral gain of 0.06 (ki-test) get back on schedule sooner after a 100 s partition?
+    question: How much sooner does an integral gain of 0.06 (ki-test) get back on schedule after a 100 s partition?
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
@@ -176,7 +206,7 @@ scenarios:
   # A full epoch transition (setup, DKG, cluster QC votes, switchover) in which 10 % of the nodes of every role are
   # replaced.
   - name: epoch-turnover
-    question: Does an epoch switchover that replaces 10 % of every role stall finalization or delay the epoch?
+    question: How much time and how many views does an epoch switchover cost that replaces 10 % of every role?
     profile: mainnet-2025
     network: { broadcast: gossip }
     nodes: { consensus: 21, collection: 11, execution: 5, verification: 11, access: 6 }
@@ -211,7 +241,7 @@ scenarios:
 
   # The first study with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
   - name: staged-upgrade-mainnet
-    question: How many of the 409 nodes that mainnet had in 2025 diverge in the same upgrade?
+    question: Under which strategies do nodes diverge in the same upgrade of mainnet's 409 nodes of 2025?
     profile: mainnet-2025
     seeds: [1]
     upgrade-study: *staged
@@ -221,7 +251,7 @@ scenarios:
   # in memory, stops at the height if its snapshot carries the beacon, and stops at the activation view with a protocol
   # version. More cases: Scenarios/Library/upgrades-*.yaml.
   - name: joiner-memory-only
-    question: Does a node that joins after the announcement diverge if beacons are held only in memory?
+    question: Which node diverges if one joins after the announcement, and beacons are held only in memory?
     profile: mainnet-2025
     network: { broadcast: gossip }
     nodes: &upgraded { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
@@ -253,7 +283,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
 
   - name: joiner-snapshot
-    question: Does the joining node stop at the boundary if snapshots carry the latest version beacon?
+    question: What happens to that joiner if snapshots carry the latest version beacon?
     profile: mainnet-2025
     network: { broadcast: gossip }
     nodes: *upgraded
@@ -275,7 +305,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
 
   - name: joiner-protocol-version
-    question: Does the joining node stop if the protocol version selects the execution rules?
+    question: What happens to that joiner if the protocol version selects the execution rules?
     profile: mainnet-2025
     network: { broadcast: gossip }
     nodes: *upgraded
@@ -345,7 +375,7 @@ scenarios:
   # All nodes but two consensus nodes upgrade before activation, a few of each role at a time. Expected: those two exit,
   # and the network stays live.
   - name: rolling-with-laggards
-    question: Does a rolling upgrade activate its protocol version if two of ten consensus nodes never upgrade?
+    question: What happens in a rolling upgrade if two of ten consensus nodes never upgrade?
     profile: mainnet-2025
     network: { broadcast: gossip }
     nodes: { consensus: 10, collection: 6, execution: 4, verification: 5, access: 2 }

@@ -158,9 +158,12 @@ public sealed record DivergenceArm
 
     /// <summary>Whether nodes that diverged outside the window could change a conclusion: no others diverged, or they
     /// would raise a role's rate by more than the equivalence margin. If an old image never stops, any window misses
-    /// some.</summary>
-    internal bool WindowMisleads => OutsideWindow.CountBy(one => one.Case.Role).Any(role =>
-        RunsWithDivergence.Events == 0 || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
+    /// some. Recovered runs do not count: a recovery downgrades verifiers, which then diverge on the newest blocks.
+    /// </summary>
+    internal bool WindowMisleads => OutsideWindow
+        .Where(one => !Halts.Any(halt => halt.Seed == one.Run.Seed && halt.Kind is HaltKind.Recovered))
+        .CountBy(one => one.Case.Role).Any(role =>
+            RunsWithDivergence.Events == 0 || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
 
     /// <summary>One case for each node that diverged only outside the window.</summary>
     internal IEnumerable<WindowedCase> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)

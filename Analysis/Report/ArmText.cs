@@ -55,6 +55,7 @@ internal sealed class ArmText(ScenarioResult result)
                 .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
+            Changes = today is null ? null : [.. downtime.Changes()],
             Tables = [.. sweep?.Tables() ?? Tables(isShort, isExplained), .. cases],
             Drawbacks = sweep is not null ? [] :
             [

@@ -39,14 +39,16 @@ internal static class LimitText
     }
 
     /// <summary>One line with the sets that break a limit (unless all do) and the leader's remaining rivals.</summary>
-    public static IEnumerable<string> OthersOf(ScenarioResult result)
+    public static IEnumerable<string> OthersOf(ScenarioResult result, bool namesRivals)
     {
         string?[] parts = result.Decision is not { } decision ? [] :
         [
             decision.At(SetPlace.BreaksLimit) is var sets && sets.Count < result.Sets.Count
                 ? Named("Ruled out by the limits", sets)
                 : null,
-            decision.Ranking[0].Beats.Count > 0 ? Named("Not yet ruled out", decision.NotRuledOut) : null,
+            namesRivals && decision.Ranking[0].Beats.Count > 0
+                ? Named("Not yet ruled out", decision.NotRuledOut)
+                : null,
         ];
         return parts.Any(part => part is not null) ? [string.Join(' ', parts.OfType<string>())] : [];
 

@@ -29,6 +29,10 @@ public sealed record Statement(string Answer)
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
+    /// <summary>The details that follow an answer about flow-go's own sets, even in the short form; else null.
+    /// </summary>
+    internal IReadOnlyList<string>? Changes { get; init; }
+
     /// <summary>Trade-offs of the answer, each naming its set.</summary>
     public IReadOnlyList<string> Drawbacks { get; init; } = [];
 

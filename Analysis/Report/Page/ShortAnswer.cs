@@ -24,7 +24,7 @@ public static class ShortAnswer
         Line(statement.Answer, Tone.Strong, Indent);
         foreach (Diagnostic warning in screen.First) Line(warning.Line, Tone.Bad, Indent);
         Line(Counted([.. screen.Rest.Where(one => !one.IsInAnswer)]), Tone.Plain, Indent);
-        foreach (string note in Notes(result)) Line(note, Tone.Plain, Indent);
+        foreach (string note in Notes(result, statement)) Line(note, Tone.Plain, Indent);
         Line(Drawbacks(result, statement, width - Indent.Length) ?? KeyNumbers(), Tone.Plain, Indent);
 
         string KeyNumbers()
@@ -45,13 +45,15 @@ public static class ShortAnswer
 
     /// <summary>The notes below the answer in the HTML report's overview.</summary>
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
-        [.. Notes(result).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
+        [.. Notes(result, statement).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
     /// <summary>Notes on an answer: a legend, omitted sets, and the input that drives the rates. One seed gives no
     /// rates.</summary>
-    private static IEnumerable<string> Notes(ScenarioResult result) =>
+    private static IEnumerable<string> Notes(ScenarioResult result, Statement statement) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)
-        : LimitText.OthersOf(new ArmLabels(result).Marked() ?? new ArmLabels(result).Labelled())
+        : LimitText.OthersOf(
+                new ArmLabels(result).Marked() ?? new ArmLabels(result).Labelled(), statement.Changes is null)
+            .Concat(statement.Changes ?? [])
             .Concat(result.Seeds > 1 ? EstimateText.Deciding(new ArmLabels(result).Labelled()) : [])
             .Concat(JoinerText.Lines(result.Joiners?.Where(JoinerText.IsFarOff) ?? []));
 

@@ -74,7 +74,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
 
     private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
     {
-        if (results.Count > 0) output.Write("\n");
+        // A short answer is indented under its question, which sets it apart.
+        if (results.Count > 0 && !IsShort) output.Write("\n");
         results.Add(result);
         if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);
         else StatementWriter.WriteTerminal(output, statement, columns);

@@ -210,7 +210,7 @@ public sealed class HopelessPlanTests
     [Test]
     public void What_is_shipped_first_can_work()
     {
-        Assert.That(NotesIn("scenarios.yaml"), Has.All.Contain("'protocol-version' is not implemented in flow-go"),
+        Assert.That(NotesIn("scenarios.yaml"), Has.All.Contain("is not implemented in flow-go"),
             "what flow-go lacks is told with every such run");
         Assert.That(NotesIn("docs", "examples", "one-second.yaml"), Is.EqualTo(new[] { $"flags-of-800ms: {TooLong}" }),
             "the example shows what these flags do");

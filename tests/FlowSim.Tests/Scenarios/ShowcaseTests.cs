@@ -11,7 +11,8 @@ public sealed class ShowcaseTests
     public void It_opens_with_the_main_questions_and_keeps_the_released_names()
     {
         string[] names = [.. Written.Load(Text).Scenarios.Select(scenario => scenario.Name)];
-        Assert.That(names[..3], Is.EqualTo((string[])["staged-upgrade", "integral-gain", "limitations"]));
+        Assert.That(names[..5],
+            Is.EqualTo((string[])["procedures", "early-finality", "staged-upgrade", "integral-gain", "limitations"]));
         Assert.That(names, Is.SupersetOf((string[])
         [
             "staged-upgrade-mainnet", "view-time", "tenth-offline", "tenth-late", "partition", "seven-nodes",
