@@ -87,7 +87,8 @@ public static class GridCsv
             "The share of the diverged starts that was not detected by the end of the run. Censored: a longer run may "
                 + "detect them.",
             cell => cell.Undetected),
-        .. Estimated("found-after", "Seconds from the first wrong block to its detection.",
+        .. Estimated("found-after",
+            "The median seconds from the first wrong block to its detection. Its CI's level is 90% despite the names.",
             cell => cell.Found),
         .. GridCell.Losses.SelectMany(metric => (Column<(GridStudy, GridCell)>[])
         [
@@ -120,7 +121,7 @@ public static class GridCsv
     internal static IEnumerable<(GridStudy Grid, GridScore Score)> Rows(GridStudy grid) =>
         grid.Scoreboard.Select(score => (grid, score));
 
-    /// <summary>Columns for an estimate, its 95 % confidence limits and its run count.</summary>
+    /// <summary>Columns for an estimate, its confidence limits and its run count.</summary>
     private static Column<(GridStudy, GridCell Cell)>[] Estimated(
         string name, string meaning, Func<GridCell, Estimate?> figure) =>
     [

@@ -199,7 +199,7 @@ internal sealed class RttTable
         {
             RefuseWider(row, names.Count);
             int from = Region(row[first]);
-            if (!seen.Add(from)) throw row[first].At.Error($"region '{row[first].Text}' stands twice");
+            if (!seen.Add(from)) throw row[first].At.Error($"region '{row[first].Text}' is listed twice");
             for (int i = 0; i < Math.Min(row.Count, names.Count); i++)
             {
                 // Text on the diagonal means no measurement.
