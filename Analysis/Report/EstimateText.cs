@@ -24,17 +24,33 @@ public static class EstimateText
 
     /// <summary>Notes that state the estimates behind the answer.</summary>
     internal static IEnumerable<string> Notes(ScenarioResult result) =>
-        InAnswer(result).Select(one => $"{Line(one, one.Set)} 'flowsim sensitivity --estimate' ranks its inputs.");
+        from one in InAnswer(result)
+        let rate = result.Divergence?.Arms
+            .FirstOrDefault(arm => arm.Condition is null && arm.Set.Equals(one.Set, StringComparison.Ordinal))
+            ?.Of(Role.Execution)?.Nodes.Rate
+        select Line(one, one.Set)
+            + (one.Share < rate?.Low || one.Share > rate?.High
+                ? " That lies outside the simulated rate's 95% CI, by chance or because the network halted or lagged; "
+                    + "quote the simulated rate."
+                : "")
+            + " 'flowsim sensitivity --estimate' ranks its inputs.";
 
-    /// <summary>The input with the widest range; null if none moves the estimate by more than its sampling error.
-    /// </summary>
+    /// <summary>Names the input with the widest range among those that contribute to the estimate, and a wider one that
+    /// could only raise it. Null if no input moves the estimate by more than its sampling error.</summary>
     internal static string? Deciding(ScheduleEstimate estimate)
     {
-        if (estimate.Inputs is not [var input, ..] || input.Span(estimate.Share) <= 3 * estimate.StandardError)
-            return null;
-        (InputLevel low, InputLevel high) = input.Ends(estimate.Share);
-        return $"The estimated divergence of {estimate.Set}, {Percent(estimate.Share)}, is mostly set by "
-            + $"{input.Called}: {Text(low)}, {Text(high)}.";
+        (double written, double noise) = (estimate.Share, 3 * estimate.StandardError);
+        if (estimate.Inputs is not [var widest, ..] || widest.Span(written) <= noise) return null;
+        string subject = $"The estimated divergence of {estimate.Set}, {Percent(written)},";
+        string raised = Text(widest.Ends(written).High);
+        if (estimate.Inputs.FirstOrDefault(one => written - one.Ends(written).Low.Share > noise) is not { } input)
+            return $"{subject} would rise most with {widest.Called}: {raised}.";
+        (InputLevel low, InputLevel high) = input.Ends(written);
+        return $"{subject} {(low.Share <= written / 2 ? "is mostly set by" : "is most sensitive to")} {input.Called}: "
+            + $"{Text(low)}, {Text(high)}."
+            + (ReferenceEquals(input, widest) ? "" : $" It would rise more with {widest.Called}: {raised}.")
+            + string.Concat(estimate.Inputs.Where(one => one.IsCapped && !ReferenceEquals(one, input))
+                .Select(one => $" The window limits the range of {one.Called}."));
     }
 
     /// <summary>A row for each input, the widest range first.</summary>
@@ -47,7 +63,7 @@ public static class EstimateText
                let ends = input.Ends(estimate.Share)
                select Percent(ends.Low.Share).Equals(Percent(ends.High.Share), StringComparison.Ordinal)
                    ? (string[])[input.Name, "no effect", ""]
-                   : [input.Name, Text(ends.Low), Text(ends.High)],
+                   : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
         ], []);
 
     /// <summary>At most two digits. The fewest schedules that are drawn resolve no share below 0.01%.</summary>

@@ -52,7 +52,7 @@ internal static class InputStatement
         }
 
         if (inputs.Simulated.Count > 0 && hasEstimates)
-            yield return $"The verdicts under {Count(inputs.Simulated.Count, "variant")} of the inputs come from runs.";
+            yield return $"The verdicts under {Count(inputs.Simulated.Count, "variant")} of the inputs need runs.";
         foreach (SkippedVariant one in inputs.Skipped) yield return $"Skipped {one.Variant}: {one.Reason}.";
         yield return "The study's own inputs affect the exit code only if 'assumed' lists them.";
     }

@@ -29,7 +29,7 @@ internal static class UpgradeFindings
 
     /// <summary>Arms whose verifiers stop at the height, unless already marked as not in flow-go.</summary>
     public static IEnumerable<Occurrence> StoppingVerifiers(ScenarioResult result) =>
-        result.Divergence?.PlannedActivation is null ? []
+        result.Divergence?.PlannedActivation is null && result.RareCause is null ? []
             : InArms(result, arm => arm is { HasStoppingVerifiers: true, Drawback: null } ? arm.Runs : 0);
 
     public static IEnumerable<Occurrence> Divergences(ScenarioResult result) =>

@@ -22,6 +22,10 @@ public sealed record ScheduleEstimate(
 /// <param name="Levels">The other values.</param>
 public sealed record InputEffect(string Name, string Called, IReadOnlyList<InputLevel> Levels)
 {
+    /// <summary>Whether the study's window kept the highest level below the usual range, which lowers its rank.
+    /// </summary>
+    public bool IsCapped { get; init; }
+
     /// <summary>The range of the estimates, including the one at the scenario's own value.</summary>
     public double Span(double written) => Ends(written) is var (low, high) ? high.Share - low.Share : 0;
 

@@ -182,6 +182,9 @@ public sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<O
 {
     /// <summary>The assumption's name in sentences.</summary>
     internal string Called { get; init; } = Name.Text;
+
+    /// <summary>Whether the study's window kept the highest variant below the usual range.</summary>
+    internal bool IsCapped { get; init; }
 }
 
 /// <summary>The <c>assumed</c> section of a profile or a scenario.</summary>

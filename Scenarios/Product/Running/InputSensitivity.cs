@@ -27,9 +27,7 @@ internal sealed class InputSensitivity
         {
             try
             {
-                Scenario[] varied = [.. scenario.Chances.WorldsUnder(name).Prepend(name).Select(world =>
-                    ScenarioFile.Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, files,
-                        world))];
+                Scenario[] varied = [.. scenario.Chances.WorldsUnder(name).Prepend(name).Select(Varied)];
                 Plan.Of(file with { Scenarios = varied });
                 if (assumed is null || SharesIn(varied[0]) is not { } there)
                 {
@@ -46,8 +44,19 @@ internal sealed class InputSensitivity
             }
         }
 
+        // Variants under 'assumed' are always simulated, but their estimates must not hide a reversal either.
+        foreach ((string name, _, _) in VariedWorlds.Of(source.Text.Assumed
+            .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
+        {
+            if (assumed is not null && SharesIn(Varied(name)) is { } there)
+                reversals.AddRange(Reversals(name, assumed, there));
+        }
+
         Simulated = simulated;
         Result = new VariedInputs([.. simulated.Select(one => one.Name)], estimated, reversals, skipped);
+
+        Scenario Varied(string world) =>
+            ScenarioFile.Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, files, world);
     }
 
     /// <summary>The variants that need simulation.</summary>

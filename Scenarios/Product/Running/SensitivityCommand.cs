@@ -33,8 +33,8 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
         if (OnlyEstimates && !HasEstimates(scenario))
             throw new ScenarioException("--estimate: the estimate from the schedule applies to no set of scenario "
                 + $"{scenario.Name}; it needs an 'upgrade-study' under hcu with a steady load and without a bug, "
-                + "faults, 'max-version', 'early', 'outdated', 'recovery' or very frequent restarts or restores; "
-                + "leave out --estimate to simulate");
+                + "faults, 'max-version', 'early', 'outdated', 'recovery' or very frequent restarts or restores, "
+                + "and backups at most ten times as old as the rollout is long; leave out --estimate to simulate");
         if (scenario is { Assumed.Count: 0, StudySource: null })
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
                 + "assumptions; add them under 'assumed'");
@@ -203,7 +203,7 @@ internal sealed class VariedWorlds
         Scenario[] scenarios = [.. options.Selection.Of(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
         if (Array.Find(scenarios, one => !one.ComparesSets) is { } cells)
             throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
-                + "choose another with --scenario");
+                + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
         Array.ForEach(scenarios, scenario => CommitteeFormat.RefuseFor("A test of the assumptions", scenario));
         Array.ForEach(scenarios, check);
         return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>

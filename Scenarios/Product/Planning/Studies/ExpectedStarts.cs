@@ -28,8 +28,9 @@ internal sealed class ExpectedStarts
     private readonly long earlyJoiners;
     private readonly long onNewImage;
     private readonly SimTime[] joinTimes;
-    private readonly SimDuration swap;
-    private readonly (SimTime Joined, SimTime Installed)[] times;
+    private readonly Quantiles swapDelay;
+    private readonly Quantiles downtime;
+    private readonly (SimTime Joined, SimTime Installed, SimTime Resumed)[] times;
     private readonly List<DueEvent> due = [];
     private readonly List<ExpectedStart> starts = [];
 
@@ -39,7 +40,7 @@ internal sealed class ExpectedStarts
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         Activation = run.Scenario.ExpectedActivation!.Value;
-        swap = new SimDuration(upgrade.Operators.SwapDelay.Value(ulong.MaxValue / 2));
+        (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0)];
         earlyJoiners = run.Met.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
@@ -50,7 +51,7 @@ internal sealed class ExpectedStarts
             .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,
                 [.. upgrade.Rollouts.Where(rollout => rollout.Nodes.Contains(node))
                     .Select(rollout => (rollout, RolloutPlan.Omits(rollout, upgrade, spec.Nodes[node])))]))];
-        times = new (SimTime, SimTime)[keys.Length];
+        times = new (SimTime, SimTime, SimTime)[keys.Length];
 
         Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LastEntry);
         (CaseKind Kind, EventScreen? Screen)[] all =
@@ -63,6 +64,10 @@ internal sealed class ExpectedStarts
 
     /// <summary>When the chain is expected to reach the activation.</summary>
     public SimTime Activation { get; }
+
+    /// <summary>Whether each node's pause at activation is drawn, and hides the events during it. Otherwise every swap
+    /// takes the median delay, on which the screened seeds of existing files depend.</summary>
+    public bool DrawsPauses { get; init; }
 
     /// <summary>The number of execution nodes.</summary>
     public int Nodes => members.Length;
@@ -82,8 +87,8 @@ internal sealed class ExpectedStarts
             screen.AddDue(seed, due);
             foreach ((int node, SimTime at, SimTime state) in due)
             {
-                (SimTime joined, SimTime installed) = times[node];
-                if (at > joined)
+                (SimTime joined, SimTime installed, SimTime resumed) = times[node];
+                if (at > joined && !(DrawsPauses && at >= Activation && at < resumed))
                     starts.Add(new ExpectedStart(node, kind, at, at >= installed, SimTime.Max(state, joined)));
             }
         }
@@ -96,14 +101,15 @@ internal sealed class ExpectedStarts
         bool isEarly = NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
         SimTime at = joinTimes[isEarly ? 0 : 1];
         bool isNew = NodeSelection.IsKept(luck.For(NewJoiners), member.Key, onNewImage);
-        times[member.Node] = (at, isNew ? at : SimTime.Max(at, Activation) + swap);
+        SimTime installed = isNew ? at : SimTime.Max(at, Activation) + Pause(swapDelay, member, luck);
+        times[member.Node] = (at, installed, installed);
         return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
     }
 
     /// <summary>A node that no rollout reaches gets the new image after it stops at activation.</summary>
     private ExpectedStart Upgrade(Member member, Luck luck)
     {
-        (SimTime installed, SimTime? upgraded) = (Activation + swap, null);
+        (SimTime installed, SimTime? upgraded) = (Activation + Pause(swapDelay, member, luck), null);
         foreach ((Rollout rollout, Predicate<Luck> omits) in member.Rollouts)
         {
             if (rollout.NeverPerMillion > 0 && omits(luck)) continue;
@@ -111,10 +117,15 @@ internal sealed class ExpectedStarts
             installed = SimTime.Min(installed, rollout.Restarts ? upgraded!.Value : rollout.From);
         }
 
-        times[member.Node] = (SimTime.Zero, installed);
+        // A node that has the image on its disk only restarts.
+        times[member.Node] =
+            (SimTime.Zero, installed, installed < Activation ? Activation + Pause(downtime, member, luck) : installed);
         return upgraded is { } at ? new ExpectedStart(member.Node, CaseKind.Upgrade, at, IsImageNew: true, at)
             : new ExpectedStart(member.Node, CaseKind.FirstStart, SimTime.Zero, installed < Activation, SimTime.Zero);
     }
+
+    private SimDuration Pause(Quantiles time, Member member, Luck luck) =>
+        new(time.Value(DrawsPauses ? luck.For("pause").Draw(member.Key) : ulong.MaxValue / 2));
 
     private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<Luck> Omits)[] Rollouts);
 }

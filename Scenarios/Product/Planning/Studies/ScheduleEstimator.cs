@@ -24,9 +24,6 @@ internal sealed class ScheduleEstimator
     private readonly ExpectedStarts starts;
     private readonly SimTime announcement;
 
-    /// <summary>The end of the upgrade pause, in which all nodes are offline, even those with the new image.</summary>
-    private readonly SimTime resumed;
-
     /// <summary>The probability that t seconds of the chain have no affected chunk is exp(-hazard t).</summary>
     private readonly double hazard;
 
@@ -34,10 +31,9 @@ internal sealed class ScheduleEstimator
 
     private ScheduleEstimator(PlannedRun run)
     {
-        (set, starts, announcement) = (run.Set.Name, new ExpectedStarts(run), LostNodes.AnnouncementOf(run));
+        (set, announcement) = (run.Set.Name, LostNodes.AnnouncementOf(run));
+        starts = new ExpectedStarts(run) { DrawsPauses = true };
         Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
-        resumed = starts.Activation
-            + new SimDuration(upgrade.Operators.DowntimeOf(Role.Execution).Value(ulong.MaxValue / 2));
         double affected = upgrade.Images[1].Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion) / 1e9;
         // Every block has a system chunk. Offline leaders make the height lag behind the view.
         double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
@@ -54,6 +50,9 @@ internal sealed class ScheduleEstimator
             Procedure: { Early: null, Outdated: null },
         } study
         && study.Change.Costs == ReleaseCosts.None
+        // The window would miss restores that diverge.
+        && (variant.Real.Study.RestoreRate?.OldestBackup is not { } age
+            || StudyClock.FollowedAge(age, variant.Real.Waves.Length) == age)
         && !(study.RestartsEvery < ShortestInterval(variant.World))
         && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.World));
 
@@ -128,7 +127,6 @@ internal sealed class ScheduleEstimator
         exposed.Clear();
         foreach (ExpectedStart start in starts.Under(seed))
         {
-            if (start.At >= starts.Activation && start.At < resumed) continue;
             if (IsUnsafe(Ordering.Of(Role.Execution, LostNodes.EventOf(start.Kind), start.At, start.IsImageNew,
                 start.State, announcement, starts.Activation))) exposed.Add(start);
         }

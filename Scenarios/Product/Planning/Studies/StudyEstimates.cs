@@ -61,7 +61,8 @@ internal sealed class StudyEstimates
         [
             .. text.Assumed.Concat(StudyInputs.Of(text, source.Profile, files, source.Sets[arm]))
                 .Select(input => new InputEffect(input.Name.Text, input.Called,
-                    [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()]))
+                    [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()])
+                { IsCapped = input.IsCapped })
                 .Where(effect => effect.Levels.Count > 0).OrderByDescending(effect => effect.Span(estimate.Share)),
         ];
 

@@ -15,6 +15,9 @@ internal sealed class StudyInputs
     /// <summary>The longest staging time that a study accepts.</summary>
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
+    private static readonly Func<SimDuration, SimDuration>[] Scales =
+        [time => Part(time, Narrow), time => time.Times(Narrow)];
+
     private readonly WrittenScenario text;
     private readonly WrittenStudy study;
 
@@ -89,6 +92,12 @@ internal sealed class StudyInputs
             Times(study.Operators.Find("downtime")!));
         yield return Input("swap-delay", "the swap delay", "operators", "swap-delay",
             Times(study.Operators.Find("swap-delay")!));
+        if (study.SwapsVerifiers && study.Strategies.Contains(StrategySetup.Hcu))
+        {
+            yield return Input("verifier-restarts", "the period of the verifiers' restarts", "verifier-restarts", null,
+                Periods());
+        }
+
         if (study.Runbook is { } runbook)
         {
             yield return Input("diagnosis", "the diagnosis time", RunbookFormat.Key, "diagnosis",
@@ -101,19 +110,24 @@ internal sealed class StudyInputs
     }
 
     /// <summary>Null if a variant under <c>assumed</c> overrides the same key.</summary>
-    private Assumption? Input(string name, string called, string section, string key, IEnumerable<Level> levels)
+    /// <param name="key">Null if the levels replace the whole section.</param>
+    private Assumption? Input(string name, string called, string section, string? key, IEnumerable<Level> levels)
     {
         static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;
         if (text.Assumed.SelectMany(one => one.Instead).Any(other =>
-            Under(other.Study, section) is YamlMapping keys && keys.Find(key) is not null)) return null;
+            Under(other.Study, section) is YamlMapping keys && (key is null || keys.Find(key) is not null)))
+            return null;
         return new Assumption(Word(name), "it is an input of the study", [.. levels.Select(Variant)])
         {
             Called = called,
+            IsCapped = key is "backup-age" && study.RestoreRate?.OldestBackup.Times(Wide) is { } oldest
+                && StudyClock.FollowedAge(oldest, variant.Waves.Length) < oldest,
         };
 
         OtherWorld Variant(Level level)
         {
-            var keys = (YamlMapping)At(study.At, Mapping((section, Mapping((key, level.Value)))))!;
+            var keys = (YamlMapping)At(study.At,
+                Mapping((section, key is null ? level.Value : Mapping((key, level.Value)))))!;
             bool isOfStudy = !section.Equals(WorldFormat.Nodes.Key, StringComparison.Ordinal);
             return new OtherWorld(Word(level.Name), isOfStudy ? Mapping() : keys, [], [])
             {
@@ -149,6 +163,14 @@ internal sealed class StudyInputs
             $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Of(from)}..{StudyText.Of(to)}");
     }
 
+    /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>
+    private IEnumerable<Level> Periods() =>
+        from scale in Scales
+        let before = SimDuration.Min(scale(study.Procedure.Restarts.Before), Month)
+        let after = SimDuration.Min(scale(study.Procedure.Restarts.After), Month)
+        where (before, after) != study.Procedure.Restarts
+        select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
+
     /// <summary>No joiners, and twice the fraction of execution nodes that join in the base case.</summary>
     private IEnumerable<Level> Joiners()
     {
@@ -174,7 +196,7 @@ internal sealed class StudyInputs
     {
         SimDuration median = Median(Distributions.OfLongDurations.Read(written));
         return median == SimDuration.Zero ? [] :
-            from scale in (Func<SimDuration, SimDuration>[])[time => Part(time, Narrow), time => time.Times(Narrow)]
+            from scale in Scales
             select Time(scale(median)) with { Value = StudyClock.Scaled(written, scale) };
     }
 

@@ -47,8 +47,8 @@ internal static class StudyNotes
         {
             if (rate.OldestBackup <= real.Clock.RestoreTail) yield break;
             yield return $"{age} is more than ten times the rollout, and the window follows restores only for "
-                + $"{StudyText.Interval(real.Clock.RestoreTail)} after activation; later ones can diverge too, so "
-                + "write a longer 'divergence-window' to count them";
+                + $"{StudyText.Interval(real.Clock.RestoreTail)} after activation; later ones can diverge too, so the "
+                + "rate is too low; to count them, write a rollout ('over') of at least a tenth of that age";
         }
         else if (rate.OldestBackup >= real.WindowUntil)
         {

@@ -11,8 +11,6 @@ public sealed class DecidingInputTests
 
     [TestCase("restores: { every: 30d, backup-age: 1d }", "", "the backup age", "at 2.4 h", "at 10 d")]
     [TestCase("restores: none", "restores: { every: 30d, backup-age: 1d }", "the backup age", "at 2.4 h", "at 10 d")]
-    [TestCase("restarts: { every: 10d }, restores: { every: 3000d, backup-age: 1d }", "", "the staging time", "",
-        "at 2 d")]
     [TestCase("restarts: { every: 10d }", "rollout: { staged: 20d }", "the staging time", "without staging", "at 30 d")]
     public void The_widest_range_decides_also_where_a_set_fixes_the_input(
         string study, string own, string input, string low, string high)
@@ -22,6 +20,32 @@ public sealed class DecidingInputTests
         ScheduleEstimate estimate = StudyEstimates.Of(scenario).WithDecidingInput([scenario.Sets[0].Name])[0];
         Assert.That(EstimateText.Deciding(estimate), Does.Match($"mostly set by {input}: .*{low}, .*% {high}\\.$"));
     }
+
+    [TestCase("restores: { every: 3000d, backup-age: 1d }",
+        @"is mostly set by the (backup age|restore rate): .*\. It would rise more with the staging time: .*% at 2 d\.$")]
+    [TestCase("restores: none", @"below 0.01%, would rise most with the staging time: .*% at 2 d\.$")]
+    public void An_input_that_contributes_nothing_as_written_is_not_called_the_cause(string restores, string sentence)
+    {
+        Scenario scenario = ScenarioFile.Of("s.yaml",
+            SomeStudy.Text($"{Days}, restarts: {{ every: 10d }}, {restores}", Seven)).Scenarios[0];
+        Assert.That(EstimateText.Deciding(StudyEstimates.Of(scenario).Ranked()[0]), Does.Match(sentence));
+    }
+
+    [TestCase("2d", "joiners: { share: 5% }", "is most sensitive to the backup age: .* at 10 d.$")]
+    [TestCase("4h", "joiners: none", "is mostly set by the restore rate: .* limits the range of the backup age.$")]
+    public void The_sentence_claims_no_more_than_the_variants_show(string rollout, string joiners, string sentence)
+    {
+        Scenario scenario = ScenarioFile.Of("s.yaml", SomeStudy.Text(
+            $"{Days.Replace("2d", rollout, StringComparison.Ordinal)}, restores: {{ every: 30d, backup-age: 1d }}, "
+            + joiners, Seven)).Scenarios[0];
+        Assert.That(EstimateText.Deciding(StudyEstimates.Of(scenario).Ranked()[0]), Does.Match(sentence));
+    }
+
+    [TestCase("10h", 1), TestCase("11h", 0)]
+    public void Backups_that_are_older_than_the_window_follows_get_no_estimate(string age, int estimates) =>
+        Assert.That(StudyEstimates.Of(ScenarioFile.Of("s.yaml", SomeStudy.Text(
+            $"strategies: hcu, rollout: {{ waves: 1, over: 1h }}, restores: {{ every: 30d, backup-age: {age} }}",
+            Seven)).Scenarios[0]).All, Has.Count.EqualTo(estimates));
 
     [TestCase("0.1%", "1 of 7 execution nodes joins in every run: a simulated share of 14.3%, not the written 0.1%.")]
     [TestCase("25%", "2 of 7 execution nodes join in every run: a simulated share of 28.6%, not the written 25%.")]

@@ -26,6 +26,16 @@ public sealed class ScheduleEstimateTests
         Assert.That(estimate.Causes.Select(one => one.Cause), Is.EqualTo((CaseKind[])[cause]));
     }
 
+    /// <summary>A node that is back after the swap delay d is exposed to restores for the backup age less d.</summary>
+    [TestCase("downtime: 60s, swap-delay: 1s", 59)]
+    [TestCase("downtime: 1s, swap-delay: 20s", 40)]
+    [TestCase("swap-delay: { uniform: [0s, 2m] }", 15)]
+    public void A_stopped_node_is_back_after_its_own_swap_delay(string operators, double exposedSeconds) => Assert.That(
+        EstimateOf("strategies: hcu, change: { chunks-affected: 100% }, "
+            + "rollout: { waves: 1, over: 3m, max-offline: 100% }, "
+            + $"restores: {{ every: 20m, backup-age: 60s }}, operators: {{ {operators} }}", Seven)!.Share,
+        Is.EqualTo(1 - Math.Exp(-exposedSeconds / 1200)).Within(6).Percent);
+
     /// <summary>Three of the five joiners arrive 2.6 days before activation, and half of them have the new image.
     /// </summary>
     [Test]

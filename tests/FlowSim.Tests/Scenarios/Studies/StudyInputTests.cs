@@ -65,6 +65,27 @@ public sealed class StudyInputTests
                 .Select(variant => (variant, "equivalent"))));
     }
 
+    [Test]
+    public void The_estimates_also_show_the_reversal_by_a_listed_variant() => Assert.That(
+        InputsOf($"strategies: [hcu, protocol-version], {Minutes}", RestoreRate).Reversals.Select(one => one.Variant),
+        Does.Contain("restore-rate=rare"));
+
+    [TestCase(Direct, ExitCode.Ok), Long]
+    [TestCase("assumed: [ { name: swap-delay, because: no operator publishes it, instead: "
+        + "[ { name: 60s, upgrade-study: { operators: { swap-delay: 60s } } } ] } ]", ExitCode.ExpectationMissed)]
+    public void A_reversal_by_an_input_sets_the_exit_code_only_if_it_is_listed(string key, int expected)
+    {
+        using Tiny tiny = new(SomeStudy.Text(
+            "strategies: hcu, change: { chunks-affected: 0% }, rollout: { waves: 1, over: 40s }",
+            "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }", Direct, key,
+            "seeds: 1..8", "decides: [execution-pause]", "margins: { execution-pause: 1s }",
+            "sets: [ { name: ours }, { name: fixed, upgrade-study: { operators: { swap-delay: 40s } } } ]")
+            .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+        (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
+        Assert.That(output, Does.Match(@"but\s+better\s+with\s+swap-delay=60s"));
+        Assert.That(code, Is.EqualTo(expected), error);
+    }
+
     [TestCase("strategies: [hcu, rolling]", Direct)]
     [TestCase("strategies: hcu, verifiers: by-operator", Direct)]
     [TestCase("strategies: hcu", "decides: [halted]")]
@@ -74,6 +95,14 @@ public sealed class StudyInputTests
         Assert.That(inputs.Estimated, Is.Empty);
         Assert.That(inputs.Simulated, Does.Contain("backup-age=10m"), "the window follows no older backup");
     }
+
+    [TestCase("verifiers: by-operator", "verifier-restarts=3.3m", "verifier-restarts=30m")]
+    [TestCase("verifiers: by-operator, verifier-restarts: { before: 0s, after: 9s }",
+        "verifier-restarts=3s", "verifier-restarts=27s")]
+    [TestCase("verifiers: like-execution")]
+    public void The_restarts_of_verifiers_are_varied_where_operators_make_them(string keys, params string[] variants) =>
+        Assert.That(InputsOf($"strategies: hcu, {keys}, {Minutes}").Simulated
+            .Where(name => name.StartsWith("verifier-restarts", StringComparison.Ordinal)), Is.EqualTo(variants));
 
     [Test]
     public void A_value_that_cannot_be_planned_is_named()
