@@ -13,10 +13,13 @@ public class WheelBenchmarks
     [Params(100, 1_000, 10_000, 100_000)]
     public int Pending { get; set; }
 
+    [Params(false, true)]
+    public bool OnSimSharp { get; set; }
+
     [GlobalSetup]
     public void Fill()
     {
-        agenda = new Agenda(new TimingWheel());
+        agenda = new Agenda(OnSimSharp ? new SimSharpQueue() : new TimingWheel());
         for (int i = 0; i < Pending; i++) Push();
     }
 
