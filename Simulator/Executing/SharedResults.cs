@@ -27,6 +27,6 @@ internal sealed class SharedResults
         if (slot is null || slot.Height <= result.Height) slot = result;
     }
 
-    /// <summary>A spork replaces the system contracts without changing the sealed result's ID.</summary>
+    /// <summary>The height of the last spork, which replaces the system contracts but keeps the result ID.</summary>
     private static Height? SporkOf(ExecutionResult result) => (result.Contracts as SystemContracts)?.SporkedAt;
 }

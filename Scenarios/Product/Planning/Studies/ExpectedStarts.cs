@@ -30,13 +30,19 @@ internal sealed class ExpectedStarts
     private readonly SimTime[] joinTimes;
     private readonly Quantiles swapDelay;
     private readonly Quantiles downtime;
-    private readonly (SimTime Joined, SimTime Installed, SimTime Resumed)[] times;
+    private readonly bool isForEstimate;
+
+    /// <summary>When each node joins, and when it gets the new image without a swap; never if it needs one.</summary>
+    private readonly (SimTime Joined, SimTime Installed)[] times;
     private readonly List<DueEvent> due = [];
     private readonly List<ExpectedStart> starts = [];
 
     /// <param name="run">Any run of the arm.</param>
-    public ExpectedStarts(PlannedRun run)
+    /// <param name="isForEstimate">Whether each node's pause at activation is drawn, and hides the events during it.
+    /// Otherwise every swap takes the median delay, on which the screened seeds of existing files depend.</param>
+    public ExpectedStarts(PlannedRun run, bool isForEstimate = false)
     {
+        this.isForEstimate = isForEstimate;
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         Activation = run.Scenario.ExpectedActivation!.Value;
@@ -51,12 +57,14 @@ internal sealed class ExpectedStarts
             .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,
                 [.. upgrade.Rollouts.Where(rollout => rollout.Nodes.Contains(node))
                     .Select(rollout => (rollout, RolloutPlan.Omits(rollout, upgrade, spec.Nodes[node])))]))];
-        times = new (SimTime, SimTime, SimTime)[keys.Length];
+        times = new (SimTime, SimTime)[keys.Length];
 
         Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LastEntry);
         (CaseKind Kind, EventScreen? Screen)[] all =
         [
-            (CaseKind.Restart, EventScreen.OfCrashes(spec, Role.Execution, period)),
+            // Without a rollout, no restart starts the new image early.
+            (CaseKind.Restart, isForEstimate && members.All(member => member.Rollouts.Length == 0) ? null
+                : EventScreen.OfCrashes(spec, Role.Execution, period)),
             (CaseKind.Restore, EventScreen.OfRestores(spec, Role.Execution, period)),
         ];
         screens = [.. all.Where(one => one.Screen is not null).Select(one => (one.Kind, one.Screen!))];
@@ -64,10 +72,6 @@ internal sealed class ExpectedStarts
 
     /// <summary>When the chain is expected to reach the activation.</summary>
     public SimTime Activation { get; }
-
-    /// <summary>Whether each node's pause at activation is drawn, and hides the events during it. Otherwise every swap
-    /// takes the median delay, on which the screened seeds of existing files depend.</summary>
-    public bool DrawsPauses { get; init; }
 
     /// <summary>The number of execution nodes.</summary>
     public int Nodes => members.Length;
@@ -87,9 +91,19 @@ internal sealed class ExpectedStarts
             screen.AddDue(seed, due);
             foreach ((int node, SimTime at, SimTime state) in due)
             {
-                (SimTime joined, SimTime installed, SimTime resumed) = times[node];
-                if (at > joined && !(DrawsPauses && at >= Activation && at < resumed))
-                    starts.Add(new ExpectedStart(node, kind, at, at >= installed, SimTime.Max(state, joined)));
+                (SimTime joined, SimTime installed) = times[node];
+                if (at <= joined) continue;
+                bool isNew = at >= installed;
+                if (at >= Activation)
+                {
+                    // A node that has the image on its disk only restarts.
+                    bool isBack = at >= SimTime.Max(joined, Activation)
+                        + Pause(isForEstimate && isNew ? downtime : swapDelay, node, luck);
+                    if (isForEstimate && !isBack) continue;
+                    isNew |= isBack;
+                }
+
+                starts.Add(new ExpectedStart(node, kind, at, isNew, SimTime.Max(state, joined)));
             }
         }
 
@@ -101,15 +115,14 @@ internal sealed class ExpectedStarts
         bool isEarly = NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
         SimTime at = joinTimes[isEarly ? 0 : 1];
         bool isNew = NodeSelection.IsKept(luck.For(NewJoiners), member.Key, onNewImage);
-        SimTime installed = isNew ? at : SimTime.Max(at, Activation) + Pause(swapDelay, member, luck);
-        times[member.Node] = (at, installed, installed);
+        times[member.Node] = (at, isNew ? at : SimTime.Never);
         return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
     }
 
     /// <summary>A node that no rollout reaches gets the new image after it stops at activation.</summary>
     private ExpectedStart Upgrade(Member member, Luck luck)
     {
-        (SimTime installed, SimTime? upgraded) = (Activation + Pause(swapDelay, member, luck), null);
+        (SimTime installed, SimTime? upgraded) = (SimTime.Never, null);
         foreach ((Rollout rollout, Predicate<Luck> omits) in member.Rollouts)
         {
             if (rollout.NeverPerMillion > 0 && omits(luck)) continue;
@@ -117,15 +130,13 @@ internal sealed class ExpectedStarts
             installed = SimTime.Min(installed, rollout.Restarts ? upgraded!.Value : rollout.From);
         }
 
-        // A node that has the image on its disk only restarts.
-        times[member.Node] =
-            (SimTime.Zero, installed, installed < Activation ? Activation + Pause(downtime, member, luck) : installed);
+        times[member.Node] = (SimTime.Zero, installed);
         return upgraded is { } at ? new ExpectedStart(member.Node, CaseKind.Upgrade, at, IsImageNew: true, at)
             : new ExpectedStart(member.Node, CaseKind.FirstStart, SimTime.Zero, installed < Activation, SimTime.Zero);
     }
 
-    private SimDuration Pause(Quantiles time, Member member, Luck luck) =>
-        new(time.Value(DrawsPauses ? luck.For("pause").Draw(member.Key) : ulong.MaxValue / 2));
+    private SimDuration Pause(Quantiles time, int node, Luck luck) =>
+        new(time.Value(isForEstimate ? luck.For("pause").Draw((ulong)node) : ulong.MaxValue / 2));
 
     private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<Luck> Omits)[] Rollouts);
 }

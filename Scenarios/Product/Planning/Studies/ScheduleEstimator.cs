@@ -32,7 +32,7 @@ internal sealed class ScheduleEstimator
     private ScheduleEstimator(PlannedRun run)
     {
         (set, announcement) = (run.Set.Name, LostNodes.AnnouncementOf(run));
-        starts = new ExpectedStarts(run) { DrawsPauses = true };
+        starts = new ExpectedStarts(run, isForEstimate: true);
         Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
         double affected = upgrade.Images[1].Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion) / 1e9;
         // Every block has a system chunk. Offline leaders make the height lag behind the view.
