@@ -4,8 +4,8 @@ using FlowSim.Upgrades;
 namespace FlowSim;
 
 /// <summary>Injects random crashes and outages, independently per node.</summary>
-/// <remarks>The time to a node's next failure is drawn by its key and failure count, so neither other nodes nor the
-/// course of the run change it. Operators, if any, restart the node; otherwise it restarts automatically.</remarks>
+/// <remarks>The time to a node's next failure depends only on the seed, the node's key and its failure count.
+/// Operators, if any, restart the node; otherwise it restarts automatically.</remarks>
 /// <param name="nodes">The population.</param>
 /// <param name="luck">The run's randomness.</param>
 /// <param name="operations">The operators; null where there are none.</param>
@@ -19,7 +19,7 @@ internal sealed class Accidents(
     /// both.</summary>
     /// <param name="outages">Fixed-length outages; null for none.</param>
     /// <param name="crashes">Crash rates; operators take their usual restart time.</param>
-    /// <param name="isSpared">Whether to skip a role's crash at a time; other crashes do not move.</param>
+    /// <param name="isSpared">Whether to skip a role's crash at a given time; later crashes keep their times.</param>
     public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
     {
         foreach (CrashRate rate in crashes)

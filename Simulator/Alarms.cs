@@ -24,7 +24,8 @@ internal sealed class Alarms(Agenda agenda, int nodes)
         if (timers.Set(slot, at)) Queue(node, kind, slot);
     }
 
-    /// <summary>Whether a dequeued entry is a timer that expires now, and is neither early nor stale.</summary>
+    /// <summary>Whether a dequeued timer event expires now. An early event is requeued; a stale one is
+    /// dropped.</summary>
     /// <param name="due">The entry.</param>
     /// <param name="now">When it was dequeued.</param>
     /// <param name="input">The input for its node.</param>
@@ -92,7 +93,7 @@ internal sealed class Timers(int slots)
         generation[slot]++;
     }
 
-    /// <summary>Moves a deadline; true if the queue needs an entry for it.</summary>
+    /// <summary>Moves a timer's deadline. Returns true if the caller must queue an event for it.</summary>
     public bool Set(int slot, SimTime at)
     {
         deadline[slot] = at;

@@ -20,7 +20,7 @@ internal sealed class Arrivals
     /// <summary>How long the service account waits for an access node's answer.</summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(1);
 
-    /// <summary>How long a client waits for its access node. As long as a transaction is valid on mainnet.</summary>
+    /// <summary>How long a client waits for an offline access node: a mainnet transaction's validity period.</summary>
     private static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
 
     private readonly Agenda agenda;
@@ -70,7 +70,7 @@ internal sealed class Arrivals
         agenda.Push(at, EventClass.Call, node, node, call);
     }
 
-    /// <summary>A call has arrived; the newest one schedules the next.</summary>
+    /// <summary>Handles a client call's arrival: if it is the newest call, schedules the next.</summary>
     public void Came(ClientCall call)
     {
         if (ReferenceEquals(call, newest)) Next();

@@ -10,7 +10,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>Builds a node's core from its disk.</summary>
+/// <summary>Builds a node's core (its protocol state machine) from its disk.</summary>
 internal sealed class Boot
 {
     private readonly RunSpec spec;
@@ -58,7 +58,7 @@ internal sealed class Boot
     /// <summary>The members of each cluster, epoch by epoch; none without a pipeline.</summary>
     public IReadOnlyList<IReadOnlyList<NodeId>> Clusters => engines?.Clusters ?? [];
 
-    /// <summary>Each node's image; null in runs without images.</summary>
+    /// <summary>Each node's software image; null in runs without images.</summary>
     public Installations? Installations { get; }
 
     /// <summary>Performs a spork: all nodes restart from one new root.</summary>
@@ -96,7 +96,7 @@ internal sealed class Boot
         return (highest, snapshot.Head);
     }
 
-    /// <summary>A node with a pre-spork backup bootstraps from the spork's root instead.</summary>
+    /// <summary>Wipes a node's disk and bootstraps it from the spork's root, instead of a pre-spork backup.</summary>
     public void BeginAtRoot(int node, Fleet fleet)
     {
         fleet.Wipe(node);
@@ -154,7 +154,8 @@ internal sealed class Boot
         return engine is null ? core : new RoleNode(core, engine);
     }
 
-    /// <summary>A participant if the node's identity is ever in a committee, else a follower.</summary>
+    /// <summary>Builds a node's main-chain core: a consensus participant if it is ever in a committee, else a
+    /// follower.</summary>
     private ICore Chain(int node, Disk disk, SyncStart? sync, IEngine? engine, KnownEpochs epochs)
     {
         NodeId identity = identities[node];
@@ -179,7 +180,8 @@ internal sealed class Boot
     private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,
         ledger, peers.Of(node, identities[node], ledger, epochs), isFirst ? Elapsed(config, node) : SimDuration.Zero);
 
-    /// <summary>Nodes started at arbitrary times before the run, so their poll timers have random phases.</summary>
+    /// <summary>Draws the initial phase of a node's sync poll timer, as nodes started at arbitrary times before the
+    /// run.</summary>
     private SimDuration Elapsed(SyncConfig config, int node) =>
         new(Luck.Below(elapsed.Draw(keys[node]), config.PollInterval.Nanoseconds));
 
@@ -201,7 +203,7 @@ internal sealed class Boot
 }
 
 /// <summary>Each node's sync peers: the committee of its latest finalized block.</summary>
-/// <remarks>A table per committee, the same for all nodes of a run.</remarks>
+/// <remarks>All nodes of a run share one peer table per committee.</remarks>
 internal sealed class SyncPeers(Luck luck, ulong[] keys)
 {
     private readonly Luck.Purpose draws = luck.For("peers to synchronise with");

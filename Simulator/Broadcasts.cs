@@ -4,7 +4,7 @@ using FlowSim.Network;
 namespace FlowSim;
 
 /// <summary>A log of broadcast timeout objects, with each one's pending receivers.</summary>
-/// <remarks>A copy's arrival time follows from its object, so it is computed on demand.</remarks>
+/// <remarks>Each receiver's arrival time is computed on demand from the logged broadcast.</remarks>
 /// <param name="nodes">How many nodes the run has.</param>
 /// <param name="longest">The maximum latency of a copy after sending.</param>
 internal sealed class Broadcasts(int nodes, SimDuration longest)
@@ -16,17 +16,17 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
     private int[]? audience;
     private int count;
 
-    /// <summary>The number of the oldest retained object.</summary>
+    /// <summary>The log index of the oldest retained timeout object.</summary>
     public long First { get; private set; }
 
-    /// <summary>The number of the next one.</summary>
+    /// <summary>The log index that the next timeout object gets.</summary>
     public long End => First + count;
 
     public bool IsFull => count == log.Length;
 
     public Message.Timeout this[long number] => log[(int)(number - First)].Message;
 
-    /// <summary>Appends an object, with no pending receivers yet.</summary>
+    /// <summary>Appends a broadcast timeout object, with no pending receivers yet.</summary>
     public void Add(in Broadcast broadcast)
     {
         if (!ReferenceEquals(audience, broadcast.Audience))
@@ -38,10 +38,11 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         log[count++] = broadcast;
     }
 
-    /// <summary>Marks the newest object as pending for a node: it will be read, or counted as delivered.</summary>
+    /// <summary>Marks the newest timeout object as pending for a node, which will read it or count it as
+    /// delivered.</summary>
     public void Open(int node) => open[(count - 1) * words + (node >> 6)] |= 1UL << (node & 63);
 
-    /// <summary>Removes a node's pending copy.</summary>
+    /// <summary>Removes a timeout object that is pending for a node, and returns its arrival.</summary>
     /// <param name="number">The object's number.</param>
     /// <param name="node">The node.</param>
     /// <param name="copy">The copy.</param>
@@ -58,7 +59,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return true;
     }
 
-    /// <summary>An object's arrival time and sequence number at a node.</summary>
+    /// <summary>Computes a timeout object's arrival time and event sequence number at a node.</summary>
     public Copy CopyFor(in Broadcast broadcast, int node)
     {
         int turn = TurnOf(broadcast, node);
@@ -69,7 +70,8 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return new Copy(arrival, broadcast.Sequence + turn, broadcast.Message);
     }
 
-    /// <summary>Drops the oldest objects whose copies have all arrived, and makes room.</summary>
+    /// <summary>Drops the oldest timeout objects that have reached all receivers, and grows the log if
+    /// needed.</summary>
     /// <returns>How many of their copies arrived unread.</returns>
     public long Forget(SimTime now)
     {
@@ -88,7 +90,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return came;
     }
 
-    /// <summary>How many unread copies arrived before an event.</summary>
+    /// <summary>How many timeout objects arrived unread before an event, counted per receiver.</summary>
     public long Came(in Event until)
     {
         long came = 0;

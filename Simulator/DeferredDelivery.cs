@@ -20,20 +20,21 @@ internal sealed class DeferredDelivery(
 
     private readonly Effects effects = new();
 
-    /// <summary>The furthest position reached in the event order. An event can cause one of an earlier class in the
-    /// same instant.</summary>
+    /// <summary>The furthest position reached in the event order. The current event may lie before it, as an event can
+    /// schedule one of an earlier class in the same instant.</summary>
     private (SimTime At, ulong Order) reached;
 
     /// <summary>The arrivals that were handled without an event.</summary>
     public long Events { get; private set; }
 
-    /// <remarks>With message formats, whether a copy is read depends on the sender's image at its arrival.</remarks>
+    /// <summary>Whether a run can defer delivery. Incompatible message formats prevent it, as readability then depends
+    /// on the sender's image at arrival.</summary>
     public static bool IsPossible(RunSpec spec, Seams seams, Agenda agenda) =>
         spec.Pipeline is not null && seams.KeepsNodes && agenda.SortsInsertions
         && (spec.Upgrade is not { } upgrade
             || (upgrade.AllImagesRead(MessageKind.Receipt) && upgrade.AllImagesRead(MessageKind.Pledge)));
 
-    /// <summary>Delivers the mail that arrives at an event's node before it.</summary>
+    /// <summary>Before an event, delivers the deferred messages that reach its node earlier.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Prepare(in Event due)
     {
@@ -48,7 +49,7 @@ internal sealed class DeferredDelivery(
             if (mailboxes.CountOf(node) > LongestBacklog) Deliver(node);
     }
 
-    /// <summary>Delivers the mail that arrives before the run ends.</summary>
+    /// <summary>Delivers the deferred messages that arrive before the run ends.</summary>
     /// <param name="end">The first event beyond the run's end.</param>
     public void Conclude(in Event end)
     {
@@ -56,7 +57,7 @@ internal sealed class DeferredDelivery(
         foreach (int node in audiences.Everyone) Deliver(node);
     }
 
-    /// <summary>After an event, decides which mail may wait until the node's next one.</summary>
+    /// <summary>After a node's event, decides which of its messages may be deferred until its next event.</summary>
     /// <remarks>A paused node gets its messages when it resumes, so they need events.</remarks>
     public void Update(int node, SimTime now) => mailboxes.Limit(node,
         fleet.StandsUntil(node) > now ? default

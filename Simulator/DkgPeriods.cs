@@ -8,8 +8,8 @@ namespace FlowSim;
 /// <remarks>The periods follow from the spec alone, so they are the same whatever happens in a run.</remarks>
 internal static class DkgPeriods
 {
-    /// <summary>When a role has no random crashes and restores, in the epochs that begin by a time. The periods do not
-    /// overlap.</summary>
+    /// <summary>The non-overlapping DKG periods in which a role has no random crashes or restores. Covers the epochs
+    /// that begin by the given time.</summary>
     /// <remarks>One restart can cost a key share or the whole DKG: consensus nodes take part in it, and access and
     /// collection nodes carry their transactions.</remarks>
     public static IEnumerable<Window> Pauses(RunSpec spec, Role role, SimTime by) =>
@@ -18,8 +18,8 @@ internal static class DkgPeriods
             ? Of(spec, by)
             : [];
 
-    /// <summary>The planned DKGs with half a phase around each: views deviate from their schedule, and the result still
-    /// has to be submitted after the third phase.</summary>
+    /// <summary>The planned DKG periods, padded by half a phase on each side: views deviate from their schedule, and
+    /// the result is submitted after the third phase.</summary>
     private static IEnumerable<Window> Of(RunSpec spec, SimTime by)
     {
         SimTime reached = SimTime.Zero;
@@ -37,7 +37,7 @@ internal static class DkgPeriods
         }
 
         if (spork is null) yield break;
-        // A spork starts a schedule of its own.
+        // A spork starts a new epoch schedule.
         for (reached = cut + spork.Preparation; epoch < spec.MostEpochs() && reached <= by; epoch++)
         {
             SimTime end = reached + SimDuration.FromSeconds((long)spec.Epochs[^1].TargetDurationSeconds);

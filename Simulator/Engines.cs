@@ -79,7 +79,7 @@ internal sealed class Engines
         return seams.Keeper?.Invoke(start, keeper) ?? keeper;
     }
 
-    /// <summary>The epochs known from a disk; null when all are planned.</summary>
+    /// <summary>The epochs that a node knows from its disk; null in runs without a protocol state.</summary>
     public KnownEpochs? Known(Disk disk) => commons?.Committees.Known(StateKeeper.StateOf(disk.Finalized));
 
     /// <summary>Advances the shared main-chain state to a spork's root.</summary>
@@ -122,12 +122,13 @@ internal sealed class Engines
             _ => [],
         };
 
-    /// <summary>Stops a node at a version boundary. Execution and verification engines handle that
+    /// <summary>The component that stops a node at a version boundary, if any. Execution and verification engines stop
     /// themselves.</summary>
     private IReadOnlyList<IEpochPart> FinalityStopOf(int node, EngineStart start) =>
         StopOf(node, start.Image) is { } control ? [new FinalityStop(control, start)] : [];
 
-    /// <remarks>The root epoch's keys come with the bootstrap files, replacing any earlier ones.</remarks>
+    /// <summary>A node's random beacon keys at start. A root epoch's keys come with the bootstrap files and replace
+    /// earlier ones.</summary>
     private static BeaconKeys KeysOf(EngineStart start, KeeperDisk? disk) =>
         start.Snapshot is { Head: var head } && head.IsSporkRoot()
             ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(head))
@@ -184,7 +185,7 @@ internal sealed class Engines
 /// <summary>The genesis state of a chain with a protocol state and system contracts.</summary>
 internal static class Genesis
 {
-    /// <summary>The epoch planner: planned membership, and the lengths that all epochs share.</summary>
+    /// <summary>Builds the planner of future epochs from the planned membership and the common phase lengths.</summary>
     public static EpochPlanner Planner(RunSpec run, ProtocolSpec protocol, EpochTable table) =>
         new(table, new ContractsSpec
         {
@@ -196,7 +197,7 @@ internal static class Genesis
             FreezePeriod = protocol.FreezePeriod,
         });
 
-    /// <summary>The root block: every member of the first epoch voted and has a key.</summary>
+    /// <summary>Builds the root block, as if every member of the first epoch had voted and received a key.</summary>
     public static Block Root(RunSpec run, ProtocolSpec protocol, EpochPlanner planner)
     {
         EpochTiming first = run.Epochs[0];

@@ -47,7 +47,7 @@ public sealed class EventScreen
             ? new EventScreen(spec, role, _ => true, EventTimes.OfCrashes(mean), mean, period)
             : null;
 
-    /// <summary>The same for restores; null if there are none.</summary>
+    /// <summary>The screen for restores from backup in a period; null if the run has none.</summary>
     public static EventScreen? OfRestores(RunSpec spec, Role role, Window period) =>
         spec.Upgrade?.Operators.Restores is { MeanBetween: var mean, During: var during } rate
             ? new EventScreen(spec, role, rate.Nodes.Contains, EventTimes.OfRestores(mean), mean,
@@ -70,7 +70,7 @@ public sealed class EventScreen
     /// <summary>Adds the events that are due in the period to a list, by node and time.</summary>
     public void AddDue(ulong seed, List<DueEvent> events) => Find(new Luck(seed), events);
 
-    /// <summary>Without a list, it stops at the first event and returns true.</summary>
+    /// <summary>Adds the due events to the list. Without a list, returns whether any is due.</summary>
     private bool Find(Luck luck, List<DueEvent>? events)
     {
         foreach ((int node, ulong key) in nodes)

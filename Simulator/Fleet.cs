@@ -27,7 +27,7 @@ internal sealed class Fleet
         for (int node = 0; node < nodes; node++) disks[node] = new NodeDisk();
     }
 
-    /// <summary>The core of a node that is up.</summary>
+    /// <summary>The core (protocol state machine) of a running node.</summary>
     public ref readonly RunningCore CoreOf(int node) => ref processes[node].Running;
 
     /// <summary>The honest replica of a node that is up, if it has one.</summary>
@@ -55,7 +55,8 @@ internal sealed class Fleet
         processes[node].BornAt = sequence;
     }
 
-    /// <summary>Refreshes a joining node's shortcuts once its snapshot has created its core.</summary>
+    /// <summary>Refreshes a joining node's <see cref="RunningCore"/> after it has bootstrapped from a
+    /// snapshot.</summary>
     public void Bootstrapped(int node) => processes[node].Running = new RunningCore(CoreOf(node).Core!);
 
     /// <summary>Kills a process; only its disk remains.</summary>
@@ -79,7 +80,7 @@ internal sealed class Fleet
     /// <summary>Copies a node's disk into a numbered backup.</summary>
     public void BackUp(int node, int backup) => backups.Add((node, backup), DiskOf(node).Copy());
 
-    /// <summary>Moves a backup to a node that is down.</summary>
+    /// <summary>Replaces a stopped node's disk with a backup, which is consumed.</summary>
     /// <returns>False if there is no such backup.</returns>
     public bool TryRestore(int node, int backup)
     {
@@ -114,7 +115,7 @@ internal sealed class Fleet
         disks[node] = disk;
     }
 
-    /// <summary>The fields read at each of a node's events, adjacent in memory.</summary>
+    /// <summary>A node's process: the fields read at each of its events, kept adjacent in memory.</summary>
     private struct Process
     {
         public RunningCore Running;
@@ -127,7 +128,7 @@ internal sealed class Fleet
 /// <remarks>It excludes the image, which operators install separately (<see cref="Installations"/>).</remarks>
 internal sealed class NodeDisk
 {
-    /// <summary>What the core has written; null as long as the node has no root.</summary>
+    /// <summary>The protocol state that the node has persisted; null until it has a root block.</summary>
     public Disk? Written { get; set; }
 
     /// <summary>The finalized chain; null as long as the node has no root.</summary>
@@ -136,7 +137,7 @@ internal sealed class NodeDisk
     /// <summary>The database schema version: an image starts only on its own or an older one.</summary>
     public int Schema { get; set; }
 
-    /// <summary>When the last migration to that schema ends.</summary>
+    /// <summary>When the database's latest schema migration ends.</summary>
     public SimTime MigratedAt { get; set; }
 
     /// <summary>The last finalized height; 0 without a root.</summary>

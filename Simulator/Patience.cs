@@ -37,7 +37,7 @@ internal sealed class Patience
     /// <summary>When the run ends unless there is progress.</summary>
     public SimTime End { get; private set; }
 
-    /// <summary>Extends the deadline on events that may allow progress.</summary>
+    /// <summary>Extends the stall deadline when a new view is entered, or a consensus node exits or restarts.</summary>
     public void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;

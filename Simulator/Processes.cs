@@ -20,10 +20,10 @@ internal sealed class Processes
     private readonly Migrations? migrations;
     private readonly StartUps? startUps;
 
-    /// <summary>Backups of nodes that have no state yet.</summary>
+    /// <summary>Backups postponed until their node has bootstrapped.</summary>
     private readonly List<(int Node, int Backup)> waitingBackups = [];
 
-    /// <summary>The time of the current order.</summary>
+    /// <summary>The time of the order (fault or operator action) being executed.</summary>
     private SimTime clock;
 
     /// <param name="spec">The run.</param>
@@ -50,7 +50,7 @@ internal sealed class Processes
         }
     }
 
-    /// <summary>Schedules the orders known from the start.</summary>
+    /// <summary>Schedules the initial starts, faults, operator plans and random failures.</summary>
     public void Begin()
     {
         Orders.Schedule(agenda, spec.Nodes.Count, spec.NodeFaults);
@@ -70,7 +70,7 @@ internal sealed class Processes
         waitingBackups.RemoveAll(waiting => waiting.Node == node);
     }
 
-    /// <summary>Executes a due order.</summary>
+    /// <summary>Executes a due order: a start, stop, install or other operation on a node.</summary>
     public void CarryOut(SimTime now, int node, Order order)
     {
         clock = now;
@@ -129,10 +129,10 @@ internal sealed class Processes
 
     public void End(SimTime now) => operations?.End(now);
 
-    /// <summary>A process ends.</summary>
+    /// <summary>Stops a node's process and notifies the observers and operators.</summary>
     /// <param name="now">The time.</param>
     /// <param name="node">The node.</param>
-    /// <param name="cause">Why.</param>
+    /// <param name="cause">Why the process stops.</param>
     /// <param name="why">The reason that an outdated process reported.</param>
     public void Stop(SimTime now, int node, StopCause cause, Notice? why = null)
     {
@@ -142,7 +142,8 @@ internal sealed class Processes
         operations?.Stopped(now, node, cause, Requirement(node, why), (why as Notice.OutsideVersionRange)?.InForce);
     }
 
-    /// <summary>Which images meet the requirement that stopped a node; null if its reason does not tell.</summary>
+    /// <summary>A test for images that meet the version requirement that stopped a node; null if the requirement is
+    /// unknown.</summary>
     private Predicate<Image>? Requirement(int node, Notice? why)
     {
         if (why is Notice.UnsupportedVersion needed)
@@ -215,8 +216,8 @@ internal sealed class Processes
         Bootstrapped(now, node);
     }
 
-    /// <summary>When a node's database has its next image's schema; starts the migration if the schema is
-    /// older.</summary>
+    /// <summary>Returns when a node's database is ready for its installed image, starting a schema migration if
+    /// needed.</summary>
     /// <remarks>A migration is irreversible once started. A new database needs none.</remarks>
     private SimTime MigratedAt(SimTime now, int node)
     {
@@ -243,7 +244,8 @@ internal sealed class Processes
         Report(now, node, new Notice.BackedUp(order.Backup));
     }
 
-    /// <remarks>Only a spork leaves a restore without its backup.</remarks>
+    /// <summary>Restores a node from a backup. If a spork discarded the backup, the node starts from the spork's
+    /// root.</summary>
     private void Restore(SimTime now, int node, int backup)
     {
         Height lost = fleet.DiskOf(node).Head;
@@ -252,7 +254,7 @@ internal sealed class Processes
         Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
     }
 
-    /// <remarks>A node that has never run has no disk, so the copy is skipped.</remarks>
+    /// <summary>Copies another node's disk to a node, unless either has never run.</summary>
     private void CopyDisk(SimTime now, int node, int from)
     {
         if (fleet.DiskOf(node).Written is null || fleet.DiskOf(from).Written is null) return;
@@ -265,7 +267,7 @@ internal sealed class Processes
     private bool IsSpared(Role role, SimTime at) =>
         DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
 
-    /// <summary>Schedules an order; a fault that holds the node down overrides a start.</summary>
+    /// <summary>Schedules an operation on a node. A start is skipped if a fault holds the node down.</summary>
     private void Take(SimTime due, int node, Order order)
     {
         if (order is not Order.Start || !Orders.IsHeldDown(node, due, spec.NodeFaults))
@@ -285,7 +287,8 @@ internal sealed class Processes
 /// <summary>Schedules every process's start, crashes and pauses.</summary>
 internal static class Orders
 {
-    /// <summary>A node that is down at time zero starts only when its fault ends.</summary>
+    /// <summary>Schedules the initial starts and the node faults. A node that is down at time zero starts when its
+    /// fault ends.</summary>
     public static void Schedule(Agenda agenda, int nodes, IReadOnlyList<NodeFault> faults)
     {
         for (int node = 0; node < nodes; node++)
@@ -312,8 +315,8 @@ internal static class Orders
         return false;
     }
 
-    /// <summary>Whether a fault keeps a node down from an instant to the end, and no copy or spork reads its disk.
-    /// </summary>
+    /// <summary>Whether a node is gone for good: a fault keeps it down until the run ends, and no disk copy or spork
+    /// reads its disk.</summary>
     public static bool IsGone(int node, SimTime at, RunSpec spec) => IsHeldDown(node, at, spec.NodeFaults)
         && spec.NodeFaults.All(fault => !fault.Effect.IsDown || !fault.Nodes.Contains(node)
             || fault.During.Until == SimTime.Never || fault.During.Until < at)

@@ -9,7 +9,7 @@ using FlowSim.Verifying;
 
 namespace FlowSim;
 
-/// <summary>The core of a running process, with shortcuts to the parts that read its messages.</summary>
+/// <summary>A running node's core (protocol state machine), with direct references to its message handlers.</summary>
 /// <remarks>
 /// A core is up to three wrappers around its replica or follower and the engine of its role. They only pass most
 /// messages on, at the price of a cache miss and an indirect call each. A core or engine of any other type, such as a
@@ -33,17 +33,17 @@ internal readonly struct RunningCore
         (access, isAlwaysSilent) = (role as AccessEngine, role is ConsensusEngine or VerificationEngine);
     }
 
-    /// <summary>Null if the process is down.</summary>
+    /// <summary>The node's protocol state machine; null if the process is down.</summary>
     public ICore? Core { get; }
 
-    /// <summary>Its honest replica of the main chain, if it has one.</summary>
+    /// <summary>The node's honest main-chain consensus replica, if any.</summary>
     public Replica? Replica { get; }
 
-    /// <summary>Until its next input of another kind, guarantees and receipts below this height have no effects.
-    /// </summary>
+    /// <summary>The height below which guarantees and receipts cause no effects at the node. Valid until its next input
+    /// of another kind.</summary>
     public Height SilentBelow => isAlwaysSilent ? new Height(ulong.MaxValue) : access?.SilentBelow ?? default;
 
-    /// <summary>Whether it reads a message now, or discards it.</summary>
+    /// <summary>Whether the node processes a message now.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Reads(NodeId from, Message message, bool asksAdmission) =>
         WorthOf(from, message, asksAdmission) == Worth.Reading;
@@ -81,7 +81,7 @@ internal readonly struct RunningCore
         else role.Receive(now, from, message, into);
     }
 
-    /// <summary>Handles any other input.</summary>
+    /// <summary>Handles an input other than a message.</summary>
     public void Step(SimTime now, in Input input, Effects into)
     {
         if (input.Kind is InputKind.TimerFired or InputKind.SyncTimerFired) StepChain(now, input, into);

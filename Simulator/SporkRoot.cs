@@ -22,7 +22,7 @@ internal static class SporkRoot
     /// <param name="chain">The highest finalized chain of any node; the root is appended to it.</param>
     /// <param name="disks">The nodes' disks; null for those that never ran.</param>
     /// <param name="beacons">The version beacons that a node of that chain has indexed.</param>
-    /// <param name="knowledge">Which of them the snapshot includes.</param>
+    /// <param name="knowledge">Which version beacons the snapshot includes.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
     public static Snapshot On(
         Ledger chain, IReadOnlyList<Disk?> disks, SealedBeacons beacons, BeaconKnowledge knowledge, SimTime begins)

@@ -6,17 +6,17 @@ namespace FlowSim;
 /// <param name="Message">The object.</param>
 internal readonly record struct Copy(SimTime At, long Sequence, Message.Timeout Message)
 {
-    /// <summary>Whether it arrives before an event.</summary>
+    /// <summary>Whether the timeout object arrives before an event.</summary>
     public bool IsBefore(in Event other) => other.FollowsArrival(At, Sequence);
 
-    /// <summary>Its arrival at a node.</summary>
+    /// <summary>The event of the copy's arrival at a node.</summary>
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, Message.Signer.Index, Message);
 }
 
 /// <summary>The timeout objects in flight to one node, and those it is validating.</summary>
 internal sealed class TimeoutInbox
 {
-    /// <summary>The maximum number of objects in flight to a node; also the index mask.</summary>
+    /// <summary>The maximum number of timeout objects in flight to a node; also the index mask.</summary>
     public const ulong Places = (1 << PlaceBits) - 1;
 
     private const int PlaceBits = 20;
@@ -25,10 +25,10 @@ internal sealed class TimeoutInbox
 
     public int Arrivals { get; private set; }
 
-    /// <summary>Pending validation completions, and the node's own objects.</summary>
+    /// <summary>Pending events: validation completions, and the node's own timeout objects.</summary>
     public List<Event> Checks { get; } = [];
 
-    /// <summary>Nothing is due before this time.</summary>
+    /// <summary>No arrival or validation in the inbox is due before this time.</summary>
     public SimTime Earliest { get; set; } = SimTime.Never;
 
     public bool IsEmpty => Arrivals + Checks.Count == 0;
@@ -51,7 +51,7 @@ internal sealed class TimeoutInbox
         Earliest = SimTime.Min(Earliest, check.At);
     }
 
-    /// <summary>Finds what arrives before an event, in order.</summary>
+    /// <summary>Finds the timeout objects that arrive before an event, in arrival order.</summary>
     /// <param name="until">The event.</param>
     /// <param name="places">Receives each one's index in the low bits, with its time above.</param>
     /// <returns>How many there are.</returns>
@@ -90,7 +90,8 @@ internal sealed class TimeoutInbox
         return forgotten;
     }
 
-    /// <summary>On process exit, drops validations and earlier arrivals; returns the number of arrivals.</summary>
+    /// <summary>On process exit, drops pending validations and the arrivals before the exit. Returns the number of
+    /// arrivals dropped.</summary>
     public int Abandon(in Event exit)
     {
         Checks.Clear();

@@ -43,24 +43,25 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         vigils = new Vigil[inboxes.Length];
         Array.Fill(vigils, new Vigil { Wake = SimTime.Never });
         broadcasts = new Broadcasts(inboxes.Length, links.LongestLatency);
-        // A timer leaves out what is no whole millisecond.
+        // Timers truncate to whole milliseconds.
         SimDuration shortest = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
             .Min(parameters => parameters.Pacemaker.MinTimeout);
         entries = new ViewEntries(shortest - SimDuration.FromMilliseconds(1) - processing.LongestTimeoutCheck);
         agenda.Aside = this;
     }
 
-    /// <summary>When a node must next be updated, before any other event at that time.</summary>
+    /// <summary>The earliest time at which any node's deferred timeout objects must be processed, before other events
+    /// at that time.</summary>
     public SimTime Next { get; private set; } = SimTime.Never;
 
-    /// <summary>Objects delivered to a running node.</summary>
+    /// <summary>The number of deferred timeout objects delivered to running nodes.</summary>
     public long Delivered { get; private set; }
 
     /// <summary>Validations completed outside the main event queue.</summary>
     public long Checks { get; private set; }
 
-    /// <summary>A run's inboxes; null if a timeout object may have effects beyond being counted, or nothing would be
-    /// gained.</summary>
+    /// <summary>Creates a run's inboxes. Returns null if deferring timeout objects could change the run, or would gain
+    /// nothing.</summary>
     /// <remarks>A Byzantine node, or one that lost its safety data, may send objects whose rejection is reported. After
     /// a spork, objects of two chains may mix. With ejections or message formats, whether an object is read depends on
     /// when it is processed.</remarks>
@@ -123,7 +124,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
             return true;
         }
 
-        // An object due now may trigger an action, as the node has counted others since its last update.
+        // The node's own timeout object may cross a threshold if due now: the node has counted others since its last
+        // update.
         bool isOwn = entry.From == node;
         if (isOwn && (vigil.Left < 1 || entry.At == agenda.Now)) return false;
         inbox.Add(entry);
@@ -131,7 +133,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         return true;
     }
 
-    /// <summary>Updates the nodes that are due now.</summary>
+    /// <summary>Processes the deferred timeout objects of the nodes whose wake-up time has come.</summary>
     public void LookAround()
     {
         SimTime now = Next;
@@ -149,7 +151,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         }
     }
 
-    /// <summary>Processes a node's deferred objects, as needed, before an event.</summary>
+    /// <summary>Processes a node's deferred timeout objects, as needed, before an event.</summary>
     /// <returns>False if the event cannot concern a replica of the main chain.</returns>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Prepare(in Event next)
@@ -160,7 +162,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         return true;
     }
 
-    /// <summary>A process is about to exit. Objects counted by then may affect its disk; the rest are lost.</summary>
+    /// <summary>Before a process exits, handles the timeout objects due by then, which may affect its disk. Pending
+    /// validations are lost.</summary>
     public void Exits(in Event cause)
     {
         CatchUp(cause.Node, cause);
@@ -169,7 +172,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         (vigils[cause.Node].View, vigils[cause.Node].Wake) = (0, SimTime.Never);
     }
 
-    /// <summary>Replans a node after its event.</summary>
+    /// <summary>After a node's event, recomputes how long its timeout objects can be deferred.</summary>
     public void GoOn(in Event done)
     {
         int node = done.Node;
@@ -206,7 +209,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         if (!isBehind) CatchUp(node, next);
     }
 
-    /// <summary>Accounts for one more object in flight to a node.</summary>
+    /// <summary>Accounts for one more timeout object in flight to a node, and wakes the node earlier if
+    /// needed.</summary>
     private void Await(ref Vigil vigil)
     {
         vigil.Spare--;
@@ -219,7 +223,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Next = SimTime.Min(Next, at);
     }
 
-    /// <summary>Handles what was due at a node before an event.</summary>
+    /// <summary>Processes a node's deferred arrivals and validations that precede an event.</summary>
     private void CatchUp(int node, in Event until)
     {
         TimeoutInbox inbox = inboxes[node];
@@ -249,7 +253,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     private ref readonly Copy ArrivalOf(TimeoutInbox inbox, int number) =>
         ref inbox[(int)(due[number] & TimeoutInbox.Places)];
 
-    /// <summary>Starts validating an arriving object; false if it is ignored or must wait for a worker.</summary>
+    /// <summary>Starts validating an arriving timeout object; false if it is ignored or must wait for a
+    /// worker.</summary>
     private bool Begins(in Copy copy, int node, Replica core)
     {
         if (core.WorthOf(copy.Message) != Worth.Reading) return false;
@@ -260,7 +265,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         return true;
     }
 
-    /// <summary>Counts a validated object.</summary>
+    /// <summary>Passes a validated timeout object to the replica, which only tallies it.</summary>
     private void Count(in Event check, Replica core)
     {
         Checks++;
@@ -270,7 +275,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         work.CheckNext(check.At, check.Node, timeout);
     }
 
-    /// <summary>Computes until when a node is guaranteed only to count.</summary>
+    /// <summary>Computes a node's wake-up time: until then, its timeout objects can trigger no action.</summary>
     /// <param name="node">The node.</param>
     /// <param name="now">All earlier events are processed.</param>
     private void Plan(int node, SimTime now)
@@ -297,13 +302,13 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Next = SimTime.Min(Next, vigil.Wake);
     }
 
-    /// <summary>The earliest time at which a node can cross a threshold.</summary>
+    /// <summary>The earliest time at which a node's timeout objects can reach a weight threshold.</summary>
     /// <remarks>Each object takes a worker a minimum time; the node's own needs no validation.</remarks>
     private SimTime Bound(SimTime now, int left) => now
         + processing.ShortestTimeoutCheck.Times(Math.Max(0, left - 1) / processing.TimeoutWorkers + 1);
 
-    /// <summary>Moves a node's pending copies, broadcast since it entered its view, into its inbox.</summary>
-    /// <remarks>Rebroadcasts of objects that it has counted are skipped.</remarks>
+    /// <summary>Moves a node's pending timeout objects, broadcast since it entered its view, into its inbox.</summary>
+    /// <remarks>Skips rebroadcasts of timeout objects that the node has already counted.</remarks>
     private void Look(int node)
     {
         ref Vigil vigil = ref vigils[node];
@@ -319,7 +324,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         vigil.Seen = broadcasts.End;
     }
 
-    /// <summary>On a change to a node's process, moves its outstanding objects to the main event queue.</summary>
+    /// <summary>Moves a node's outstanding timeout objects to the main event queue, as on a change to its
+    /// process.</summary>
     private void Recall(int node, in Event order)
     {
         for (long number = broadcasts.First; number < broadcasts.End; number++)
@@ -338,7 +344,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Delivered += broadcasts.Forget(agenda.Now);
     }
 
-    /// <summary>Keeps objects for an offline node, as it may restart before they arrive.</summary>
+    /// <summary>Keeps a timeout object for an offline node, which may restart before it arrives.</summary>
     private void AddToLost(TimeoutInbox inbox, in Copy copy)
     {
         if (inbox.IsFull) inbox.Forget(new Event(agenda.Now, default, 0, 0, 0, null));
@@ -348,29 +354,29 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     /// <summary>A node's deferral state.</summary>
     private struct Vigil
     {
-        /// <summary>The view whose objects it counts; 0 if it does not.</summary>
+        /// <summary>The view whose timeout objects the node counts; 0 for none.</summary>
         public ulong View;
 
-        /// <summary>The highest view with an object that went through the main queue. Until the node reaches it, any
-        /// object may trigger an action.</summary>
+        /// <summary>The highest view of a timeout object that reached the node through the main queue. Below that view,
+        /// nothing is deferred.</summary>
         public ulong Ahead;
 
-        /// <summary>The number of the first broadcast that it has not examined.</summary>
+        /// <summary>The log index of the first broadcast that the node has not examined.</summary>
         public long Seen;
 
-        /// <summary>How many objects it could count without acting, as of its last update.</summary>
+        /// <summary>How many timeout objects the node could count without acting, as of its last update.</summary>
         public int Left;
 
-        /// <summary>How many more may be sent to it before it can act.</summary>
+        /// <summary>How many more timeout objects may be sent to the node before it can reach a threshold.</summary>
         public int Spare;
 
-        /// <summary>How many more may be sent to it before it can drop one.</summary>
+        /// <summary>How many more timeout objects may be sent to the node before its queue can overflow.</summary>
         public int Room;
 
-        /// <summary>The earliest time it can act; never if it has nothing to count.</summary>
+        /// <summary>The earliest time the node can reach a threshold; never if it has nothing to count.</summary>
         public SimTime Bound;
 
-        /// <summary>When it must next be updated.</summary>
+        /// <summary>When the node's deferred timeout objects must next be processed.</summary>
         public SimTime Wake;
     }
 }

@@ -1,8 +1,8 @@
 namespace FlowSim;
 
 /// <summary>When each view was first entered, which bounds when nodes can time out in it.</summary>
-/// <param name="patience">How long after entering a view a node cannot send a timeout object whose validation overlaps
-/// that of an earlier view's.</param>
+/// <param name="patience">The minimum time from entering a view until a timeout object for it can be sent, less the
+/// longest validation time.</param>
 internal sealed class ViewEntries(SimDuration patience)
 {
     private const int Kept = 64;
@@ -16,8 +16,8 @@ internal sealed class ViewEntries(SimDuration patience)
         while (highest < view) entered[++highest % Kept] = now;
     }
 
-    /// <summary>Whether a node that leaves a view now finishes its timeout objects before one of a later view can
-    /// arrive.</summary>
+    /// <summary>Whether a node that leaves a view now finishes validating that view's timeout objects before any of a
+    /// later view can arrive.</summary>
     public bool IsSafe(ulong view, SimTime now) => patience > SimDuration.Zero && view > 0
         && (view == highest
             || (view < highest && highest - view < Kept && now < entered[(view + 1) % Kept] + patience));

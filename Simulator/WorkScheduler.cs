@@ -9,24 +9,26 @@ internal delegate Worth Appraisal(int node, int from, Message message);
 /// <summary>Schedules the completion of nodes' time-consuming work.</summary>
 internal sealed class WorkScheduler(Agenda agenda, Processing processing, Appraisal worthOf, int nodes)
 {
-    /// <summary>When each node's last view change is persisted; it signs nothing earlier.</summary>
+    /// <summary>When each node finishes persisting its last view change; it signs nothing until then.</summary>
     private readonly SimTime[] viewPersisted = new SimTime[nodes];
 
-    /// <summary>A node changes its view, and writes its liveness data.</summary>
+    /// <summary>Starts the disk write of a node's liveness data after a view change.</summary>
     public void PersistView(SimTime now, int node, View view) =>
         viewPersisted[node] = processing.PersistedView(MaySign(now, node), node, view);
 
-    /// <summary>A new process has no pending write.</summary>
+    /// <summary>Drops a restarted node's pending disk write.</summary>
     public void Forget(int node) => viewPersisted[node] = SimTime.Zero;
 
     /// <summary>When a message signed now may be sent.</summary>
-    /// <remarks>Votes and timeout objects wait for the safety data; a proposal's was written before.</remarks>
+    /// <remarks>Votes and timeout objects wait until the safety data is persisted. For a proposal, it already
+    /// is.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Vote or Message.Timeout
             ? processing.Persisted(MaySign(now, node), node, message)
             : now;
 
-    /// <summary>Validates a proposal from a batch, unless its parent is missing.</summary>
+    /// <summary>Schedules the validation of a proposal from a batch. Validation is skipped if its parent is
+    /// missing.</summary>
     public void Check(SimTime now, int node, int from, Message proposal, bool isUnchecked)
     {
         SimTime? done = isUnchecked
@@ -42,7 +44,7 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
             agenda.PushChecked(done, node, from, proposal);
     }
 
-    /// <summary>The worker that finished a message takes the next one that still needs handling.</summary>
+    /// <summary>Gives the worker that finished a message the next queued message that still needs handling.</summary>
     public void CheckNext(SimTime now, int node, Message done)
     {
         while (processing.TryGoOn(node, done, out int from, out Message? next))
@@ -59,7 +61,7 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
         }
     }
 
-    /// <summary>Publishes a proposal at its target, or once it is built.</summary>
+    /// <summary>Schedules a proposal's publication at its target time, or once it is built if that is later.</summary>
     public void Publish(SimTime now, int node, Message.Proposal proposal, SimTime target)
     {
         SimTime ready = processing.Built(MaySign(now, node), node, proposal);

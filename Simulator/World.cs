@@ -9,7 +9,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>The event loop: passes inputs to cores and executes their effects. It holds no protocol rule.</summary>
+/// <summary>The event loop: passes inputs to the nodes' state machines and executes their effects. It holds no protocol
+/// rule.</summary>
 internal sealed partial class World
 {
     private const int EventsAtATime = 1 << 12;
@@ -295,7 +296,7 @@ internal sealed partial class World
         CarryOut(due, offset);
     }
 
-    /// <summary>Adds a step to the digest.</summary>
+    /// <summary>Adds a node's input to the run's trace digest.</summary>
     private void Record(in Event due, InputKind kind, ulong key)
     {
         if (observation.Deeds is not null) TellDeed(due, kind);

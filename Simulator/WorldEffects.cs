@@ -3,7 +3,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim;
 
-/// <content>Carries out what cores ask for.</content>
+/// <content>Executes the effects (sends, timers, jobs, exits) that the nodes' state machines emit.</content>
 internal sealed partial class World
 {
     private void CarryOut(in Event due, SimDuration offset)
@@ -24,11 +24,13 @@ internal sealed partial class World
         UpdatePresence(due.Node);
     }
 
-    /// <summary>A node takes part in gossip while its process runs and has a root snapshot.</summary>
+    /// <summary>Updates whether a node takes part in gossip, which needs a running process and a root
+    /// snapshot.</summary>
     private void UpdatePresence(int node) =>
         gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
 
-    /// <summary>The reason among the effects of the step in which a process exits as outdated.</summary>
+    /// <summary>The notice among the current effects that says why a process exits as outdated; null for
+    /// none.</summary>
     private Notice? WhyOutdated()
     {
         for (int i = 0; i < effects.Count; i++)
@@ -94,7 +96,8 @@ internal sealed partial class World
         }
     }
 
-    /// <remarks>A known proposal, or one whose parent is missing, takes no time.</remarks>
+    /// <summary>Schedules a proposal's validation. A known proposal, or one whose parent is missing, takes no
+    /// time.</summary>
     private void Check(int node, NodeId from, Message proposal)
     {
         Worth worth = fleet.CoreOf(node).WorthOf(from, proposal, asksAdmission: false);

@@ -19,11 +19,11 @@ public sealed record RevertedCall(ContractCall Call, Height At, VersionTable Tab
         _ => throw new UnreachableException(),
     };
 
-    /// <summary>Whether it deletes a boundary that is not in the table; otherwise it came too late.</summary>
+    /// <summary>Whether the call deletes a nonexistent boundary. Any other reverted call came too late.</summary>
     public bool FindsNothing => Call is ContractCall.DeleteBoundary { Height: var height }
         && Table.Boundaries.All(boundary => boundary.Height != height);
 
-    /// <summary>Why the contract refused it.</summary>
+    /// <summary>Why the contract reverted the call.</summary>
     public string Reason => FindsNothing ? "there is no such boundary"
         : Call is ContractCall.SetFreezePeriod freeze
             ? FormattableString.Invariant($"the boundary at height {Table.Boundaries[Table.Upcoming].Height.Value} is ")
@@ -32,19 +32,19 @@ public sealed record RevertedCall(ContractCall Call, Height At, VersionTable Tab
                 $"it is not more than the freeze period of {Table.FreezePeriod} blocks ahead");
 }
 
-/// <summary>The version beacon contract along one chain of blocks, for observers and forecasts.</summary>
+/// <summary>Replays the version beacon contract along one chain of blocks, for observers and forecasts.</summary>
 /// <remarks>It needs no execution node: the table follows from the transactions of the blocks alone.</remarks>
 /// <param name="table">The table before the first block.</param>
 public sealed class BoundaryCalls(VersionTable table)
 {
-    /// <summary>The table after the calls so far.</summary>
+    /// <summary>The table of version boundaries after the calls so far.</summary>
     public VersionTable Table { get; private set; } = table;
 
-    /// <summary>Whether a call is for this contract.</summary>
+    /// <summary>Whether a call is for the version beacon contract.</summary>
     public static bool IsOne(ContractCall? call) =>
         call is ContractCall.SetBoundary or ContractCall.DeleteBoundary or ContractCall.SetFreezePeriod;
 
-    /// <summary>The calls for this contract in a block, in the order of execution.</summary>
+    /// <summary>A block's calls to the version beacon contract, in execution order.</summary>
     public static IReadOnlyList<ContractCall> In(Block block)
     {
         List<ContractCall>? calls = null;
@@ -57,7 +57,8 @@ public sealed class BoundaryCalls(VersionTable table)
         return calls ?? [];
     }
 
-    /// <summary>Executes a call in a block; null unless it is reverted. Heights must not decrease.</summary>
+    /// <summary>Executes a call at a height; returns the revert, or null on success. Heights must not
+    /// decrease.</summary>
     public RevertedCall? Execute(ContractCall call, Height at)
     {
         VersionTable before = Table.Heartbeat(new Height(ulong.Max(at.Value, 1) - 1)).Next;

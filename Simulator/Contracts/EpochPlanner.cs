@@ -87,8 +87,7 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         ServiceEvent.EpochCommit keys, ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own = null) =>
         Recovery(Table.With(current.Participants, IndexOf(counter)), counter, first, keys, endSeconds, without, own);
 
-    /// <summary>The recovery epoch, assuming that the current epoch (that of the keys) has its planned members.
-    /// </summary>
+    /// <summary>The recovery epoch, assuming that the current epoch has its planned members.</summary>
     /// <param name="counter">The recovery epoch's counter.</param>
     /// <param name="first">Its first view: the one after the current epoch, extensions included.</param>
     /// <param name="keys">The current epoch's commit: its keys are used again.</param>
@@ -138,7 +137,7 @@ public sealed record ContractsSpec
     /// <summary>Views of every epoch but the first (FlowEpoch.cdc, numViewsInEpoch).</summary>
     public required ulong Views { get; init; }
 
-    /// <summary>Views of its staking auction, at the end of which the next epoch is set up
+    /// <summary>Views of an epoch's staking auction, after which the next epoch is set up
     /// (numViewsInStakingAuction).</summary>
     public required ulong StakingViews { get; init; }
 
@@ -149,11 +148,12 @@ public sealed record ContractsSpec
     /// </summary>
     public required ulong TargetDurationSeconds { get; init; }
 
-    /// <summary>More than this fraction of the participants, in millionths, must submit the same key. The native
-    /// threshold applies if it is higher, as with 0 (FlowDKG.cdc, getSafeSuccessThreshold).</summary>
+    /// <summary>More than this fraction of the DKG participants, in millionths, must submit the same key. The DKG's
+    /// native threshold applies if it is higher (FlowDKG.cdc, getSafeSuccessThreshold).</summary>
     public long DkgAgreementPerMillion { get; init; }
 
-    /// <summary>Blocks before a version boundary in which it cannot change (NodeVersionBeacon.cdc).</summary>
+    /// <summary>The number of blocks before a version boundary during which it cannot change
+    /// (NodeVersionBeacon.cdc).</summary>
     public ulong FreezePeriod { get; init; } = 1_000;
 }
 

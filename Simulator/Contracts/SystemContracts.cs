@@ -131,14 +131,15 @@ public enum ContractPhase : byte
 /// <param name="Next">The next one; null before it is set up.</param>
 public sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Current, ServiceEvent.EpochSetup? Next)
 {
-    /// <summary>The current epoch's scheduled end if it differs from its target end time, after a recovery.</summary>
+    /// <summary>The current epoch's end by the contract's schedule, which can differ from its target end time after a
+    /// recovery; otherwise null.</summary>
     /// <remarks>The schedule counts epochs and ignores extensions (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
     public ulong? ScheduledEnd { get; init; }
 
     /// <summary>The state when an epoch's staking auction begins.</summary>
     public static EpochClock In(ServiceEvent.EpochSetup epoch) => new(ContractPhase.Staking, epoch, null);
 
-    /// <summary>The next epoch is set up.</summary>
+    /// <summary>The contract's state after the next epoch is set up.</summary>
     public EpochClock SetUp(ServiceEvent.EpochSetup next) => new(ContractPhase.Setup, Current, next);
 }
 
@@ -153,13 +154,13 @@ public sealed record VersionTable
     private VersionTable(IReadOnlyList<VersionBoundary> boundaries, ulong freezePeriod) =>
         (Boundaries, FreezePeriod) = (boundaries, freezePeriod);
 
-    /// <summary>Ordered by height; the first is a placeholder for no version.</summary>
+    /// <summary>The version boundaries by height; the first is a placeholder for no version.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private init; }
 
-    /// <summary>Index of the first boundary that no heartbeat has passed; the count if there is none.</summary>
+    /// <summary>The index of the first boundary that execution has not reached; the count if there is none.</summary>
     public int Upcoming { get; private init; } = 1;
 
-    /// <summary>Blocks before a boundary in which it cannot change.</summary>
+    /// <summary>The number of blocks before a boundary during which it cannot change.</summary>
     public ulong FreezePeriod { get; private init; }
 
     /// <summary>The next beacon's sequence number.</summary>
@@ -171,7 +172,8 @@ public sealed record VersionTable
     /// <summary>A table without versions.</summary>
     public static VersionTable Empty(ulong freezePeriod) => new([new VersionBoundary(default, "0.0.0")], freezePeriod);
 
-    /// <summary>The table after a call; the same object if the call is reverted, or is for another contract.</summary>
+    /// <summary>The table after a call. Returns this table if the call is reverted or is for another
+    /// contract.</summary>
     internal VersionTable After(ContractCall call, Height at) => call switch
     {
         ContractCall.SetBoundary set => Set(set.Boundary, at),
@@ -180,7 +182,7 @@ public sealed record VersionTable
         _ => this,
     };
 
-    /// <summary>Adds or replaces a boundary; the same object if it is past or within the freeze period.</summary>
+    /// <summary>Adds or replaces a boundary. Ignored if the boundary is past or within the freeze period.</summary>
     public VersionTable Set(VersionBoundary boundary, Height at)
     {
         if (!IsBeyond(boundary.Height, at, FreezePeriod)) return this;
@@ -189,7 +191,7 @@ public sealed record VersionTable
         return this with { Boundaries = next, IsDirty = true };
     }
 
-    /// <summary>Deletes a boundary; the same object if it is missing, past or within the freeze period.</summary>
+    /// <summary>Deletes a boundary. Ignored if the boundary is missing, past or within the freeze period.</summary>
     public VersionTable Delete(Height height, Height at)
     {
         if (!IsBeyond(height, at, FreezePeriod)) return this;
@@ -197,7 +199,8 @@ public sealed record VersionTable
         return next.Length < Boundaries.Count ? this with { Boundaries = next, IsDirty = true } : this;
     }
 
-    /// <summary>Changes the freeze period; the same object if a boundary is within the old or the new one.</summary>
+    /// <summary>Changes the freeze period. Ignored if an upcoming boundary is within the old or the new
+    /// period.</summary>
     public VersionTable Freeze(ulong blocks, Height at) =>
         Upcoming == Boundaries.Count || IsBeyond(Boundaries[Upcoming].Height, at, ulong.Max(FreezePeriod, blocks))
             ? this with { FreezePeriod = blocks }
@@ -261,7 +264,7 @@ public sealed class ClusterVoting
     /// <summary>Whether a node has voted.</summary>
     public bool HasVoted(NodeId node) => Participants.Contains(voters, node);
 
-    /// <summary>Adds a vote; the same object if it is a duplicate, for another epoch, or from a non-member.</summary>
+    /// <summary>Adds a vote. Ignores duplicates, votes for another epoch, and non-members.</summary>
     public ClusterVoting With(ContractCall.ClusterVote vote) =>
         vote.Epoch == Epoch && IsMember(vote.From) && !HasVoted(vote.From)
             ? new ClusterVoting(setup, (NodeId[])[.. voters, vote.From])
@@ -330,7 +333,8 @@ public sealed class KeyGeneration
         return new KeyGeneration(setup.Counter, members, ThresholdOf(members.Length, agreement), [], []);
     }
 
-    /// <summary>The native threshold ⌊(n-1)/2⌋, 1 for two members, or the given share of n if that is more.</summary>
+    /// <summary>The DKG threshold for n members: ⌊(n-1)/2⌋ (1 for two members), or the given share of n if
+    /// larger.</summary>
     /// <param name="members">The number of participants, n.</param>
     /// <param name="agreement">As in <see cref="ContractsSpec.DkgAgreementPerMillion"/>.</param>
     public static int ThresholdOf(int members, long agreement = 0) =>
@@ -344,13 +348,12 @@ public sealed class KeyGeneration
         return false;
     }
 
-    /// <summary>Adds a message; the same object if it is for another epoch or from a non-participant.</summary>
+    /// <summary>Adds a broadcast message. Ignores messages for another epoch or from non-participants.</summary>
     public KeyGeneration With(ContractCall.DkgPost post) => post.Epoch == Epoch && IsMember(post.From)
         ? new KeyGeneration(Epoch, Members, Threshold, [.. Whiteboard, post], Results) { GroupKey = GroupKey }
         : this;
 
-    /// <summary>Adds a result; the same object if it is a duplicate, for another epoch, or from a non-participant.
-    /// </summary>
+    /// <summary>Adds a DKG result. Ignores duplicates, results for another epoch, and non-participants.</summary>
     public KeyGeneration With(ContractCall.DkgResult result)
     {
         if (result.Epoch != Epoch || !IsMember(result.From) || HasResultOf(result.From)) return this;

@@ -28,7 +28,7 @@ public readonly record struct BeaconKey(ulong Epoch, DkgProgress Progress, ulong
 /// <remarks>flow-go storage/badger/dkg_state.go, which keeps them all.</remarks>
 public sealed record BeaconKeys
 {
-    /// <summary>The keys of a node that joins a running chain, or lost them.</summary>
+    /// <summary>No keys, as for a node that joins a running chain or lost its keys.</summary>
     public static readonly BeaconKeys None = new([]);
 
     private const int Kept = 4;
@@ -99,7 +99,8 @@ public sealed record BeaconKeys
 
     /// <summary>Checks the node's DKG result against an epoch's commit (reactor_engine.go,
     /// handleEpochCommittedPhaseStarted).</summary>
-    /// <remarks>A key computed only afterwards stays unsafe, unless the node restarts before that epoch.</remarks>
+    /// <remarks>A key computed after the commit stays unusable for signing, unless the node restarts before that
+    /// epoch.</remarks>
     internal BeaconKeys Confirmed(ServiceEvent.EpochCommit commit, NodeId self) =>
         Of(commit.Counter) is not { Progress: DkgProgress.Completed } key ? this
         : With(key with { Progress = Fits(key, commit, self) ? DkgProgress.Committed : DkgProgress.Failed });

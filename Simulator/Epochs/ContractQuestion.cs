@@ -17,7 +17,7 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
     /// <summary>An access node's timeout for a request to an execution node (rpc/connection/connection.go).</summary>
     private static readonly SimDuration RequestTimeout = SimDuration.FromSeconds(3);
 
-    /// <summary>The candidates that this attempt has not queried yet.</summary>
+    /// <summary>The execution nodes that this attempt has not queried yet.</summary>
     private readonly List<NodeId> untried = [];
 
     private BlockId block;
@@ -30,10 +30,11 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
     /// <summary>Whether a query is open.</summary>
     public bool IsOpen { get; private set; }
 
-    /// <summary>When the next step is due.</summary>
+    /// <summary>When the next query or backoff is due.</summary>
     public SimTime Deadline { get; private set; } = SimTime.Never;
 
-    /// <summary>The last query's answer; null while it is open, and when nobody answered.</summary>
+    /// <summary>The contract state that the last query returned; null while it is open, or if no node
+    /// answered.</summary>
     public ContractState? Contracts { get; private set; }
 
     public void Begin(SimTime now, BlockId about) =>

@@ -3,7 +3,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Epochs;
 
-/// <summary>A node's system contract call, retried until the contract's state shows it as of a sealed block.</summary>
+/// <summary>Submits a node's system contract call, and retries until a sealed block's contract state shows
+/// it.</summary>
 /// <remarks>
 /// flow-go waits for the transaction's seal to learn that it was executed (base_client.go). Here the node polls the
 /// contract, which is equivalent unless an earlier attempt is executed late. Each attempt is a new transaction.
@@ -34,11 +35,11 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
     /// <summary>Whether the call is confirmed or abandoned.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>When the next step is due.</summary>
+    /// <summary>When the next submission, poll or timeout is due.</summary>
     public SimTime Deadline => IsOver ? SimTime.Never
         : SimTime.Min(tryEnds, reading.IsOpen ? reading.Deadline : next);
 
-    /// <summary>Performs the steps that are due.</summary>
+    /// <summary>Submits the call or polls the contract, if due.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="head">Provides the execution and access nodes.</param>
     /// <param name="isWanted">Whether another attempt is still useful.</param>
@@ -54,7 +55,7 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
         else if (!reading.IsOpen && now >= next) Look(now, head, into);
     }
 
-    /// <summary>Handles an execution node's answer; the next step is due at once.</summary>
+    /// <summary>Handles an execution node's response; the caller must then advance the submission.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer) => reading.Take(now, answer);
 
     private void Try(SimTime now, Head head, bool isWanted, Effects into)
@@ -115,7 +116,7 @@ public sealed record SubmissionSpec
     /// waitForSealedRetryInterval).</summary>
     public SimDuration CheckInterval { get; init; } = SimDuration.FromSeconds(3);
 
-    /// <summary>How long it polls before the attempt counts as failed. An assumption.</summary>
+    /// <summary>How long a node polls for its transaction before the attempt counts as failed. An assumption.</summary>
     /// <remarks>flow-go fails at once if the access node is unreachable, and waits up to 5 minutes for an accepted
     /// transaction (waitForSealedMaxDuration). Here the node cannot distinguish these cases.</remarks>
     public SimDuration Patience { get; init; } = SimDuration.FromSeconds(30);
@@ -167,10 +168,10 @@ internal sealed class Whiteboard(ulong epoch, DkgSpec spec, IContractReader cont
     private bool isLooking;
     private int read;
 
-    /// <summary>When the next step is due.</summary>
+    /// <summary>When the poll's next query or backoff is due.</summary>
     public SimTime Deadline => reading.Deadline;
 
-    /// <summary>Handles an execution node's answer; the next step is due at once.</summary>
+    /// <summary>Handles an execution node's response; the caller must then continue the poll.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer) => reading.Take(now, answer);
 
     /// <summary>Starts or continues a poll.</summary>

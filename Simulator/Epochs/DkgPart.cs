@@ -48,7 +48,8 @@ public sealed class DkgPart : IEpochPart
 
     public void Start(SimTime now, Effects into)
     {
-        // A node that starts from the root of a running chain has lost its disk, and may have dealt before.
+        // A node that starts from the root of a running chain has lost its disk. It may have dealt before, so it gets a
+        // new secret.
         if (!start.IsRestart && start.Snapshot is null) secret = unchecked((ulong)now.Nanoseconds);
         EpochState epochs = head.State.Epochs;
         if (start.IsRestart && spec.RequireBeaconKey && BeaconKeys.IsHolder(epochs.Current.Commit, start.Self)
@@ -243,7 +244,7 @@ internal sealed class DkgRun
     /// <summary>The result; null until the DKG ends.</summary>
     public DkgOutcome? Outcome { get; private set; }
 
-    /// <summary>When the next step is due.</summary>
+    /// <summary>When the next share retry, poll or broadcast action is due.</summary>
     public SimTime Deadline => SimTime.Min(shareAt, SimTime.Min(
         whiteboard.Deadline, posts.TryPeek(out ContractSubmission? post) ? post.Deadline : SimTime.Never));
 
@@ -255,7 +256,7 @@ internal sealed class DkgRun
     /// <summary>Receives a dealer's private share.</summary>
     public void TakeShare(NodeId from) => feldman.TakeShare(from);
 
-    /// <summary>Queues the steps that a finalized block triggers; they are due at once.</summary>
+    /// <summary>Queues the polls and phase transitions that a finalized block triggers; they are due at once.</summary>
     public void Finalized(Head head)
     {
         List<DkgStep> reached = [];
@@ -263,14 +264,15 @@ internal sealed class DkgRun
         foreach (DkgStep step in reached) steps.Enqueue((step, spec.ReadsSealed ? head.LastSealed : head.Block.Id));
     }
 
-    /// <summary>Handles an execution node's answer; the next step is due at once.</summary>
+    /// <summary>Passes an execution node's response to the running poll and broadcast; the caller must then advance the
+    /// DKG.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
         whiteboard.Take(now, answer);
         if (posts.TryPeek(out ContractSubmission? post)) post.Take(now, answer);
     }
 
-    /// <summary>Performs the steps that are due.</summary>
+    /// <summary>Performs the share retries, polls, phase transitions and broadcasts that are due.</summary>
     public void Advance(SimTime now, Head head, Effects into)
     {
         if (now >= shareAt) SendShares(now, into);
@@ -293,7 +295,7 @@ internal sealed class DkgRun
             : SimTime.Never;
     }
 
-    /// <summary>Advances a step as far as possible; true if it is complete.</summary>
+    /// <summary>Advances a poll or phase transition as far as possible; true if it is complete.</summary>
     private bool IsDone(DkgStep step, SimTime now, BlockId block, Head head, Effects into)
     {
         switch (step)
@@ -331,7 +333,7 @@ internal sealed class DkgRun
 /// <summary>A DKG step that a finalized block triggers.</summary>
 internal enum DkgStep : byte
 {
-    /// <summary>Read the whiteboard.</summary>
+    /// <summary>Read the DKG contract's broadcast log (whiteboard).</summary>
     Poll,
     EndShares,
     EndComplaints,
@@ -349,7 +351,7 @@ internal sealed class DkgSchedule(View first, EpochViews views, ulong pollStep)
     private int phase;
     private View looked;
 
-    /// <summary>Collects the steps that a finalized block triggers.</summary>
+    /// <summary>Collects the DKG polls and phase transitions that a finalized block triggers.</summary>
     /// <param name="view">The block's view; increases with each call.</param>
     /// <param name="into">Receives the steps, in order.</param>
     public void Reached(View view, ICollection<DkgStep> into)

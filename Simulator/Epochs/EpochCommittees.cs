@@ -57,7 +57,8 @@ public sealed class Evolutions
     private readonly Dictionary<(BlockId, VersionSupport), Evolved> known = [];
     private readonly Queue<(BlockId, VersionSupport)> order = new();
 
-    /// <summary>The latest results, by height: hundreds of nodes request the same one in succession.</summary>
+    /// <summary>The latest state transitions, by height: hundreds of nodes request the same one in
+    /// succession.</summary>
     private readonly (Block? Block, VersionSupport Support, Evolved Evolved)[] recent =
         new (Block?, VersionSupport, Evolved)[4];
 
@@ -103,14 +104,15 @@ public sealed class Evolutions
 /// ejection.</remarks>
 public enum EjectionRule : byte
 {
-    /// <summary>Its proposals get no votes from the block that seals the ejection on. Its other messages are dropped
-    /// once the next epoch phase begins. This is flow-go, whose nodes refresh their peer lists only then.</summary>
+    /// <summary>As in flow-go: an ejected node's proposals get no votes from the block that seals the ejection on. Its
+    /// other messages are dropped from the next epoch phase, when nodes refresh their peer lists.</summary>
     AtNextPhase,
 
-    /// <summary>All its messages are dropped once the block that seals the ejection is finalized, as flow-go's
-    /// maintainers intend.</summary>
+    /// <summary>All of an ejected node's messages are dropped once the block that seals the ejection is finalized, as
+    /// flow-go's maintainers intend.</summary>
     AtSeal,
 
-    /// <summary>It participates until the next epoch, as before the dynamic protocol state existed.</summary>
+    /// <summary>An ejected node participates until the next epoch, as before the dynamic protocol state
+    /// existed.</summary>
     AtSwitchover,
 }

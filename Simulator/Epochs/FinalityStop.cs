@@ -4,8 +4,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Epochs;
 
-/// <summary>Stops a node that neither executes nor verifies when it finalizes the first height for which its software
-/// is too old.</summary>
+/// <summary>Stops a collection, consensus or access node when it finalizes the first height for which its software is
+/// too old.</summary>
 /// <remarks>flow-go has no such mechanism. An old image exits again immediately after a restart.</remarks>
 /// <param name="first">The stop control's initial state.</param>
 /// <param name="start">The node's startup state.</param>
@@ -30,7 +30,7 @@ internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpoc
 
     public SealedBeacon? Highest(Height height) => beacons.Highest(height);
 
-    /// <remarks>This node executes nothing, so the last block's ID and execution status are irrelevant.</remarks>
+    /// <summary>Returns a placeholder: this node executes nothing, so stop control needs no real block ID.</summary>
     public BlockId? FinalizedAt(Height height) => start.Root.Id;
 
     public bool IsExecuted(BlockId block) => true;

@@ -8,10 +8,10 @@ namespace FlowSim.Epochs;
 /// <param name="Chain">The node's finalized chain.</param>
 internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal Seal, Ledger Chain)
 {
-    /// <summary>With fewer matching receipts, flow-go queries any execution node.</summary>
+    /// <summary>With fewer matching receipts than this, flow-go queries any execution node.</summary>
     private const int LeastReceipts = 2;
 
-    /// <summary>The newest block that is sealed as of it.</summary>
+    /// <summary>The newest sealed block as of the last finalized block.</summary>
     public BlockId LastSealed => Seal.BlockId;
 
     /// <exception cref="ArgumentException">The block has no protocol state.</exception>

@@ -22,7 +22,7 @@ public sealed class Joiner(JoinStart start) : ICore
 
     public Disk? Disk => node?.Disk;
 
-    /// <summary>The core that it delegates to; null until it has a snapshot.</summary>
+    /// <summary>The bootstrapped node's state machine; null until a snapshot is accepted.</summary>
     internal ICore? Node => node;
 
     public bool Admits(NodeId sender, Message message) => node?.Admits(sender, message) ?? true;
@@ -80,10 +80,10 @@ public enum JoinPhase : byte
     /// <summary>Any snapshot is accepted.</summary>
     AtOnce,
 
-    /// <summary>Once the epoch that it joins is set up. flow-go's default.</summary>
+    /// <summary>A snapshot is accepted once the node's first epoch is set up. flow-go's default.</summary>
     Setup,
 
-    /// <summary>Once that epoch is committed: too late for the DKG.</summary>
+    /// <summary>A snapshot is accepted once the node's first epoch is committed: too late for the DKG.</summary>
     Committed,
 }
 

@@ -43,7 +43,7 @@ public sealed class JointFeldman
         self = places[node];
     }
 
-    /// <summary>The most dealers that may fail: t.</summary>
+    /// <summary>The DKG threshold t: the most dealers that may fail.</summary>
     public int Threshold { get; }
 
     private NodeId Self => participants[self];
@@ -149,7 +149,7 @@ public sealed class JointFeldman
 
         public bool HasVector { get; private set; }
 
-        /// <summary>The secret of its first verification vector.</summary>
+        /// <summary>The secret of the dealer's first verification vector.</summary>
         public ulong Secret { get; private set; }
 
         public bool HasShare { get; set; }
@@ -158,7 +158,7 @@ public sealed class JointFeldman
 
         public bool[] Answered { get; } = new bool[participants];
 
-        /// <summary>The number of participants whose shares are revealed or disputed.</summary>
+        /// <summary>The number of participants that complained about the dealer, or whose share it revealed.</summary>
         public int Contested => Count(answersToo: true);
 
         public bool OwesAnswer => Count(answersToo: false) > 0;

@@ -64,11 +64,11 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         }
     }
 
-    /// <summary>The engine that it wraps.</summary>
+    /// <summary>The wrapped engine of the node's role.</summary>
     internal IEngine RoleEngine => role;
 
-    /// <summary>Whether the keeper or its parts read a kind of message. Others concern the role's engine only.
-    /// </summary>
+    /// <summary>Whether this class or its epoch components read a message kind. Other kinds go only to the role's
+    /// engine.</summary>
     internal static bool ReadsItself(MessageKind kind) =>
         kind is MessageKind.SnapshotRequest or MessageKind.DkgShare or MessageKind.ContractAnswer;
 
@@ -115,7 +115,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         if (payloads is null && !Commits(block, into))
         {
-            // If the software does not support the version, the exit for that reason came first.
+            // The block's protocol state is invalid here. On an unsupported version, the earlier exit takes precedence.
             into.Exit();
             return;
         }
@@ -169,7 +169,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
             : view < now.Current.FirstView ? counter - 1 : counter);
     }
 
-    /// <remarks>A change is accepted only so far ahead that it is finalized before it takes effect.</remarks>
+    /// <summary>The consensus parameters that governance set for a view, if any. Changes are accepted only far enough
+    /// ahead to be finalized before they apply.</summary>
     public AgreedParameters? ParametersIn(View view) =>
         ((KeyValueSnapshot)states.Final).Parameters?.In(view) is { } number
             ? new AgreedParameters(number, parameters[number])
@@ -210,8 +211,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         }
     }
 
-    /// <summary>Whether the node supports the block's execution version, or does not execute. Otherwise it exits.
-    /// </summary>
+    /// <summary>Checks that the node supports a block's execution version, and exits if not. Nodes that do not execute
+    /// always pass.</summary>
     private bool CanExecute(KeyValueSnapshot state, View view, Effects into)
     {
         if (execution?.Reads(state.Execution.Version) != false) return true;
@@ -220,7 +221,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         return false;
     }
 
-    /// <summary>Whether the software can compute the states of the blocks on disk, and finalize them.</summary>
+    /// <summary>Whether the node can start: its software must be able to compute and finalize the protocol states of
+    /// the blocks on disk.</summary>
     /// <remarks>flow-go does not persist the block that caused an exit, but receives it again at once.</remarks>
     private bool CanGoOn(Effects into)
     {
@@ -285,7 +287,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     }
 }
 
-/// <summary>The rules of a state keeper.</summary>
+/// <summary>The settings of a node's protocol state maintenance.</summary>
 /// <param name="Support">The versions that the node's software supports.</param>
 /// <param name="Ejection">When nodes start to ignore an ejected node.</param>
 /// <param name="Knowledge">Which version beacons snapshots include.</param>
@@ -373,7 +375,8 @@ internal sealed class KnownPeers
     public bool Admits(NodeId sender, Message message) =>
         ejected.Count == 0 || !ejected.Contains(sender) || message.IsCall;
 
-    /// <summary>Refreshes the list after a finalized state change, if the rule requires it.</summary>
+    /// <summary>Refreshes the list of ejected nodes after a finalized state change, if the ejection rule requires
+    /// it.</summary>
     public void Renew(EpochState epochs, IReadOnlyList<EpochChange> changes)
     {
         if (rule == EjectionRule.AtSeal || changes.Contains(EpochChange.Transition)

@@ -17,7 +17,8 @@ internal sealed class ExecutionArchive(
     /// <summary>Indexes an executed block by its result.</summary>
     public void Add(PlannedBlock planned) => byResult.TryAdd(planned.Result!.Id.Value, planned);
 
-    /// <summary>Restores the persisted state after a restart; its blocks are already in the plan.</summary>
+    /// <summary>Restores the stored collections and the result index after a restart. The execution queue must already
+    /// hold the blocks.</summary>
     public void Restore(ExecutionDisk disk)
     {
         foreach (Collection collection in disk.Collections) shelf.Restore(collection);
@@ -85,7 +86,7 @@ internal sealed class ExecutionArchive(
         history.Prune(height);
     }
 
-    /// <summary>Releases a block that was pruned from the plan.</summary>
+    /// <summary>Releases the result and collections of a block that was pruned from the execution queue.</summary>
     private void Forget(PlannedBlock past, CollectionFetcher fetcher)
     {
         if (past.Result is { } result) byResult.Remove(result.Id.Value);
@@ -128,8 +129,8 @@ internal sealed record ExecutionDisk(
 
     /// <summary>A joining node's initial state: the end state of the last sealed block, copied from another execution
     /// node.</summary>
-    /// <remarks>Blocks that a real spork discards come with their collections, so that lost collections cannot stall
-    /// execution.</remarks>
+    /// <remarks>A snapshot's pre-spork blocks, which a real spork discards, come with their collections, so that lost
+    /// collections cannot stall execution.</remarks>
     public static ExecutionDisk Of(Snapshot snapshot)
     {
         Seal seal = ((Payload.Main)snapshot.Head.Payload!).LastSeal;
@@ -197,7 +198,7 @@ internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHisto
 {
     private readonly Queue<Entry> entries = new(written);
 
-    /// <summary>Built on the first query, as most processes get none.</summary>
+    /// <summary>The index of contract states by block. Built on the first query, as most processes get none.</summary>
     private Dictionary<BlockId, ContractState>? byBlock;
 
     /// <summary>The contracts after a block; null when they are not kept.</summary>

@@ -324,8 +324,8 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
 /// </remarks>
 internal static class SelfCheck
 {
-    /// <summary>Compares at the last sealed block or, if that is not executed, at the latest seal as of the last
-    /// executed block.</summary>
+    /// <summary>Compares the node's end state with the latest seal's. If that block is not executed yet, uses the
+    /// latest seal as of the last executed block.</summary>
     /// <param name="plan">The node's blocks.</param>
     /// <param name="latest">The newest finalized seal.</param>
     /// <param name="ofRoot">The root's seal.</param>

@@ -165,21 +165,21 @@ internal sealed class PlannedBlock(Block block, long order)
 
     public IReadOnlyList<Guarantee> Guarantees { get; } = block.Payload is Payload.Main main ? main.Guarantees : [];
 
-    /// <summary>Whether its collections have been requested.</summary>
+    /// <summary>Whether the block's collections have been requested.</summary>
     public bool IsLoaded { get; set; }
 
     /// <summary>The number of missing collections.</summary>
     public int Missing { get; set; }
 
-    /// <summary>Whether it is waiting for a worker, executing, or executed.</summary>
+    /// <summary>Whether the block is waiting for a worker, executing, or executed.</summary>
     public bool IsQueued { get; set; }
 
     public bool IsFinalized { get; set; }
 
-    /// <summary>Whether it has been pruned.</summary>
+    /// <summary>Whether the block has been pruned.</summary>
     public bool IsDropped { get; set; }
 
-    /// <summary>Its result; null until it is executed.</summary>
+    /// <summary>The block's result; null until it is executed.</summary>
     public ExecutionResult? Result { get; set; }
 
     public ReadOnlySpan<PlannedBlock> Children => children.Items;

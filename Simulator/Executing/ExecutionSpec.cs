@@ -3,10 +3,11 @@ namespace FlowSim.Executing;
 /// <summary>Where an execution node's state lives.</summary>
 public enum LedgerPlace : byte
 {
-    /// <summary>In the node's own process, which loads it after every restart.</summary>
+    /// <summary>The execution state is in the node's process, which reloads it after every restart.</summary>
     InProcess,
 
-    /// <summary>In a process of its own that survives the node's restart (cmd/ledger, since February 2026).</summary>
+    /// <summary>The execution state is in a separate process that survives the node's restart (cmd/ledger, since
+    /// February 2026).</summary>
     Service,
 }
 
@@ -30,7 +31,7 @@ public sealed record ExecutionSpec
     /// collection triggers it earlier (cmd/execution_config.go: request-interval).</summary>
     public SimDuration RequestInterval { get; init; } = SimDuration.FromSeconds(60);
 
-    /// <summary>Half of the first collection request's timeout, which doubles as each request is sent
+    /// <summary>The base timeout of collection requests. It doubles before each request, including the first
     /// (cmd/execution_builder.go).</summary>
     public SimDuration CollectionRetry { get; init; } = SimDuration.FromSeconds(4);
 
@@ -45,8 +46,8 @@ public sealed record ExecutionSpec
     /// <summary>Heights below the sealed one whose results a node still serves. An assumption.</summary>
     public ulong ServedHeights { get; init; } = 500;
 
-    /// <summary>How many heights below the sealed one scripts can still read the system contracts. It can exceed
-    /// <see cref="ServedHeights"/>; otherwise those heights apply.</summary>
+    /// <summary>How many heights below the sealed one scripts can still read the system contracts. It may exceed
+    /// <see cref="ServedHeights"/>.</summary>
     /// <remarks>
     /// According to Flow's documentation, an execution node runs scripts on about its last 100 blocks, and an access
     /// node that indexes execution data on any block since the last upgrade. Which one operators' consensus nodes query

@@ -8,7 +8,8 @@ namespace FlowSim.Executing;
 /// boundary, that is the instant at which flow-go's stop control ends it.</remarks>
 internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
 {
-    /// <summary>Refused blocks: until they are finalized, another beacon may still allow them.</summary>
+    /// <summary>Blocks held back as outside the version range. Until they are finalized, another beacon may still allow
+    /// them.</summary>
     private readonly List<PlannedBlock> held = [];
     private bool hasLeft;
 
@@ -20,7 +21,8 @@ internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
         return false;
     }
 
-    /// <summary>A block is finalized, and may have sealed a beacon.</summary>
+    /// <summary>Reconsiders the held-back blocks after a finalization, which may have sealed a new version
+    /// beacon.</summary>
     public void Finalized()
     {
         foreach (PlannedBlock planned in held.Items())

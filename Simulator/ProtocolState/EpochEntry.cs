@@ -29,10 +29,10 @@ public sealed class EpochEntry
 
     public ServiceEvent.EpochSetup Setup { get; }
 
-    /// <summary>Null until the epoch is committed.</summary>
+    /// <summary>The epoch's commit event; null until the epoch is committed.</summary>
     public ServiceEvent.EpochCommit? Commit { get; }
 
-    /// <summary>Contiguous, starting after the setup's final view.</summary>
+    /// <summary>The epoch's fallback extensions: contiguous, starting after the setup's final view.</summary>
     public IReadOnlyList<EpochExtension> Extensions { get; }
 
     /// <summary>Ejected members, in ascending order.</summary>
@@ -46,7 +46,7 @@ public sealed class EpochEntry
     public View FinalView => Extensions.Count == 0 ? Setup.Views.FinalView : Extensions[^1].FinalView;
 
     /// <summary>The view range and target end time, including extensions (state/protocol/inmem/epoch.go).</summary>
-    /// <remarks>Extensions are counted together, at the setup's target view time.</remarks>
+    /// <remarks>The target end time covers all extensions together, at the setup's target view time.</remarks>
     public EpochTiming Timing
     {
         get
@@ -119,8 +119,8 @@ public enum EpochPhase : byte
     /// <summary>The next epoch is committed.</summary>
     Committed,
 
-    /// <summary>EFM: the preparation failed, and the current epoch continues until governance supplies a recovery
-    /// epoch.</summary>
+    /// <summary>Epoch fallback mode: the preparation failed, and the current epoch continues until governance supplies
+    /// a recovery epoch.</summary>
     Fallback,
 }
 
@@ -196,7 +196,7 @@ public enum ParticipationStatus : byte
     /// <summary>Participates in the current epoch.</summary>
     Active,
 
-    /// <summary>In the next epoch only: it receives everything, but does not participate.</summary>
+    /// <summary>A member of the next epoch only: it receives all messages, but does not participate.</summary>
     Joining,
 
     /// <summary>In the previous epoch only: it still receives messages.</summary>

@@ -166,7 +166,8 @@ internal sealed class FallbackRules : EpochRules
 
     public override EpochEventFault Process(ServiceEvent.EpochCommit commit) => EpochEventFault.NotInFallback;
 
-    /// <remarks>The first valid one wins. Once a next epoch exists, all are rejected, even an identical one.</remarks>
+    /// <summary>Accepts the first valid recovery event. Once a next epoch exists, every recovery event is rejected,
+    /// even an identical one.</summary>
     public override EpochEventFault Process(ServiceEvent.EpochRecover recover)
     {
         if (IsNearEnd) return EpochEventFault.TooLate;

@@ -136,7 +136,8 @@ internal static class VersionUpgradeMachine
         return upgrade;
     }
 
-    /// <remarks>Upgrades accepted earlier in this block have the same version, so cannot conflict.</remarks>
+    /// <summary>Validates an upgrade event against the parent's state. Upgrades accepted earlier in this block have the
+    /// same version, so cannot conflict.</summary>
     private static EventVerdict Judge(
         ServiceEvent.Activation asked, ComponentVersion before, ulong threshold, View view)
     {
@@ -175,7 +176,7 @@ public sealed record ParameterChange(int Number, View ActivationView, ParameterC
 /// is that of its version upgrades.</summary>
 internal static class ParameterMachine
 {
-    /// <summary>The schedule after a block.</summary>
+    /// <summary>The schedule of parameter changes after a block.</summary>
     public static ParameterChange? Evolve(
         KeyValueSnapshot parent, View view, IReadOnlyList<ServiceEvent> events, ICollection<EventOutcome> outcomes)
     {
@@ -202,7 +203,7 @@ internal static class ParameterMachine
 /// <param name="NewestMade">Newest version to which it can upgrade the preceding one.</param>
 public readonly record struct VersionSupport(ulong Oldest, ulong NewestRead, ulong NewestMade)
 {
-    /// <summary>flow-go's: it upgrades version 2 to 3, but cannot read 3 (kvstore/encoding.go,
+    /// <summary>The versions that flow-go supports: it upgrades version 2 to 3, but cannot read 3 (kvstore/encoding.go,
     /// kvstore/models.go).</summary>
     public static readonly VersionSupport FlowGo = new(0, 2, 3);
 
@@ -218,7 +219,7 @@ public readonly record struct ComponentVersion(ulong Version, VersionUpgrade? Up
     public ulong At(View view) =>
         Upgrade is { } upgrade && view >= upgrade.ActivationView ? upgrade.Version : Version;
 
-    /// <summary>Mixes it into a hash.</summary>
+    /// <summary>Mixes the version and its upgrade into a hash.</summary>
     public ulong Into(ulong key)
     {
         key = Mix64.Then(key, Version);

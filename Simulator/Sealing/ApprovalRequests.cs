@@ -17,7 +17,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     /// <summary>The attempts after which a request is suspended.</summary>
     private const int Attempts = 3;
 
-    /// <summary>The unsealed heights whose requests are never suspended.</summary>
+    /// <summary>How many of the lowest unsealed heights never have their requests suspended.</summary>
     private const ulong ProbedHeights = 20;
 
     private readonly Luck.Purpose blackouts = start.Luck.For("blackout of an approval request").About(start.Key)
@@ -76,7 +76,8 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
         else suspended.Enqueue(new Suspended(lack, now, blackout), (lack.In.Of.Height.Value, order++));
     }
 
-    /// <remarks>A request is due when it would be if it had been repeated after each blackout.</remarks>
+    /// <summary>Resumes suspended requests after any answer, or when their height is among the lowest unsealed. After
+    /// an answer, each keeps its retry schedule.</summary>
     private void Resume(SimTime now, BlockTree tree)
     {
         while (suspended.TryPeek(out Suspended? next, out (ulong, long Order) key)
@@ -110,6 +111,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
             Mix64.Then(In.Of.Result.Id.Value, In.Block.Block.Id.Value), (ulong)Chunk);
     }
 
-    /// <summary>A request that is not repeated, and the blackout that began with its last attempt.</summary>
+    /// <summary>A suspended approval request, and the retry delay (blackout) that began with its last
+    /// attempt.</summary>
     private sealed record Suspended(Lack Lack, SimTime Since, SimDuration Blackout);
 }

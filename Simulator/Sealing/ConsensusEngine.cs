@@ -138,7 +138,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     {
     }
 
-    /// <remarks>Takes one or two lookups, and has no side effects.</remarks>
+    /// <summary>Whether a message needs processing. Takes one or two lookups, and has no side effects.</summary>
     public Worth WorthOf(Message message) => message switch
     {
         Message.Pipeline.Pledge { Guarantee: var guarantee } =>
@@ -172,8 +172,9 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         Track(lag, into);
     }
 
-    /// <remarks>A leader that detects an execution fork exits without proposing (exec_fork_actor.go). It looks up all
-    /// results incorporated in the fork's unsealed blocks, including results for sealed blocks (builder.go).</remarks>
+    /// <summary>Builds a leader's payload. On detecting an execution fork, exits without proposing
+    /// (exec_fork_actor.go). The check covers all results incorporated in the fork's unsealed blocks, even results for
+    /// sealed blocks (builder.go).</summary>
     public Payload? Build(View view, Block parent, Effects into)
     {
         TreeBlock below = tree.Find(parent.Id)!;
@@ -218,7 +219,8 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         alarm.Within(receipts.Deadline, into);
     }
 
-    /// <summary>The sealing tracker's log line looks up candidate seals, and so may find an execution fork.</summary>
+    /// <summary>Checks for an execution fork as flow-go's sealing tracker does, which looks up candidate seals for its
+    /// log line.</summary>
     /// <remarks>It covers only results of the first unsealed block, and of these the ones that were checked for missing
     /// approvals or for emergency sealing (engine/consensus/approvals/tracker).</remarks>
     private void Track(ulong lag, Effects into)

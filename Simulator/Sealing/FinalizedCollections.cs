@@ -54,7 +54,8 @@ public sealed class FinalizedCollections(Block root)
     /// <remarks>Validity depends only on the block's ancestors, so other nodes can skip validation.</remarks>
     internal bool IsFoundValid(Block block) => ReferenceEquals(valid[block.View.Value % (ulong)valid.Length], block);
 
-    /// <remarks>A lagging node cannot check everything, so its verdict is not cached.</remarks>
+    /// <summary>Caches that a block's payload is valid, unless the validating node lags and so cannot check
+    /// everything.</summary>
     internal void FoundValid(Block block)
     {
         if (block.Height > top) valid[block.View.Value % (ulong)valid.Length] = block;
@@ -84,7 +85,7 @@ public sealed class CollectionLedger(FinalizedCollections shared, Height? from =
     private IdMap<Height> ownBlocks = new();
     private Height lastShared = from ?? shared.Root;
 
-    /// <summary>What all nodes share.</summary>
+    /// <summary>The finalized collections that all nodes share.</summary>
     internal FinalizedCollections Shared => shared;
 
     /// <summary>Appends the next finalized block.</summary>

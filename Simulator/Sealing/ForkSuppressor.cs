@@ -10,7 +10,8 @@ public sealed record ExecutionForkEvidence(Seal Seal, Seal Other);
 /// </remarks>
 internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
 {
-    /// <summary>The conflicts by height: in a long stall, a scan at every block would take quadratic time.</summary>
+    /// <summary>Conflicting candidate seals by height. Without this index, a long sealing stall would take quadratic
+    /// time.</summary>
     private readonly Dictionary<Height, List<Conflict>> byHeight = [];
     private readonly HeightQueue<Height> heights = new();
 
@@ -90,7 +91,8 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     private bool Counts(KnownResult result) =>
         spec.ForkRule == ForkRule.PreFix || result.Receipts.Count >= spec.RequiredExecutors;
 
-    /// <summary>Whether a result counts as approved, given that its ancestors may not be.</summary>
+    /// <summary>Whether an approved result counts for fork detection. Without descendant approval, its unsealed
+    /// ancestors must be candidate seals too.</summary>
     private bool IsGrounded(KnownResult result, Seal lastFinal)
     {
         if (spec.DescendantApproval) return true;

@@ -18,7 +18,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     private readonly OpenRequests<BlockId> requests = new(spec.ReceiptRetry);
     private SimTime? last;
 
-    /// <summary>The number of blocks with wanted receipts.</summary>
+    /// <summary>The number of blocks whose receipts are being requested.</summary>
     public int Count => wanted.Count;
 
     /// <summary>When <see cref="OnTimer"/> is next due: at a multiple of the interval.</summary>

@@ -35,7 +35,7 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     public bool MayExecute(ExecutionReceipt receipt) => tree.Find(receipt.Result.BlockId) is { } executed
         && Roster.May(receipt.Executor, Role.Execution, executed.Block.State);
 
-    /// <summary><see cref="Follows"/>, for a result whose block is in the tree.</summary>
+    /// <summary>Whether a result's block is in the tree, and the result correctly extends the previous one.</summary>
     public bool IsWellFormed(ExecutionResult result, ExecutionResult previous) =>
         tree.Find(result.BlockId) is { } executed && Follows(result, previous, executed.Block);
 

@@ -7,10 +7,11 @@ namespace FlowSim.Sealing;
 /// stall takes linear time.</remarks>
 internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRules rules, ResultTree results)
 {
-    /// <summary>The results in the order of the search. Between searches, only those of finalized blocks.</summary>
+    /// <summary>The results in breadth-first order. Between searches, only results for finalized blocks are
+    /// kept.</summary>
     private readonly List<KnownResult> visited = [];
 
-    /// <summary>The visited results that are not <see cref="KnownResult.IsSettled"/>.</summary>
+    /// <summary>The visited results whose block or receipts are not all known to be finalized.</summary>
     private readonly List<KnownResult> open = [];
 
     private long visits;
@@ -33,7 +34,8 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         return chosen;
     }
 
-    /// <summary>Applies the changes since the last search, and drops the sealed results.</summary>
+    /// <summary>Updates the cached search order with the results and receipts added since the last search, and drops
+    /// sealed results.</summary>
     private void Resume(KnownResult lastSealed)
     {
         Drop(FirstFrom(results.LowestAdded), visited.Count);
@@ -41,7 +43,8 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         while (below < visited.Count && visited[below].Height < lastSealed.Height) below++;
         Drop(0, below);
 
-        // The higher results are known to descend from the sealed one only if no other result has its height.
+        // Restart the search unless the sealed result is the only cached one at its height: higher results might
+        // descend from another.
         if (visited.Count == 0 || visited[0] != lastSealed
             || (visited.Count > 1 && visited[1].Height == lastSealed.Height))
         {

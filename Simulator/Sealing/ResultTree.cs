@@ -20,7 +20,8 @@ internal sealed class ResultTree
     /// <summary>The lowest height with a new result since <see cref="ForgetChanges"/>.</summary>
     public Height LowestAdded { get; private set; }
 
-    /// <summary>The settled results that have gained a receipt since then.</summary>
+    /// <summary>The results that were fully finalized, but have gained a receipt since
+    /// <see cref="ForgetChanges"/>.</summary>
     public List<KnownResult> Reopened { get; } = [];
 
     public void ForgetChanges()
@@ -87,14 +88,14 @@ internal sealed class KnownResult(ExecutionResult result)
 {
     private readonly int chunks = result.Chunks.Items().Length;
 
-    /// <summary>The blocks that have receipts for it.</summary>
+    /// <summary>The blocks that include receipts for the result.</summary>
     private Few<TreeBlock> includedIn;
 
     private Few<KnownResult> children;
     private Few<IncorporatedResult> incorporations;
     private NodeBits signers;
 
-    /// <summary>Chunk and approver of each approval, in one number.</summary>
+    /// <summary>The approvals, each packed as chunk index and approver in one number.</summary>
     private List<long>? approvals;
 
     public ExecutionResult Result => result;
@@ -110,16 +111,17 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>Results that build on this one.</summary>
     public ReadOnlySpan<KnownResult> Children => children.Items;
 
-    /// <summary>Where it is incorporated, once per fork at most.</summary>
+    /// <summary>The result's incorporations in blocks, at most one per fork.</summary>
     public ReadOnlySpan<IncorporatedResult> Incorporations => incorporations.Items;
 
-    /// <summary>Whether it was ever sealable.</summary>
+    /// <summary>Whether the result was ever sealable.</summary>
     public bool IsCandidate { get; set; }
 
-    /// <summary>Whether the <see cref="ReceiptSearch"/> has found its block and all its receipts finalized.</summary>
+    /// <summary>Whether <see cref="ReceiptSearch"/> has found the result's block and all its receipts
+    /// finalized.</summary>
     public bool IsSettled { get; set; }
 
-    /// <summary>Its position in that search; 0 if it has none.</summary>
+    /// <summary>The result's position in <see cref="ReceiptSearch"/>; 0 for none.</summary>
     public long SearchOrder { get; set; }
 
     public bool IsSignedBy(NodeId executor) => signers.Contains(executor);
@@ -133,13 +135,13 @@ internal sealed class KnownResult(ExecutionResult result)
 
     public void AddChild(KnownResult child) => children.Add(child);
 
-    /// <summary>Drops the links to newer results and blocks. A node that no longer leads keeps its last
-    /// <see cref="ReceiptSearch"/>, which would retain all later results through them.</summary>
+    /// <summary>Drops a pruned result's links to newer results and blocks. Otherwise a former leader's cached
+    /// <see cref="ReceiptSearch"/> would keep all later results in memory.</summary>
     public void Detach() => (children, includedIn) = (default, default);
 
     public void AddIncorporation(IncorporatedResult incorporation) => incorporations.Add(incorporation);
 
-    /// <summary>Records a block with receipts for it; false if already recorded.</summary>
+    /// <summary>Records a block that includes receipts for the result; false if already recorded.</summary>
     public bool Include(TreeBlock block)
     {
         if (includedIn.Count > 0 && includedIn.Items[^1] == block) return false;
@@ -171,7 +173,7 @@ internal sealed class KnownResult(ExecutionResult result)
         return false;
     }
 
-    /// <summary>Its incorporation in the tip or its ancestors; null if there is none.</summary>
+    /// <summary>The result's incorporation in a fork's tip or its ancestors; null for none.</summary>
     public IncorporatedResult? On(TreeBlock tip)
     {
         foreach (IncorporatedResult incorporation in Incorporations)
@@ -201,13 +203,14 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
 
     public TreeBlock Block => block;
 
-    /// <summary>Whether its verifiers are known: the block's QC provides the randomness.</summary>
+    /// <summary>Whether the verifiers are assigned, which needs the randomness in the incorporating block's
+    /// QC.</summary>
     public bool IsAssigned => assigned is not null;
 
     /// <summary>Whether every chunk has the approvals it needs.</summary>
     public bool IsApproved => IsAssigned && lacking == 0;
 
-    /// <summary>Whether it is old enough for emergency sealing, without approvals.</summary>
+    /// <summary>Whether the result is old enough for emergency sealing, without approvals.</summary>
     public bool IsEmergency { get; set; }
 
     public bool IsSealable => IsApproved || IsEmergency;

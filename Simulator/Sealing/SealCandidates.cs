@@ -29,8 +29,8 @@ internal sealed class SealCandidates
 
     public ForkSuppressor Suppressor { get; }
 
-    /// <summary>Whether a result had too few verification nodes: the process exits, and cannot restart with that result
-    /// on its disk (sealing/core.go).</summary>
+    /// <summary>Whether too few verification nodes exist to assign a result's chunks. The process then exits, and
+    /// cannot restart with that result on disk (sealing/core.go).</summary>
     public bool LacksVerifiers { get; private set; }
 
     private Height Sealed => tree.SealedHeight;

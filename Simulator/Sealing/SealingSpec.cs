@@ -3,20 +3,22 @@ namespace FlowSim.Sealing;
 /// <summary>Which seals count as conflicting in execution fork detection (exec_fork_suppressor.go).</summary>
 public enum ForkRule : byte
 {
-    /// <summary>Only one that could be put into a block: approved, and with enough receipts.</summary>
+    /// <summary>A conflicting seal counts only if a block could include it: approved, and with enough
+    /// receipts.</summary>
     PostFix,
 
-    /// <summary>An approved one with a single receipt too: flow-go before PR 8470 of 2026-02-26.</summary>
+    /// <summary>An approved conflicting seal counts even with a single receipt, as in flow-go before PR 8470 of
+    /// 2026-02-26.</summary>
     PreFix,
 }
 
 /// <summary>What a process does if it finds evidence of an execution fork at startup.</summary>
 public enum AfterFork : byte
 {
-    /// <summary>It exits again (exec_fork_suppressor.go, constructor).</summary>
+    /// <summary>The process exits again (exec_fork_suppressor.go, constructor).</summary>
     ExitsAgain,
 
-    /// <summary>It proposes blocks, but without seals.</summary>
+    /// <summary>The node proposes blocks, but without seals.</summary>
     RefusesSeals,
 }
 
@@ -46,10 +48,12 @@ public sealed record SealingSpec
     /// </summary>
     public int ResultPool { get; init; } = 10_000;
 
-    /// <summary>Receipts whose previous result is unknown (cmd/consensus/main.go: pending-receipts-limit).</summary>
+    /// <summary>Capacity of the pool of receipts whose previous result is unknown (cmd/consensus/main.go:
+    /// pending-receipts-limit).</summary>
     public int PendingReceipts { get; init; } = 10_000;
 
-    /// <summary>Approvals of results that no block incorporates yet (cmd/consensus/main.go: approval-limit).</summary>
+    /// <summary>Capacity of the cache of approvals for results that no block incorporates yet (cmd/consensus/main.go:
+    /// approval-limit).</summary>
     public int ApprovalsCache { get; init; } = 1_000;
 
     /// <summary>Capacity of the seal pool; the process exits on overflow (cmd/consensus/main.go: seal-limit).</summary>
@@ -66,14 +70,16 @@ public sealed record SealingSpec
     /// (model/flow/constants.go: DefaultApprovalRequestsThreshold).</summary>
     public ulong ApprovalRequestThreshold { get; init; } = 10;
 
-    /// <summary>The shortest time between two requests about a chunk (engine/consensus/sealing/core.go).</summary>
+    /// <summary>The shortest time between two approval requests for a chunk
+    /// (engine/consensus/sealing/core.go).</summary>
     public SimDuration ShortestBlackout { get; init; } = SimDuration.FromSeconds(10);
 
-    /// <summary>The longest time between two requests about a chunk (engine/consensus/sealing/core.go).</summary>
+    /// <summary>The longest time between two approval requests for a chunk
+    /// (engine/consensus/sealing/core.go).</summary>
     public SimDuration LongestBlackout { get; init; } = SimDuration.FromSeconds(30);
 
-    /// <summary>Whether no approval request is suspended, as in flow-go. A sealing stall then takes quadratic time.
-    /// </summary>
+    /// <summary>Whether approval requests repeat without suspension, as in flow-go. Simulating a sealing stall then
+    /// takes quadratic time.</summary>
     public bool RepeatsAllRequests { get; init; }
 
     /// <summary>Missing receipts are requested while the sealing lag is at least this many heights
@@ -90,8 +96,8 @@ public sealed record SealingSpec
     /// <summary>Maximum blocks per request (engine/common/requester: BatchThreshold).</summary>
     public int ReceiptRequestBatch { get; init; } = 32;
 
-    /// <summary>Half of the first receipt request's timeout, which doubles with each request (cmd/consensus/main.go).
-    /// </summary>
+    /// <summary>The base timeout of receipt requests. It doubles before each request, including the first
+    /// (cmd/consensus/main.go).</summary>
     public SimDuration ReceiptRetry { get; init; } = SimDuration.FromSeconds(2);
 
     /// <summary>The longest timeout of a receipt request (cmd/consensus/main.go).</summary>
@@ -104,8 +110,8 @@ public sealed record SealingSpec
     /// (approvals/verifying_assignment_collector.go).</summary>
     public ulong EmergencyAfterFinalized { get; init; } = 100;
 
-    /// <summary>Emergency sealing also requires this many finalized heights above the incorporating block (same file).
-    /// </summary>
+    /// <summary>Emergency sealing also requires this many finalized heights above the incorporating block
+    /// (approvals/verifying_assignment_collector.go).</summary>
     public ulong EmergencyAfterIncorporated { get; init; } = 25;
 
     /// <summary>Maximum heights per emergency sealing check (engine/consensus/sealing/core.go).</summary>
@@ -115,9 +121,7 @@ public sealed record SealingSpec
 
     public AfterFork AfterFork { get; init; } = AfterFork.ExitsAgain;
 
-    /// <summary>
-    /// Whether an approved result may be one side of an execution fork although a result that it builds on is not
-    /// approved, as in flow-go: chunks are verified one by one, from the state that they claim to start from.
-    /// </summary>
+    /// <summary>Whether an approved result counts in execution fork detection even if an ancestor result is not
+    /// approved. True in flow-go, which verifies each chunk from its claimed start state.</summary>
     public bool DescendantApproval { get; init; } = true;
 }

@@ -38,7 +38,7 @@ public sealed record RunSpec
     /// <summary>The consensus nodes' parameters.</summary>
     public Parameters Parameters { get; init; } = Parameters.Shipped;
 
-    /// <summary>The parameters per image index; empty if all images use the ones above.</summary>
+    /// <summary>The consensus parameters per image index; empty if all images use the run's parameters.</summary>
     public IReadOnlyList<Parameters> ImageParameters { get; init; } = [];
 
     /// <summary>The parameter sets, by index, that governance can activate for all consensus nodes at a view.</summary>
@@ -55,7 +55,7 @@ public sealed record RunSpec
     internal IEnumerable<ConsensusRules> RulesByImage => (ImageParameters.Count > 0 ? ImageParameters : [Parameters])
         .Select(parameters => parameters.Rules ?? ConsensusRules.FlowGo);
 
-    /// <summary>Whether any node may have a leader rule.</summary>
+    /// <summary>Whether any node may use a custom leader selection rule.</summary>
     internal bool ChoosesLeaders => AllRules.Any(rules => rules.ChoosesLeaders);
 
     /// <summary>Whether images have different leader rules, so that honest nodes may reject honest blocks.</summary>
@@ -101,18 +101,18 @@ public sealed record RunSpec
     public bool HasImageCosts =>
         ImageProcessing is not null || Upgrade?.Images.Any(image => image.StartUp is not null) == true;
 
-    /// <summary>Whether blocks have timestamps: only if a rule reads them.</summary>
+    /// <summary>Whether blocks carry timestamps, which only timestamp-based forks need.</summary>
     public bool HasTimestamps => Upgrade?.Strategy is CompiledTimeUpgrade;
 
     /// <summary>The parameters that a consensus node's flags set under an image.</summary>
     public Parameters ParametersOf(int image) =>
         ImageParameters.Count > 0 ? ImageParameters[image] : Parameters;
 
-    /// <summary>How many epochs the run can reach. A spork cuts one short, so it needs one more than are planned.
-    /// </summary>
+    /// <summary>How many epochs the run can reach: the planned ones, plus one if a spork may cut an epoch
+    /// short.</summary>
     public int MostEpochs() => Epochs.Count + (Upgrade is { MaySpork: true } ? 1 : 0);
 
-    /// <summary>The members and clusters of those epochs. The extra epoch reuses the last planned one's
+    /// <summary>Plans the members and clusters of every reachable epoch. A spork's extra epoch reuses the last planned
     /// members.</summary>
     internal ClusterPlan PlanClusters()
     {
@@ -192,8 +192,8 @@ public sealed record ProtocolSpec
     /// <summary>Whether the next epoch is already committed when the run begins.</summary>
     public bool BeginsCommitted { get; init; }
 
-    /// <summary>Views in each of the three DKG phases. Set on chain; mainnet has 3,000, about 40 minutes (source as
-    /// above).</summary>
+    /// <summary>Views in each of the three DKG phases. Set on chain; mainnet has 3,000, about 40 minutes (same source
+    /// as <see cref="StakingViews"/>).</summary>
     public required ulong DkgPhaseViews { get; init; }
 
     /// <summary>More than this share of the DKG participants, in millionths, must agree on the key; it applies only if
@@ -209,10 +209,11 @@ public sealed record ProtocolSpec
     /// 600).</summary>
     public ulong ExtensionViews { get; init; } = 100_000;
 
-    /// <summary>Views of an epoch's staking phase that are in the run.</summary>
+    /// <summary>The number of an epoch's staking views that the run simulates.</summary>
     public ulong StakingViewsOf(int epoch) => epoch == 0 ? FirstStakingViews ?? StakingViews : StakingViews;
 
-    /// <summary>Blocks before a version boundary in which it cannot change (fvm/bootstrap.go).</summary>
+    /// <summary>The number of blocks before a version boundary during which it cannot change
+    /// (fvm/bootstrap.go).</summary>
     public ulong FreezePeriod { get; init; } = 1_000;
 
     /// <summary>The DKG, which generates the random beacon's keys.</summary>

@@ -10,7 +10,8 @@ public sealed record CompiledTimeUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByTimestamp(image);
 
-    /// <remarks>Assumes that every release arrives in time; a run uses its <see cref="ForkSchedule"/>.</remarks>
+    /// <summary>The fork activations, assuming that every release arrives in time. A run uses its own
+    /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
         new ForkSchedule(images, isByTime: true, _ => 0).Activations;

@@ -15,7 +15,8 @@ public sealed class ForkSchedule
     private readonly List<ForkRevision> revisions = [];
 
     /// <param name="isByTime">Whether forks activate at timestamps, or else at heights.</param>
-    /// <param name="outAt">The position at which an image first reaches a node; the maximum value for never.</param>
+    /// <param name="outAt">The height or timestamp at which an image first reaches a node; the maximum value for
+    /// never.</param>
     internal ForkSchedule(IReadOnlyList<Image> images, bool isByTime, Func<int, long> outAt)
     {
         (this.images, this.isByTime) = (images, isByTime);
@@ -42,14 +43,14 @@ public sealed class ForkSchedule
     /// <summary>Where forks activate, in order.</summary>
     public IReadOnlyList<SpecifiedChange> Activations { get; }
 
-    /// <summary>Where a node needs a newer image: at activations, and where a fork was due before a release postponed
-    /// or withdrew it.</summary>
+    /// <summary>The heights or timestamps from which a node needs a newer image: fork activations, and the original
+    /// points of postponed or withdrawn forks.</summary>
     public IReadOnlyList<SpecifiedChange> Changes { get; }
 
     /// <summary>Each attempt of a release to move or withdraw a fork.</summary>
     public IReadOnlyList<ForkRevision> Revisions => revisions;
 
-    /// <summary>The schedule of an upgrade; null if its strategy has no compiled-in forks.</summary>
+    /// <summary>An upgrade's fork schedule; null if its strategy has no compiled-in forks.</summary>
     /// <param name="upgrade">The upgrade.</param>
     /// <param name="heightAt">The highest height executed before a given time.</param>
     /// <param name="firstRun">When an image first runs on a node, given its first planned installation; null to use the
@@ -72,11 +73,11 @@ public sealed class ForkSchedule
         ? from.Time.Nanoseconds
         : (long)((SpecifiedChange.FromHeight)change).Height.Value;
 
-    /// <summary>The position from which an entry of an image applies; null if it always does.</summary>
+    /// <summary>The height or timestamp from which an image's execution rules apply; null if they always do.</summary>
     public long? PositionOf(ImageBehaviour entry) =>
         isByTime ? entry.FromTime?.Nanoseconds : (long?)entry.FromHeight?.Value;
 
-    /// <summary>Where a fork activates; null if it is withdrawn.</summary>
+    /// <summary>The height or timestamp at which a fork activates; null if it is withdrawn.</summary>
     public long? ActivationOf(Behaviour fork) => forks.TryGetValue(fork.Key, out var known) ? known.At : null;
 
     /// <summary>The intended execution rules of a block.</summary>
@@ -136,11 +137,12 @@ public sealed class ForkSchedule
         }
     }
 
-    /// <summary>The position from which an image applies a fork: 0 if always, null if never.</summary>
+    /// <summary>The height or timestamp from which an image applies a fork: 0 if always, null if never.</summary>
     private long? PositionIn(int image, Behaviour fork) => images[image].Behaviours
         .Where(entry => entry.Behaviour.Key == fork.Key).Min(entry => (long?)(PositionOf(entry) ?? 0));
 
-    /// <summary>Whether an image applies the intended rules to all blocks up to a position.</summary>
+    /// <summary>A test of whether an image applies the intended rules to all blocks up to a height or
+    /// timestamp.</summary>
     private Func<int, bool> Agrees(long upTo) => image =>
         images[image].Behaviours.Select(PositionOf).OfType<long>().Concat(forks.Values.Select(fork => fork.At))
             .All(at => at > upTo || IsRightAt(at, image));
@@ -156,7 +158,7 @@ public sealed class ForkSchedule
 
 /// <summary>A release's attempt to move or withdraw an earlier release's fork.</summary>
 /// <param name="Image">The release's image index.</param>
-/// <param name="From">The fork's previous position.</param>
-/// <param name="To">The release's position; null if it withdraws the fork.</param>
+/// <param name="From">The fork's previous activation height or timestamp.</param>
+/// <param name="To">The new activation point; null if the release withdraws the fork.</param>
 /// <param name="IsInTime">Whether the release reaches a node early enough to take effect.</param>
 public sealed record ForkRevision(int Image, Behaviour Fork, long From, long? To, bool IsInTime);

@@ -13,13 +13,14 @@ namespace FlowSim.Upgrades;
 public sealed record Image(string Name, SemanticVersion? Version, VersionSupport Protocol,
     IReadOnlyList<ImageBehaviour> Behaviours, int Schema = 0)
 {
-    /// <summary>The execution versions that it supports, if the protocol state versions execution separately.</summary>
+    /// <summary>The execution versions that the image supports, if the protocol state versions execution
+    /// separately.</summary>
     public VersionSupport Execution { get; init; }
 
-    /// <summary>Its execution bugs.</summary>
+    /// <summary>The image's execution bugs.</summary>
     public IReadOnlyList<Bug> Bugs { get; init; } = [];
 
-    /// <summary>The kinds of message whose format it changes.</summary>
+    /// <summary>The message kinds whose wire format the image changes.</summary>
     public IReadOnlyList<MessageFormat> Messages { get; init; } = [];
 
     /// <summary>A compiled-in list of versions whose boundaries its access nodes ignore when executing scripts
@@ -29,26 +30,26 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     /// <summary>Process start-up time in nanoseconds, added to the operator's downtime; null for none.</summary>
     public Quantiles? StartUp { get; init; }
 
-    /// <summary>Its first behaviour, applied to every block if execution is not versioned.</summary>
+    /// <summary>The image's first execution rules, applied to every block if execution is not versioned.</summary>
     public Behaviour ForEveryBlock => Behaviours.Count == 0 ? Behaviour.Specified : Behaviours[0].Behaviour;
 
-    /// <summary>Whether its version is at least the given minimum.</summary>
+    /// <summary>Whether the image's version is at least the given minimum.</summary>
     public bool Meets(string minimum) =>
         SemanticVersion.Parse(minimum) is { } parsed && Version?.CompareTo(parsed) >= 0;
 
-    /// <summary>Whether it meets a boundary's minimum. With an exact maximum, all builds of a release are equal.
-    /// </summary>
+    /// <summary>Whether the image meets a version boundary's minimum. If the boundary has an exact maximum, build
+    /// suffixes are ignored.</summary>
     public bool MeetsMinimumOf(VersionBoundary boundary) => boundary.HasExactMax()
         ? Version?.WithoutBuild().CompareTo(SemanticVersion.Parse(boundary.Version)?.WithoutBuild()) >= 0
         : Meets(boundary.Version);
 
-    /// <summary>Whether its version is above a boundary's maximum.</summary>
+    /// <summary>Whether the image's version is above a boundary's maximum.</summary>
     public bool Exceeds(VersionBoundary boundary) => Version?.Exceeds(boundary.MaxVersion) == true;
 
-    /// <summary>Whether a boundary's minimum and maximum both allow it.</summary>
+    /// <summary>Whether the image's version is within a version boundary's range, or is unset.</summary>
     public bool Fits(VersionBoundary boundary) => Version is null || (MeetsMinimumOf(boundary) && !Exceeds(boundary));
 
-    /// <summary>Whether it can decode a message kind in the sender's format.</summary>
+    /// <summary>Whether the image can decode a message kind in the sender's format.</summary>
     public bool Reads(MessageKind kind, Image sender)
     {
         int sent = sender.FormatOf(kind)?.Sends ?? MessageFormat.First;
@@ -57,11 +58,11 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
             : sent == MessageFormat.First;
     }
 
-    /// <summary>Its behaviour for blocks with the given protocol state version.</summary>
+    /// <summary>The image's execution rules for blocks with the given protocol state version.</summary>
     public Behaviour BehaviourFor(ulong protocolVersion) =>
         FirstOf(entry => entry.ProtocolVersion is not { } version || version == protocolVersion);
 
-    /// <summary>Its first matching behaviour, or else the reference behaviour.</summary>
+    /// <summary>The image's first execution rules that match, or else the reference rules.</summary>
     public Behaviour FirstOf(Predicate<ImageBehaviour> applies)
     {
         foreach (ImageBehaviour entry in Behaviours)
@@ -72,7 +73,7 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
         return Behaviour.Specified;
     }
 
-    /// <summary>All its matching behaviours combined, as flow-go's EVM forks accumulate
+    /// <summary>Combines all of the image's execution rules that match, as flow-go's EVM forks accumulate
     /// (fvm/evm/emulator/config.go).</summary>
     internal Behaviour SumOf(Predicate<ImageBehaviour> applies)
     {
@@ -114,7 +115,7 @@ public sealed record ImageBehaviour(ulong? ProtocolVersion, Behaviour Behaviour)
     /// all.</summary>
     public SemanticVersion? FromVersion { get; init; }
 
-    /// <summary>Whether it applies wherever another one does.</summary>
+    /// <summary>Whether this entry applies to every block that the other entry applies to.</summary>
     public bool Covers(ImageBehaviour other) =>
         (ProtocolVersion is null || ProtocolVersion == other.ProtocolVersion)
         && (ExecutionVersion is null || ExecutionVersion == other.ExecutionVersion)
@@ -137,19 +138,19 @@ public abstract record Bug(ulong Key, long ChancePerBillion)
 {
     private const long Billion = 1_000_000_000;
 
-    /// <summary>Limits it to blocks with this protocol state version; null for all.</summary>
+    /// <summary>Limits the bug to blocks with this protocol state version; null for all.</summary>
     public ulong? ProtocolVersion { get; init; }
 
     /// <summary>The first affected height.</summary>
     public Height From { get; init; }
 
-    /// <summary>The height at which it ends (exclusive); null for never.</summary>
+    /// <summary>The first height that the bug no longer affects; null for no limit.</summary>
     public Height? Below { get; init; }
 
     /// <summary>How an affected chunk's outcome differs.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>Whether it affects a chunk. The answer is the same on every node.</summary>
+    /// <summary>Whether the bug affects a chunk, which is the same on every node.</summary>
     /// <param name="chance">The random stream that selects the affected chunks.</param>
     /// <param name="state">The protocol state that the block commits to; null if not simulated.</param>
     /// <param name="content">Identifies the chunk's content.</param>
@@ -193,7 +194,7 @@ public abstract record Bug(ulong Key, long ChancePerBillion)
 /// <remarks>Unlisted kinds are sent and accepted in format 1.</remarks>
 /// <param name="Sends">The format that it sends.</param>
 /// <param name="OldestRead">The oldest format that it reads.</param>
-/// <param name="NewestRead">The newest.</param>
+/// <param name="NewestRead">The newest format that it reads.</param>
 public sealed record MessageFormat(MessageKind Kind, int Sends, int OldestRead, int NewestRead)
 {
     /// <summary>The format of all messages that no image has changed.</summary>
@@ -228,12 +229,12 @@ public sealed class Installations
 
     public void Install(int node, int image) => onDisk[node] = image;
 
-    /// <summary>From now on, a node skips the database migration when it starts one version.</summary>
+    /// <summary>Makes a node skip the database migration whenever it starts the given image's version.</summary>
     /// <param name="image">The image that models this version running on an unmigrated database.</param>
     public void ForgetMigration(int node, int image) => unmigrated[node] = image;
 
-    /// <summary>Whether a starting node must migrate its database from the given schema. If it skips the migration,
-    /// this installs the image that models that.</summary>
+    /// <summary>Whether a starting node must migrate its database from the given schema. If its operator forgets the
+    /// migration, installs the unmigrated image and returns false.</summary>
     public bool NeedsMigration(int node, int schema)
     {
         Image next = NextOf(node);

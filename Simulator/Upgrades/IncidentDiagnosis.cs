@@ -6,10 +6,10 @@ internal interface IExecutionDatabase
     /// <summary>The highest finalized block that has a result.</summary>
     Height LastExecuted { get; }
 
-    /// <summary>The last height at which its result matches the seal.</summary>
+    /// <summary>The last height at which the node's result matches the seal.</summary>
     Height LastMatching { get; }
 
-    /// <summary>Whether one of its results differs from the block's seal.</summary>
+    /// <summary>Whether one of the node's results differs from the block's seal.</summary>
     bool ContradictsSeal { get; }
 }
 
@@ -18,8 +18,8 @@ internal interface IExecutionDatabase
 internal sealed class IncidentDiagnosis(
     OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
 {
-    /// <summary>Limits on repairs without a new seal, and on outage repairs in total, before operators resort to a
-    /// spork.</summary>
+    /// <summary>Operators resort to a spork after this many repairs without a new seal, or this many outage repairs in
+    /// total.</summary>
     private const int FruitlessRepairs = 2, MostRepairs = 6;
 
     private Height stalledAt;
@@ -37,7 +37,7 @@ internal sealed class IncidentDiagnosis(
 
     public IEnumerable<int> Of(Role role) => All.Where(node => context.Nodes[node].Role == role);
 
-    /// <summary>The cause; null if nothing is left to repair.</summary>
+    /// <summary>Diagnoses an incident's cause; null if nothing is left to repair.</summary>
     public IncidentCause? Find(SimTime now, bool isDown)
     {
         if (!isDown && !HasFailedNodes) return null;
@@ -52,8 +52,8 @@ internal sealed class IncidentDiagnosis(
         return IncidentCause.RepairFailed;
     }
 
-    /// <summary>Whether an execution node has failed, contradicts a seal, or has unsealed results from the wrong
-    /// version for their blocks.</summary>
+    /// <summary>Whether an execution node needs a rollback: it has failed, contradicts a seal, or executed unsealed
+    /// blocks with the wrong version.</summary>
     public bool IsSuspect(int node)
     {
         (NodeLogs.Log log, Height lastSealed) = (logs[node], context.Chain.Sealed);
@@ -94,8 +94,8 @@ internal sealed class IncidentDiagnosis(
             : IncidentCause.Unknown;
     }
 
-    /// <remarks>A rolling upgrade that changes results is completed once reverting is impossible: when no node on the
-    /// previous version matches the seals.</remarks>
+    /// <summary>Whether the release is diagnosed as faulty. A rolling upgrade that changes results is completed instead
+    /// if no node on the previous version matches the seals, as reverting is then impossible.</summary>
     private bool IsReleaseFaulty(bool isRefused)
     {
         if (!plan.IsRolling && context.Spec.Runbook!.Fix is null) return false;

@@ -17,15 +17,17 @@ internal sealed class Incidents
     private readonly ChainView chain;
     private readonly Reactions reactions;
 
-    /// <summary>Nodes that failed, or got another image in a recovery, and have not been rolled back since.</summary>
+    /// <summary>Whether each node needs a rollback: since its last one, it failed or got another image in a
+    /// recovery.</summary>
     private readonly bool[] isSuspect;
 
     private readonly bool[] isSeenTo;
 
-    /// <summary>When the planned spork stops all nodes, and when they are usually back; never without one.</summary>
+    /// <summary>When the planned spork stops all nodes, and when they are usually back; never if no spork is
+    /// planned.</summary>
     private readonly (SimTime Stop, SimTime Back) spork = (SimTime.Never, SimTime.Never);
 
-    /// <summary>Null if the recoveries are scripted.</summary>
+    /// <summary>The runbook's executor; null if the recoveries are scripted.</summary>
     private readonly RunbookRun? runbook;
 
     private int count;
@@ -76,7 +78,8 @@ internal sealed class Incidents
         context.Attend(now + Interval, 0, Look);
     }
 
-    /// <remarks>After an incident's steps, a continuing stall takes as long to alert as a new one.</remarks>
+    /// <summary>Polls the runbook, and opens an incident on an alert. A stall that outlasts an incident takes as long
+    /// to alert as a new stall.</summary>
     private void Follow(SimTime now, Watch watch, RunbookRun operators, bool isStalled)
     {
         bool wasOpen = operators.IsOpen;
@@ -140,9 +143,9 @@ internal sealed class Incidents
         }
     }
 
-    /// <summary>Carries out the steps that are due at a node.</summary>
-    /// <remarks>A node is rolled back only if it failed or gets another image in an earlier, the same or a later step.
-    /// After an install or restart, its operator ignores earlier announcements.</remarks>
+    /// <summary>Carries out the recovery steps that are due at a node.</summary>
+    /// <remarks>A node is rolled back only if it failed, or if any recovery step gives it another image. After an
+    /// install or restart, its operator ignores earlier upgrade announcements.</remarks>
     private void Act(SimTime now, int node, List<Duty> duties, List<Duty> later)
     {
         List<Order> orders = [];
@@ -191,7 +194,7 @@ internal sealed class Incidents
         /// <summary>The last observed finalized or sealed height.</summary>
         public Height Reached { get; set; }
 
-        /// <summary>When that height last advanced.</summary>
+        /// <summary>When the observed height last advanced.</summary>
         public SimTime Since { get; set; }
 
         /// <summary>Until when the last incident suppresses new alerts.</summary>

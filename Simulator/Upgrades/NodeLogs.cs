@@ -5,7 +5,7 @@ namespace FlowSim.Upgrades;
 /// <remarks>Results are compared only with each other. Nothing here knows which is correct.</remarks>
 internal sealed class NodeLogs(VersionPlan plan, Installations installations, int nodes)
 {
-    /// <summary>Heights below the sealed one whose results are still compared.</summary>
+    /// <summary>How many heights below the sealed height keep their results for comparison.</summary>
     private const ulong Kept = 200;
 
     private readonly Log[] logs = [.. Enumerable.Range(0, nodes).Select(_ => new Log())];
@@ -13,7 +13,7 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
     private readonly Dictionary<(BlockId Block, ResultId Previous), Signed> byStart = [];
     private readonly Queue<ExecutionResult> byAge = new();
 
-    /// <summary>Whether the release has crashed, or has disagreed with itself.</summary>
+    /// <summary>Whether nodes on the new release have crashed, or have disagreed with each other.</summary>
     public bool IsReleaseUnstable { get; private set; }
 
     /// <summary>Whether the release and the previous version have disagreed on a block that both may process.</summary>
@@ -101,8 +101,8 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
             || (kind == ImageKind.Previous && other.IsByRelease);
     }
 
-    /// <summary>One node's log since its last repair. The heights are those of the last block that it executed.
-    /// </summary>
+    /// <summary>One node's log since its last repair. Each height is the last that it executed, overall or with one
+    /// kind of version.</summary>
     internal sealed class Log
     {
         public Height Executed { get; set; }
@@ -113,22 +113,23 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
 
         public Height WithWrongVersion { get; set; }
 
-        /// <summary>Whether it has exited because its state contradicts a seal.</summary>
+        /// <summary>Whether the node exited because its state contradicts a seal.</summary>
         public bool HasDiverged { get; set; }
 
-        /// <summary>Whether it has crashed on a chunk.</summary>
+        /// <summary>Whether the node crashed on a chunk.</summary>
         public bool HasCrashed { get; set; }
 
         public bool HasForkEvidence { get; set; }
 
-        /// <summary>Whether it has exited because it needs another version.</summary>
+        /// <summary>Whether the node exited because it needs another version.</summary>
         public bool IsOutdated { get; set; }
 
-        /// <summary>Whether it has exited for a reason that alerts its operator.</summary>
+        /// <summary>Whether the node exited for a reason that alerts its operator.</summary>
         public bool HasFailed => HasDiverged || HasCrashed || HasForkEvidence;
     }
 
-    /// <summary>A result, and which of the versions that may process its block have produced it.</summary>
+    /// <summary>An execution result, and which versions produced it: previous or release. Only versions allowed for its
+    /// block count.</summary>
     private sealed class Signed(ExecutionResult result)
     {
         public ExecutionResult Result => result;

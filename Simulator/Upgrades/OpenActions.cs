@@ -36,10 +36,10 @@ internal sealed class OpenActions(Action<SimTime, int, Notice> report)
         /// <summary>The skip reason reported if the run ends now.</summary>
         public SkipReason Obstacle { get; set; } = SkipReason.RunEnded;
 
-        /// <summary>Closes it as carried out.</summary>
+        /// <summary>Closes the action as carried out.</summary>
         public void Done() => place.List?.Remove(place);
 
-        /// <summary>Closes it and reports it as skipped.</summary>
+        /// <summary>Closes the action and reports it as skipped.</summary>
         public void Skip(SimTime now, SkipReason reason)
         {
             if (place.List is null) return;

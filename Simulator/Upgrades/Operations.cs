@@ -1,7 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Models all node operators: issues orders according to their plans and to process starts and
-/// exits.</summary>
+/// <summary>Models all node operators, who follow their plans and react to process starts and exits.</summary>
 /// <remarks>
 /// Of the protocol, operators see only the finalized chain. An order replaces the node's pending start. A node skips a
 /// rollout step if it already follows a newer rollout or release; only a later one, or a scripted action, downgrades
@@ -18,7 +17,8 @@ internal sealed class Operations
     private readonly ReleaseSwaps releases;
     private readonly Incidents incidents;
 
-    /// <summary>Forgotten migrations: each takes effect when its node starts with that image.</summary>
+    /// <summary>Pending actions that skip a database migration. Each is done once its node starts the unmigrated
+    /// image.</summary>
     private readonly List<(int Node, int Image, OpenActions.Entry Action)> forgotten = [];
 
     /// <param name="installations">Each node's image; read-only here.</param>
@@ -134,7 +134,8 @@ internal sealed class Operations
         restarts.StartAfter(lasting ?? reactions.Downtime(node), now, node);
     }
 
-    /// <summary>Performs a random restore if the node is up and bootstrapped and the runbook allows it.</summary>
+    /// <summary>Restores a node from backup, if it is up and bootstrapped and the runbook allows it. Otherwise drops
+    /// the backup.</summary>
     public void Restore(SimTime now, int node, int backup, SimDuration downtime)
     {
         if (restarts.IsUp(node) && context.Chain.HasRoot(node) && Runbook?.SuspendsRestores(now) != true)
@@ -142,7 +143,8 @@ internal sealed class Operations
         else give(now, node, new Order.DropBackup(backup));
     }
 
-    /// <remarks>A swap's downtime is drawn in advance. A backup is numbered by its action's index.</remarks>
+    /// <summary>Schedules a scripted action for one node. An image swap's downtime is drawn in advance; a backup takes
+    /// the action's index as its number.</summary>
     private void Plan(OperatorAct act, int number, int node)
     {
         if (act is OperatorAct.Restore { Backup: var backup })

@@ -27,7 +27,8 @@ public sealed record OperatorSpec
     /// available.</summary>
     public Quantiles SwapDelay { get; init; } = Quantiles.Lognormal(5 * Minute, 0.6);
 
-    /// <summary>Probability that an operator is unavailable then; one draw covers all its nodes.</summary>
+    /// <summary>Probability that an operator is unavailable when it must respond; one draw covers all its
+    /// nodes.</summary>
     public long AsleepPerMillion { get; init; }
 
     /// <summary>Additional delay if the operator is unavailable.</summary>
@@ -42,7 +43,8 @@ public sealed record OperatorSpec
     /// <summary>How often nodes are restored from backups; null for never.</summary>
     public RestoreRate? Restores { get; init; }
 
-    /// <summary>Whether the roles that a DKG depends on have no random crashes and restores around it.</summary>
+    /// <summary>Whether random crashes and restores are suspended around each DKG, for the roles that it depends
+    /// on.</summary>
     public bool QuietDkg { get; init; }
 
     /// <summary>How long a role's nodes are down for a restart.</summary>
@@ -70,25 +72,26 @@ public sealed record CrashRate(Role Role, SimDuration MeanBetween);
 
 /// <summary>An adoption class: how quickly a share of the operators upgrades after an announcement.</summary>
 /// <param name="SharePerMillion">Share of the operators, or nodes.</param>
-/// <param name="Delay">From the announcement to the swap.</param>
+/// <param name="Delay">Time from the announcement to the upgrade.</param>
 public sealed record Habit(long SharePerMillion, Quantiles Delay)
 {
     private const long Hour = 3600 * SimDuration.NanosecondsPerSecond;
 
-    /// <summary>ASSUMPTION.</summary>
+    /// <summary>Upgrade delay of prompt operators (ASSUMPTION).</summary>
     public static readonly Quantiles Prompt = Quantiles.Lognormal(4 * Hour, 1);
 
-    /// <summary>ASSUMPTION.</summary>
+    /// <summary>Upgrade delay of typical operators (ASSUMPTION).</summary>
     public static readonly Quantiles Normal = Quantiles.Lognormal(48 * Hour, 0.8);
 
-    /// <summary>ASSUMPTION; operators several versions behind have been observed.</summary>
+    /// <summary>Upgrade delay of slow operators (ASSUMPTION); some have been observed several versions
+    /// behind.</summary>
     public static readonly Quantiles Laggard = Quantiles.Lognormal(240 * Hour, 0.7);
 }
 
 /// <summary>A scripted operator action on some nodes, outside any rollout.</summary>
 public abstract record OperatorAct(NodeSet Nodes, SimTime At)
 {
-    /// <summary>Whether it takes processes down.</summary>
+    /// <summary>Whether the action takes processes down.</summary>
     public virtual bool Restarts => true;
 
     /// <summary>Restarts the nodes with another image: an early upgrade, a wrong image or a downgrade.</summary>
@@ -112,7 +115,7 @@ public abstract record OperatorAct(NodeSet Nodes, SimTime At)
     }
 
     /// <summary>Stops the nodes, restores their disks from a backup, and restarts them.</summary>
-    /// <remarks>Only for nodes that sign nothing on a chain; others would equivocate.</remarks>
+    /// <remarks>Only for nodes that sign no consensus messages; others would equivocate.</remarks>
     /// <param name="Backup">When the backup is taken.</param>
     /// <param name="Image">The image to start with; null for the one on disk.</param>
     public sealed record Restore(NodeSet Nodes, SimTime At, SimTime Backup, int? Image) : OperatorAct(Nodes, At);

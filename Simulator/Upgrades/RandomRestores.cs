@@ -3,12 +3,12 @@ using FlowSim.Faults;
 namespace FlowSim.Upgrades;
 
 /// <summary>How often nodes are restored from a backup: a Poisson process per node.</summary>
-/// <remarks>A restore that finds its node down, or not yet bootstrapped, does not take place. The node keeps the image
-/// on its disk. A backup from before the node's first state is that first state.</remarks>
+/// <remarks>A restore is skipped if its node is down or not yet bootstrapped. The node keeps its installed image. A
+/// backup due before the node bootstraps is taken at bootstrap.</remarks>
 /// <param name="Nodes">Execution, verification or access nodes: others could contradict their own signatures.</param>
 /// <param name="MeanBetween">Mean time between two restores of a node.</param>
 /// <param name="YoungestBackup">The lower end of the uniformly distributed backup age.</param>
-/// <param name="OldestBackup">Its upper end.</param>
+/// <param name="OldestBackup">The upper end of the backup age.</param>
 public sealed record RestoreRate(
     NodeSet Nodes, SimDuration MeanBetween, SimDuration YoungestBackup, SimDuration OldestBackup)
 {
@@ -47,7 +47,7 @@ internal sealed class RandomRestores
     private readonly EventTimes times;
     private readonly Luck.Purpose downtimes;
 
-    /// <summary>Lower backup numbers belong to scripted restores.</summary>
+    /// <summary>The first backup number for random restores; lower numbers belong to scripted ones.</summary>
     private readonly int firstBackup;
 
     public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck,

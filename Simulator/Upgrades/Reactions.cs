@@ -33,7 +33,8 @@ internal sealed class Reactions
     public SimDuration Downtime(int node) => new(spec.DowntimeOf(nodes[node].Role)
         .Value(downtime.About(keys[node]).Draw(restarts[node]++)));
 
-    /// <summary>The 90th percentile of the swap delay plus that of the downtime, plus the start-up allowance.</summary>
+    /// <summary>The time allowed for an image swap: the 90th percentiles of operator delay and of downtime, plus the
+    /// start-up allowance.</summary>
     public SimDuration Usual =>
         new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
 
@@ -46,7 +47,8 @@ internal sealed class Reactions
     /// <summary>Time from an outdated node's exit to its start with an image.</summary>
     public SimDuration SwapDelay(int node, int image) => ByOperator(node, (ulong)image);
 
-    /// <summary>An operator's response time in an incident, distributed like the swap delay.</summary>
+    /// <summary>An operator's response time in an incident, distributed like its delay in upgrading an outdated
+    /// node.</summary>
     public SimDuration Response(int node, int incident) => ByOperator(node, (1UL << 32) + (ulong)incident);
 
     private SimDuration ByOperator(int node, ulong occasion)

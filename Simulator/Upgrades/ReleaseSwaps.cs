@@ -1,6 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Brings back nodes that stopped as outdated, or outside their version range.</summary>
+/// <summary>Restarts nodes that stopped as outdated or outside their version range, with a suitable image.</summary>
 /// <remarks>A node whose disk has a sufficient image restarts with it after an ordinary downtime, also if the image
 /// arrives while the node waits. Otherwise its operator installs the newest release after the swap delay. A release
 /// replaces a newer version only if it is sufficient and that one is not. For a version range the operator chooses
@@ -11,13 +11,15 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     private readonly Swap?[] waiting = new Swap?[context.Nodes.Count];
     private readonly AvailableImages available = new(context.Spec);
 
-    /// <summary>The range of each node that stays stopped for lack of an image.</summary>
+    /// <summary>For each node left stopped without a suitable image, the version range that it needs.</summary>
     private readonly VersionBoundary?[] stranded = new VersionBoundary?[context.Nodes.Count];
 
-    /// <summary>The image that this class is installing, which is therefore not new to the node's operator.</summary>
+    /// <summary>The image that this class is installing on each node. Such an install does not count as a newly
+    /// available image.</summary>
     private readonly int?[] installing = new int?[context.Nodes.Count];
 
-    /// <summary>Reports a skipped release only once, even if the node stops repeatedly.</summary>
+    /// <summary>The skipped releases already reported, so that a node that stops repeatedly reports each
+    /// once.</summary>
     private readonly HashSet<(int Node, OperatorAction Action)> skipped = [];
 
     /// <summary>Handles a node that stopped as outdated.</summary>
@@ -69,17 +71,17 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         if (now + downtime < swap.Due) context.Restarts.StartAfter(downtime, now, node);
     }
 
-    /// <summary>Starts a node with the image on its disk, instead of a swap if there is one.</summary>
+    /// <summary>Restarts a node with its installed image, and skips the given image swap, if any.</summary>
     private void Restart(SimTime now, int node, Swap? swap)
     {
         if (swap is not null) Skip(now, swap, SkipReason.ImageOnDisk);
         context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
     }
 
-    /// <summary>Plans a swap, whose delay counts from when the operator has the image.</summary>
+    /// <summary>Schedules an image swap. The operator's delay starts once the image is available.</summary>
     private void Await(SimTime now, Swap swap, SimTime from)
     {
-        // The bug of a withdrawn release is in execution, so the other roles do not wait for its fix.
+        // A withdrawn release has an execution bug, so only execution and verification nodes wait for its fix.
         if (runbook?.FixAt is { } fix && runbook.KindOf(swap.Image) == ImageKind.Release
             && context.Nodes[swap.Node].Role is Role.Execution or Role.Verification) from = SimTime.Max(from, fix);
         waiting[swap.Node] = swap;
@@ -92,7 +94,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     {
         if (swap.Open is null) return;
         Close(swap);
-        // A version range leaves no choice, and the runbook finishes the upgrade, so nothing supersedes these swaps.
+        // Newer announcements never supersede a swap that a version range requires, or one under a runbook.
         if (starts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
         {
             installing[swap.Node] = swap.Image;
@@ -142,7 +144,8 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         return newest;
     }
 
-    /// <summary>A node's pending swap to a release, or to another image that a version range requires.</summary>
+    /// <summary>A node's pending change of image: to a release, or to another image that a version range
+    /// requires.</summary>
     private sealed class Swap(int node, int image, int? release)
     {
         public int Node => node;
@@ -161,7 +164,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
 
         public SimTime Due { get; set; }
 
-        /// <summary>Null once the wait is over.</summary>
+        /// <summary>The pending operator action; null once the swap is done or skipped.</summary>
         public OpenActions.Entry? Open { get; set; }
     }
 }

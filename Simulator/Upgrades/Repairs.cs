@@ -14,7 +14,8 @@ internal sealed class Repairs(
     /// <summary>Execution nodes that are rolled back, and stay down until the other roles are ready.</summary>
     private readonly SortedSet<int> held = [];
 
-    /// <summary>Execution nodes that were rolled back, and get a copy if they diverge again.</summary>
+    /// <summary>Execution nodes that were rolled back. One that diverges again gets a copy of another node's
+    /// state.</summary>
     private readonly SortedSet<int> rolledBack = [];
 
     /// <summary>Execution nodes that have not caught up since an incident.</summary>
@@ -30,7 +31,7 @@ internal sealed class Repairs(
 
     private IEnumerable<int> Executing => diagnosis.Of(Role.Execution).Concat(diagnosis.Of(Role.Verification));
 
-    /// <summary>Whether a step is still under way at some node.</summary>
+    /// <summary>Whether a runbook step is still under way at some node.</summary>
     public bool IsBusy(SimTime now)
     {
         for (int node = 0; node < actsAt.Length; node++)
@@ -105,7 +106,7 @@ internal sealed class Repairs(
         }
     }
 
-    /// <summary>Upgrades the repaired nodes that may run the release, or its fix, by now.</summary>
+    /// <summary>Upgrades the repaired nodes that are now allowed to run the release or its fix.</summary>
     public void FinishUpgrade(SimTime now)
     {
         if (!finishes || now < plan.FixAt) return;
@@ -130,7 +131,8 @@ internal sealed class Repairs(
         || (context.Restarts.DueAt(node) < now && context.Restarts.IsStuck(node, now))
         || context.Restarts.IsAbandoned(node);
 
-    /// <remarks>Under an HCU, a node that stops at the height gets the release as planned.</remarks>
+    /// <summary>Whether the runbook must upgrade a node now. Under a height-coordinated upgrade, a node that stops at
+    /// the height gets the release as planned instead.</summary>
     private bool IsDue(SimTime now, int node)
     {
         Strategy strategy = context.Spec.Strategy;
@@ -157,7 +159,7 @@ internal sealed class Repairs(
         Array.Fill(actsAt, now);
     }
 
-    /// <summary>Starts a node, unless it is back when its operator responds, or cannot be started.</summary>
+    /// <summary>Starts a node once its operator responds, unless it is already back or cannot start.</summary>
     private void Start(SimTime now, int node) => Act(now, node, due =>
         diagnosis.Offline().Contains(node) && context.Restarts.CanStart(node, due) ? [Install(due, node)] : null);
 
@@ -165,7 +167,8 @@ internal sealed class Repairs(
         ? [Install(due, node), new Order.Mend(Remedy.VerifyAgain), new Order.Mend(Remedy.MoreChunkWorkers)]
         : [Install(due, node)]);
 
-    /// <summary>Gives a node the version for its next block, with a restart only if it runs another.</summary>
+    /// <summary>Installs the version that a node's next block needs. Restarts the node only if it runs another version
+    /// or was left down.</summary>
     private void Align(SimTime now, int node)
     {
         if (!context.Chain.HasRoot(node) && !plan.HasOldRules && !plan.IsWithdrawn) return;
@@ -182,7 +185,7 @@ internal sealed class Repairs(
             : logs[node].IsOutdated ? context.Spec.Runbook!.Release
             : context.Installations.OnDisk(node));
 
-    /// <summary>The orders that roll back a node's database, or a copy of it.</summary>
+    /// <summary>The rollback and install operations for a node's database, or for a copy of it.</summary>
     private Order[] RollBack(SimTime now, int node) =>
         [new Order.Mend(Remedy.RollBack), new Order.Install(plan.ImageFor(diagnosis.AfterRollBack(node), now))];
 
@@ -205,7 +208,7 @@ internal sealed class Repairs(
             context.Report(due, node, new Notice.StepTaken());
             if (isHeld) context.Restarts.Hold(due, node, chosen);
             else context.Restarts.Rework(due, node, chosen);
-            // The process runs until the orders are carried out.
+            // Clear the log after the orders, as the old process runs until then.
             context.Attend(due, node, _ => logs.Clear(node));
         });
     }

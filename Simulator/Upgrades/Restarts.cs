@@ -4,7 +4,7 @@ namespace FlowSim.Upgrades;
 /// <remarks>Scheduling a start cancels the node's pending one.</remarks>
 internal sealed class Restarts
 {
-    /// <summary>After this many starts of a node in one instant, a zero delay becomes one second, so that time
+    /// <summary>After this many starts of a node in one instant, a zero restart delay becomes one second, so that time
     /// advances.</summary>
     private const int MostAtOnce = 10;
 
@@ -51,7 +51,7 @@ internal sealed class Restarts
     /// <summary>Marks a stopped node as having no planned restart.</summary>
     public void Abandon(int node) => due[node] = SimTime.Never;
 
-    /// <summary>Stops a node, applies the orders, and leaves it down.</summary>
+    /// <summary>Stops a node, applies the given operations, and leaves it down.</summary>
     public void Hold(SimTime now, int node, IReadOnlyList<Order> orders)
     {
         give(now, node, new Order.Stop(StopCause.Plan));
@@ -60,7 +60,7 @@ internal sealed class Restarts
         Abandon(node);
     }
 
-    /// <summary>Whether a node that was restarted at a time has come up since, or does so in this instant.</summary>
+    /// <summary>Whether a node has come up since the given restart time, or does so in this instant.</summary>
     public bool HasReturned(int node, SimTime since, SimTime now) =>
         lastStart[node] > since
         || (due[node] <= now && (isUp[node] || (canStart(node, now) && IsStartingUp?.Invoke(node, now) != true)));
@@ -71,7 +71,7 @@ internal sealed class Restarts
     /// <summary>Whether a node is down for more than an ordinary restart.</summary>
     public bool IsStuck(int node, SimTime now) => IsAbandoned(node) || (!isUp[node] && !canStart(node, now));
 
-    /// <summary>Stops a node, applies the orders, and schedules its restart.</summary>
+    /// <summary>Stops a node, applies the given operations, and schedules its restart.</summary>
     /// <param name="downtime">Null to draw one.</param>
     public void Rework(SimTime now, int node, IReadOnlyList<Order> orders, SimDuration? downtime = null)
     {
@@ -80,7 +80,7 @@ internal sealed class Restarts
     }
 
     /// <summary>Schedules a node's start, unless a later order supersedes it.</summary>
-    /// <param name="before">Called when it is due, with whether the start takes place.</param>
+    /// <param name="before">Called when the start is due; its flag says whether the start takes place.</param>
     public void StartAfter(SimDuration delay, SimTime now, int node, Action<SimTime, bool>? before = null)
     {
         if (delay == SimDuration.Zero && lastStart[node] == now && startsThen[node] >= MostAtOnce)
@@ -107,13 +107,13 @@ internal sealed class Announcements(Installations installations, int nodes)
     /// <summary>Records an ordered install, which takes effect after the other decisions of the same instant.</summary>
     public void Ordered(int node, int image) => pending[node] = image;
 
-    /// <summary>An install has taken effect.</summary>
+    /// <summary>Clears a node's pending install once it has taken effect.</summary>
     public void Installed(int node)
     {
         if (pending[node] == installations.OnDisk(node)) pending[node] = null;
     }
 
-    /// <summary>Makes a node follow an announcement; false if it already follows a newer one.</summary>
+    /// <summary>Makes a node follow an upgrade announcement; false if it already follows a newer one.</summary>
     /// <remarks>An older announcement of the installed image is still followed, and only causes a restart.</remarks>
     public bool TryFollow(int node, int image, SimTime announced)
     {

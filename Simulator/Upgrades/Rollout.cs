@@ -22,11 +22,11 @@ public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
     /// <summary>A wave's minimum duration, excluding its soak time, however early its last node is back.</summary>
     public SimDuration WaveTime { get; init; }
 
-    /// <summary>Whether the rollout aborts after a wave's soak time if an upgraded node is not back or has exited, or
-    /// another health check fails.</summary>
+    /// <summary>Whether a health check follows each wave's soak time. The rollout aborts if an upgraded node is not
+    /// back or has exited, or another check fails.</summary>
     public bool IsGated { get; init; }
 
-    /// <summary>Whether it aborts together with the image's other rollouts that set this flag.</summary>
+    /// <summary>Whether the rollout aborts together with the image's other rollouts that set this flag.</summary>
     public bool SharesGate { get; init; }
 
     /// <summary>Share of a role's weight that the rollout may take down at a time; null for no limit.</summary>
@@ -36,7 +36,7 @@ public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
     /// <summary>Probability that a node, or operator, never upgrades.</summary>
     public long NeverPerMillion { get; init; }
 
-    /// <summary>Probability that it installs <see cref="WrongImage"/> instead.</summary>
+    /// <summary>Probability that a node, or operator, installs <see cref="WrongImage"/> by mistake.</summary>
     public long WrongPerMillion { get; init; }
 
     /// <summary>The index of the image installed by mistake.</summary>
@@ -50,15 +50,15 @@ public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
     public bool Restarts { get; init; } = true;
 }
 
-/// <summary>A batch of a rollout's nodes: the next ones of each role, in a random order.</summary>
+/// <summary>A batch of a rollout's nodes. Waves take each role's nodes in a random order.</summary>
 /// <remarks>A new kind needs its own record and a line in the scenario format.</remarks>
 /// <param name="Soak">How long to wait after its last restart before the next wave.</param>
 public abstract record Wave(SimDuration Soak)
 {
-    /// <summary>How much it adds to the cumulative target share of each role, per million.</summary>
+    /// <summary>How much the wave adds to each role's cumulative target share, per million.</summary>
     public virtual long RaisePerMillion => 0;
 
-    /// <summary>Its end index (exclusive) among a role's deciders, which are nodes or operators.</summary>
+    /// <summary>The wave's end index (exclusive) in a role's ordered list of nodes or operators.</summary>
     public abstract int Until(Standing at);
 
     /// <summary>A fixed number of nodes per role.</summary>
@@ -102,16 +102,17 @@ public abstract record Pace
 {
     public static readonly Pace AtOnce = new Window(SimDuration.Zero);
 
-    /// <summary>The time from the wave's start by which all have upgraded; null if some may never.</summary>
+    /// <summary>The time from a wave's start by which all its nodes have upgraded; null if some may never
+    /// upgrade.</summary>
     public abstract SimDuration? Everybody { get; }
 
-    /// <summary>The time from the wave's start until a decider upgrades; null for never.</summary>
+    /// <summary>The time from a wave's start until a node or operator upgrades; null for never.</summary>
     /// <param name="decider">The key of a node, or of an operator who decides for several.</param>
     /// <param name="lots">Draws the adoption class.</param>
     /// <param name="delays">Draws the delay.</param>
     public abstract SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays);
 
-    /// <summary>Uniformly distributed over a period.</summary>
+    /// <summary>Upgrade times that are uniformly distributed over a period.</summary>
     /// <param name="Length">Zero means all at once.</param>
     public sealed record Window(SimDuration Length) : Pace
     {
@@ -121,7 +122,7 @@ public abstract record Pace
             new SimDuration(Luck.Below(delays.Draw(decider), Length.Nanoseconds + 1));
     }
 
-    /// <summary>A mixture of adoption classes; a decider in none of them never upgrades.</summary>
+    /// <summary>A mixture of adoption classes; a node or operator in none never upgrades.</summary>
     /// <param name="Shares">Each class's share and delay.</param>
     public sealed record Habits(IReadOnlyList<Habit> Shares) : Pace
     {
@@ -195,7 +196,7 @@ public sealed class RolloutPlan
 
     public int Waves => waves.Length;
 
-    /// <summary>A wave's steps, in time order.</summary>
+    /// <summary>A wave's planned node upgrades, in time order.</summary>
     public IReadOnlyList<RolloutStep> Wave(int wave) => waves[wave];
 
     /// <summary>The time until a wave's last node is back, but at least the minimum wave time.</summary>
@@ -266,7 +267,8 @@ public sealed class RolloutPlan
 internal static class RolloutWaves
 {
     /// <summary>The members of each wave.</summary>
-    /// <param name="deciders">Each node's decider key; nodes with the same decider and role share a wave.</param>
+    /// <param name="deciders">The key of whoever decides for each node: itself or its operator. Nodes with equal key
+    /// and role share a wave.</param>
     /// <param name="lots">Draws the order.</param>
     public static int[][] Of(
         Rollout rollout, IReadOnlyList<NodeSpec> nodes, ulong[] deciders, Luck.Purpose lots)
@@ -288,7 +290,7 @@ internal static class RolloutWaves
         return Array.ConvertAll(waves, wave => wave.ToArray());
     }
 
-    /// <summary>A role's nodes grouped by decider, with the groups in random order.</summary>
+    /// <summary>A role's nodes grouped by who decides (node or operator), in random group order.</summary>
     private static List<List<int>> InOrder(
         Role role, Rollout rollout, IReadOnlyList<NodeSpec> nodes, ulong[] deciders, Luck.Purpose lots)
     {
@@ -310,8 +312,7 @@ internal static class OfflineLimit
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Schedules each restart, in order, at the earliest time from its planned one that respects the
-    /// limit.</summary>
+    /// <summary>Postpones each restart, in order, until the offline limit allows it.</summary>
     /// <param name="steps">In time order.</param>
     /// <param name="perMillion">Share of a role's weight that may be down.</param>
     /// <exception cref="ArgumentException">A single node exceeds the limit.</exception>
@@ -342,8 +343,8 @@ internal static class OfflineLimit
         return total * (UInt128)perMillion / Million;
     }
 
-    /// <summary>If a restart would exceed the limit, when the first node that blocks it is back; otherwise
-    /// null.</summary>
+    /// <summary>When to retry a restart that would exceed the offline limit: the first return of a blocking node. Null
+    /// if the restart fits.</summary>
     /// <remarks>The offline weight peaks when this restart begins or when another begins during it.</remarks>
     private static SimDuration? Blocker(
         RolloutStep step, List<RolloutStep> beside, IReadOnlyList<NodeSpec> nodes, UInt128 room)

@@ -25,7 +25,7 @@ internal sealed class RolloutRun
     /// <summary>When the wave's last node is expected back.</summary>
     private SimTime waveEnd;
 
-    /// <summary>Whether the wave's review is waiting for queued steps.</summary>
+    /// <summary>Whether the wave's final health check is waiting for queued restarts.</summary>
     private bool isReviewDue;
 
     private bool isClosed;
@@ -39,7 +39,7 @@ internal sealed class RolloutRun
         open = new OpenActions.Entry?[context.Nodes.Count];
     }
 
-    /// <summary>The other rollouts that abort when this one's gate fails.</summary>
+    /// <summary>The other rollouts that abort when this one's health check fails.</summary>
     public IReadOnlyList<RolloutRun> Peers { get; set; } = [];
 
     private int Speaker => plan.Wave(wave).Count > 0 ? plan.Wave(wave)[0].Node : rollout.Nodes.Members[0];
@@ -59,7 +59,7 @@ internal sealed class RolloutRun
     /// <summary>Records that a process exited by itself.</summary>
     public void Ended(int node) => gate.Ended(node);
 
-    /// <summary>Retries the queued steps after a process has started.</summary>
+    /// <summary>Retries the restarts that the offline limit held back, after a process has started.</summary>
     public void Started(SimTime now)
     {
         if (waiting.Count == 0 || context.Pause.IsOn) return;

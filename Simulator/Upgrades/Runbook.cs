@@ -14,13 +14,15 @@ public sealed record Runbook(int Release)
     /// <summary>How long sealing stalls before the alert, and how long a diagnosis takes.</summary>
     public RecoveryPlan Alert { get; init; } = new(Alarm.NoSeal, []);
 
-    /// <summary>From the diagnosis of a bug to its fix: about as long as on mainnet on 2025-05-23.</summary>
+    /// <summary>Time from a bug's diagnosis to its fix. The default is about that on mainnet on 2025-05-23.</summary>
     public SimDuration FixAfter { get; init; } = SimDuration.FromSeconds(7_200);
 
-    /// <summary>From the decision to spork to the new root: as long as mainnet's spork of 2023-11-08.</summary>
+    /// <summary>Time from the decision to spork until the new root. The default is the duration of mainnet's spork of
+    /// 2023-11-08.</summary>
     public SimDuration SporkAfter { get; init; } = SimDuration.FromSeconds(9_000);
 
-    /// <summary>The steps for a cause, in order. Simulated operators take them, and runbooks print them.</summary>
+    /// <summary>The recovery steps for an incident cause, in order. Simulated operators take them, and runbooks print
+    /// them.</summary>
     public static IReadOnlyList<RunbookStep> StepsFor(IncidentCause cause) => cause switch
     {
         IncidentCause.DivergedNode => [RunbookStep.RollBack, RunbookStep.Reexecute, RunbookStep.FinishUpgrade],
@@ -40,8 +42,9 @@ public sealed record Runbook(int Release)
 /// <summary>A step of the runbook. It ends on all nodes before the next begins.</summary>
 public enum RunbookStep : byte
 {
-    /// <summary>A rolling upgrade is called off. Any other continues with a fixed release. Operators wait for the fix
-    /// immediately, unless the previous version can still execute new blocks and stops before the activation.</summary>
+    /// <summary>Withdraws a faulty release: a rolling upgrade is called off, and any other continues with a fix.
+    /// Recovery waits for the fix, unless the previous version can still execute new blocks and stops before the
+    /// activation.</summary>
     WithdrawRelease,
 
     /// <summary>Execution nodes that diverged or ran a wrong version stop, roll back to the last height at which their
@@ -59,8 +62,8 @@ public enum RunbookStep : byte
 
     /// <summary>The nodes that were rolled back start. One that diverges again gets a copy of the state of a node that
     /// matches the seal.</summary>
-    /// <remarks>They start only now because their receipts would not survive the restart of the consensus nodes, which
-    /// request none while another result of the block has two (engine/consensus/matching/core.go).</remarks>
+    /// <remarks>They start after the consensus nodes' restart, which would lose their receipts. Consensus nodes request
+    /// no receipts while another result of the block has two (engine/consensus/matching/core.go).</remarks>
     Reexecute,
 
     /// <summary>Offline nodes start with the version for their next block, and so do nodes that stop as outdated later.
@@ -70,6 +73,7 @@ public enum RunbookStep : byte
     /// <summary>The network restarts from the last sealed block, with a new epoch and new keys.</summary>
     Spork,
 
-    /// <summary>A repaired node that does not stop by itself gets the release as soon as it may run it.</summary>
+    /// <summary>Repaired nodes get the release as soon as they may run it, except those that stop by themselves for the
+    /// upgrade.</summary>
     FinishUpgrade,
 }

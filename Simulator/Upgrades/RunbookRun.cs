@@ -49,7 +49,7 @@ internal sealed class RunbookRun
 
     public VersionPlan Plan { get; }
 
-    /// <summary>Makes governance repeat the announcement, whose transactions an outage may have lost.</summary>
+    /// <summary>Resends the upgrade's announcement transactions, which an outage may have lost.</summary>
     public required Action<SimTime> AnnounceAgain { get; init; }
 
     /// <summary>The time until which the run must continue.</summary>
@@ -102,7 +102,8 @@ internal sealed class RunbookRun
         repairs.Watch(now);
         if (cause is not null) GoOn(now);
         else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now);
-        // Under an HCU, pausing the restarts of verification nodes over a single node would itself halt sealing.
+        // An incident pauses rollouts. Under a height-coordinated upgrade only an outage does: delaying the
+        // verification nodes' restarts over a single failed node would itself halt sealing.
         if (IsOpen && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
         else if (!IsOpen && !isStalled) Resume(now);
 

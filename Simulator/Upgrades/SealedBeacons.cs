@@ -28,7 +28,7 @@ public sealed class SealedBeacons
         return at == 0 ? null : byHeight[at - 1];
     }
 
-    /// <summary>The boundary in force for a height, or the initial range if it is below the first one.</summary>
+    /// <summary>The version boundary in force at a height; the initial range if none applies yet.</summary>
     /// <remarks>The contract's entry for height 0 is a placeholder, not a boundary.</remarks>
     public VersionBoundary RangeOf(Height height, VersionBoundary initial) =>
         InForce(byHeight, height) is { Height.Value: > 0 } announced ? announced : initial;
@@ -74,8 +74,8 @@ public sealed class SealedBeacons
 /// <summary>Validation of version beacons (flow-go model/flow/version_beacon.go).</summary>
 public static class BeaconValidity
 {
-    /// <summary>Whether there is a boundary, all versions parse, heights increase and versions never
-    /// decrease.</summary>
+    /// <summary>Whether a version beacon is valid: it has a boundary, all versions parse, heights increase and versions
+    /// never decrease.</summary>
     public static bool IsValid(ServiceEvent.VersionBeacon beacon)
     {
         if (beacon.Boundaries.Count == 0) return false;
@@ -99,7 +99,7 @@ public static class BeaconValidity
 /// </remarks>
 public sealed class SemanticVersion : IComparable<SemanticVersion>
 {
-    /// <summary>The tag endings of builds of the same code for other processors (flow-go's Makefile and
+    /// <summary>Image tag suffixes that mark builds of the same code for other processors (flow-go's Makefile and
     /// image_builds.yml). Releases until 2024 also had <c>-without-netgo</c>.</summary>
     public static readonly IReadOnlyList<string> BuildSuffixes =
         ["-without-netgo-without-adx", "-without-netgo", "-without-adx", "-arm"];
@@ -137,10 +137,10 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
     public bool HasNumbersOf(SemanticVersion other) =>
         (major, minor, patch) == (other.major, other.minor, other.patch);
 
-    /// <summary>Its major and minor number as a maximum version, such as <c>0.42</c>.</summary>
+    /// <summary>The major and minor number as a maximum version, such as <c>0.42</c>.</summary>
     public string ToMaximum() => FormattableString.Invariant($"{major}.{minor}");
 
-    /// <summary>The version of its release: with the pre-release tag, without build suffix and metadata.</summary>
+    /// <summary>This version without build suffix and metadata; the pre-release tag stays.</summary>
     public SemanticVersion WithoutBuild()
     {
         string tag = Cut(text, '+').Before;
@@ -148,7 +148,7 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
         return Parse(tag[..^suffix.Length]) ?? this;
     }
 
-    /// <summary>Whether it is above a maximum version; false without one.</summary>
+    /// <summary>Whether this version is above a maximum; false if the maximum is null.</summary>
     /// <param name="maximum">Either major.minor, which allows every patch, or a release's full version.</param>
     public bool Exceeds(string? maximum) => maximum is not null && (Parse(maximum) is { } exact
         ? WithoutBuild().CompareTo(exact) > 0

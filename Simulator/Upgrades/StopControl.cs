@@ -46,7 +46,7 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
     /// <summary>The current stop boundary.</summary>
     public StopBoundary Boundary { get; init; }
 
-    /// <summary>The seal height of the last beacon processed.</summary>
+    /// <summary>The height of the block that sealed the last version beacon processed.</summary>
     private Height? BeaconSeen { get; init; }
 
     /// <summary>Sets a stop height at the operator's request.</summary>
@@ -98,7 +98,8 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
             Stop(NodeVersion, newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon)) ?? seen;
     }
 
-    /// <remarks>One source can move another source's stop only to an earlier height.</remarks>
+    /// <summary>Sets a new stop boundary; null if refused. An operator and a version beacon can move each other's stop
+    /// only to an earlier height.</summary>
     private StopControl? Changed(StopBoundary boundary)
     {
         if (IsStopped || Boundary.IsFixed) return null;
@@ -139,9 +140,9 @@ public readonly record struct StopBoundary(
 
 /// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it.</summary>
 /// <param name="Collection">Collection nodes; null when beacons do not stop them.</param>
-/// <param name="Consensus">Consensus nodes, likewise.</param>
-/// <param name="Verification">Verification nodes, likewise.</param>
-/// <param name="Access">Access nodes, likewise.</param>
+/// <param name="Consensus">Consensus nodes; null when beacons do not stop them.</param>
+/// <param name="Verification">Verification nodes; null when beacons do not stop them.</param>
+/// <param name="Access">Access nodes; null when beacons do not stop them.</param>
 public sealed record RoleStops(
     Stretch? Collection = null, Stretch? Consensus = null, Stretch? Verification = null, Stretch? Access = null)
 {
@@ -149,7 +150,7 @@ public sealed record RoleStops(
     public ulong Farthest =>
         new[] { Collection, Consensus, Verification, Access }.Max(stretch => stretch?.Last ?? 0);
 
-    /// <summary>A role's stop offsets; null if it has none here.</summary>
+    /// <summary>How many blocks past a boundary a role's nodes stop; null if the role is not configured here.</summary>
     public Stretch? Of(Role role) => role switch
     {
         Role.Collection => Collection,
@@ -162,10 +163,10 @@ public sealed record RoleStops(
 
 /// <summary>A range of block offsets past a boundary, over which a role's nodes stop in turn.</summary>
 /// <param name="First">Where the first node stops.</param>
-/// <param name="Last">Where the last one does; the same when all stop at once.</param>
+/// <param name="Last">Where the last node stops; equal to the first when all stop at once.</param>
 public readonly record struct Stretch(ulong First, ulong Last)
 {
-    /// <summary>A node's stop offset.</summary>
+    /// <summary>How many blocks past the boundary a node stops.</summary>
     public ulong At(Rank rank) =>
         rank.Of < 2 ? First : First + (Last - First) * (ulong)rank.Place / (ulong)(rank.Of - 1);
 }

@@ -11,8 +11,8 @@ public abstract record Strategy
     /// <param name="known">The node's version beacon index, which keeps growing.</param>
     public abstract IBehaviours BehavioursOf(Image image, SealedBeacons known);
 
-    /// <summary>The points, in order, at which another image becomes the reference for correct execution; initially it
-    /// is the first image. A scenario can override them.</summary>
+    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
+    /// does. A scenario can override these points.</summary>
     /// <param name="asked">Governance's contract calls, in order.</param>
     public abstract IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked);
@@ -57,20 +57,22 @@ public enum AwaitedEvent : byte
 /// <summary>Which earlier version beacons a joining node learns.</summary>
 public enum BeaconKnowledge : byte
 {
-    /// <summary>None: a node knows only the beacons that it indexed itself. This is hypothetical.</summary>
+    /// <summary>A joining node learns no earlier beacons. This is hypothetical.</summary>
     MemoryOnly,
 
-    /// <summary>The newest one, which its snapshot carries (state/protocol/inmem/convert.go).</summary>
+    /// <summary>A joining node learns the newest beacon, which its snapshot carries
+    /// (state/protocol/inmem/convert.go).</summary>
     Snapshot,
 
-    /// <summary>All, as if each block's protocol state held the newest beacon sealed by then.</summary>
+    /// <summary>A joining node learns all beacons, as if each block's protocol state held the newest one sealed by
+    /// then.</summary>
     ProtocolState,
 }
 
 /// <summary>Where the software version of a historical block is recorded.</summary>
 public enum VersionRecord : byte
 {
-    /// <summary>Nowhere on the nodes.</summary>
+    /// <summary>Nodes keep no record of a block's software version.</summary>
     Nothing,
 
     /// <summary>The version beacons that a node has indexed.</summary>
@@ -106,8 +108,8 @@ public sealed record HeightCoordinatedUpgrade(
     BeaconKnowledge Learning = BeaconKnowledge.Snapshot, RoleStops? Others = null, Height? VerifierFlag = null)
     : Strategy
 {
-    /// <summary>The maximum version of the blocks below the first boundary, such as <c>0.41</c> or <c>0.41.3</c>,
-    /// which every snapshot and backup carries; null for flow-go's behaviour.</summary>
+    /// <summary>The maximum software version for blocks below the first boundary, such as <c>0.41</c> or <c>0.41.3</c>.
+    /// Every snapshot and backup carries it. Null for no maximum, as in flow-go.</summary>
     /// <remarks>With it, execution and verification nodes check each block against both ends of its version range,
     /// instead of running a <see cref="StopControl"/>.</remarks>
     public string? InitialMaxVersion { get; init; }
@@ -131,7 +133,8 @@ public sealed record HeightCoordinatedUpgrade(
             : Others?.Of(role) is { } beyond ? new StopControl(image.Version) { Beyond = beyond.At(rank) }
             : null;
 
-    /// <remarks>Operators set the flag for the initial image only, and remove it when they upgrade.</remarks>
+    /// <summary>The verifiers' stop-height flag, which operators set for the initial image and remove when they
+    /// upgrade.</summary>
     public override Height? VerifierStop(bool isFirst) => isFirst ? VerifierFlag : null;
 }
 
@@ -162,9 +165,9 @@ public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Str
             return image.FirstOf(entry => entry.FromVersion is not { } from || required?.CompareTo(from) >= 0);
         }
 
-        /// <remarks>A beacon's first entry is the last boundary passed when it was emitted. A flag that reads only this
-        /// entry therefore flips once the beacon emitted at the boundary is sealed, on each node when it learns of
-        /// that.</remarks>
+        /// <summary>The software version that selects a block's rules. A beacon's first entry is the last boundary
+        /// passed at its emission. A flag that reads only this entry flips when a node learns that the beacon emitted
+        /// at the boundary is sealed.</summary>
         private SemanticVersion? VersionAt(Height height)
         {
             if (known.Highest(height)?.Beacon.Boundaries is not { } boundaries) return null;
@@ -196,7 +199,8 @@ public sealed record CompiledHeightUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByHeight(image);
 
-    /// <remarks>Assumes that every release arrives in time; a run uses its <see cref="ForkSchedule"/>.</remarks>
+    /// <summary>The fork activations, assuming that every release arrives in time. A run uses its own
+    /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
         new ForkSchedule(images, isByTime: false, _ => 0).Activations;
@@ -267,8 +271,8 @@ public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Stra
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
 
-    /// <remarks>Versions activate one at a time, as far as images support them. Only those that need another image or
-    /// have their own behaviour are listed.</remarks>
+    /// <summary>The protocol version activations that need another image or have their own execution rules. Versions
+    /// activate one at a time, as far as images support them.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
     {
@@ -288,7 +292,8 @@ public sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 {
     public override SporkPlan? Spork => Plan;
 
-    /// <remarks>All of a node's blocks belong to one spork, which its root identifies.</remarks>
+    /// <summary>A block's state implies its version: all of a node's blocks belong to the spork that its root
+    /// identifies.</summary>
     public override VersionRecord Record => VersionRecord.BlockState;
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;

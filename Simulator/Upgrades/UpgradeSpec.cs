@@ -18,13 +18,15 @@ public sealed record UpgradeSpec
     /// <summary>A node's initial image.</summary>
     public Image FirstOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
 
-    /// <summary>The longest start-up time of any image at a quantile, which is given as a draw.</summary>
+    /// <summary>The longest start-up time of any image at a quantile, given as a fraction of the 64-bit
+    /// range.</summary>
     public SimDuration StartUpAt(ulong draw) => new(Images.Max(image => image.StartUp?.Value(draw) ?? 0));
 
     /// <summary>The releases in time order. The operator of a node that exits as outdated installs the
     /// newest.</summary>
-    /// <remarks>That is the newest when the node exits, whichever boundary stopped it: stop control enforces only a
-    /// minimum (engine/execution/ingestion/stop/stop_control.go), so a node can skip an image.</remarks>
+    /// <remarks>The operator takes the newest release at the time of the exit, whichever boundary stopped the node.
+    /// Stop control enforces only a minimum (engine/execution/ingestion/stop/stop_control.go), so a node can skip an
+    /// image.</remarks>
     public IReadOnlyList<Release> Releases { get; init; } = [];
 
     public IReadOnlyList<Rollout> Rollouts { get; init; } = [];
@@ -35,7 +37,7 @@ public sealed record UpgradeSpec
     /// <summary>Scripted incident responses.</summary>
     public IReadOnlyList<RecoveryPlan> Recoveries { get; init; } = [];
 
-    /// <summary>The runbook that operators follow instead; null for none.</summary>
+    /// <summary>The runbook that operators follow instead of scripted responses; null for none.</summary>
     public Runbook? Runbook { get; init; }
 
     /// <summary>Whether the run can have a spork: as planned, or as the runbook's last resort.</summary>
@@ -43,8 +45,8 @@ public sealed record UpgradeSpec
 
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
-    /// <summary>The points, in order, at which another image becomes the reference for correct execution; initially it
-    /// is the first image.</summary>
+    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
+    /// does.</summary>
     /// <remarks>Only observers read it. If it is empty, they derive it from governance's calls.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
 
@@ -52,8 +54,8 @@ public sealed record UpgradeSpec
     /// <see cref="Specified"/>. Only observers read it.</summary>
     public bool HasNetworkReference { get; init; }
 
-    /// <summary>Whether a chunk's height and index alone decide which rules and bugs affect it, so that runs with other
-    /// blocks meet the same affected chunks.</summary>
+    /// <summary>Whether rule changes and bugs select chunks by height and index alone, so that runs with different
+    /// blocks have the same affected chunks.</summary>
     public bool DrawsChunksByHeight { get; init; }
 
     /// <summary>Whether every image reads a kind of message from every other.</summary>
@@ -80,15 +82,15 @@ public abstract record SpecifiedChange(int Image)
     public virtual bool Applies(Height height, CommittedState? state, Height? sporked, SimTime timestamp) =>
         Applies(height, state, sporked);
 
-    /// <summary>The first height to which it applies; null if that depends on the blocks.</summary>
+    /// <summary>The first height to which the change applies; null if that depends on the blocks.</summary>
     /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
     public virtual Height? First(Height? sporked) => null;
 
     /// <summary>Whether a service event announces the change.</summary>
     public virtual bool IsAnnouncedBy(ServiceEvent emitted) => false;
 
-    /// <summary>The changes that governance requests: protocol versions, execution versions, then version
-    /// boundaries.</summary>
+    /// <summary>The changes of execution rules that governance's calls request: protocol versions, execution versions,
+    /// then version boundaries.</summary>
     /// <remarks>Every call is treated as successful: observers pass only the boundaries that the contract holds, and a
     /// version applies only to blocks that have it.</remarks>
     /// <param name="asked">Governance's contract calls, in order.</param>
@@ -149,7 +151,7 @@ public abstract record SpecifiedChange(int Image)
         ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
             .Select(one => new FromVersion(one.Version, one.Image));
 
-    /// <summary>For each version, the first image that supports it.</summary>
+    /// <summary>Each version's reference image: normally the first that supports it.</summary>
     /// <remarks>The previous reference image may support the next version without having its rules. The first image
     /// with a behaviour for that version, if any, is then chosen.</remarks>
     private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,

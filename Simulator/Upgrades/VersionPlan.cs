@@ -10,7 +10,8 @@ internal enum ImageKind : byte
 }
 
 /// <summary>Which version operators are told to run on which block.</summary>
-/// <remarks>It follows from the announcement and from their own decisions, never from any result.</remarks>
+/// <remarks>The plan follows from the announcement and the operators' decisions, never from an execution
+/// result.</remarks>
 internal sealed class VersionPlan
 {
     private readonly UpgradeSpec upgrade;
@@ -29,7 +30,7 @@ internal sealed class VersionPlan
         IsAnnounced = upgrade.Strategy.Awaits == AwaitedEvent.Nothing;
     }
 
-    /// <summary>Whether the service event of the upgrade was emitted, if it needs one.</summary>
+    /// <summary>Whether the upgrade's service event was emitted; true if it needs none.</summary>
     public bool IsAnnounced { get; private set; }
 
     public bool IsRolling => upgrade.Strategy is RollingUpgrade;
@@ -73,7 +74,7 @@ internal sealed class VersionPlan
         }
     }
 
-    /// <summary>Whether a finalized block, or the next one, is under the new rules.</summary>
+    /// <summary>Whether the new rules apply at a height, which must be finalized or the next one.</summary>
     public bool IsActive(Height height) => height >= activation;
 
     public ImageKind KindOf(int image)

@@ -23,8 +23,8 @@ internal sealed class VersionRanges(Image image, VersionBoundary initial, Sealed
 }
 
 /// <summary>The images that each operator can install when a node stops outside its version range.</summary>
-/// <remarks>They are the releases, the images that the node has had, and the first image. Of those within the range the
-/// operator takes the one that came last, so a node that was downgraded gets back the image that it had.</remarks>
+/// <remarks>The candidates are the releases, the node's earlier images, and the first image. The operator takes the
+/// most recently available one within the range, so a downgraded node gets its former image back.</remarks>
 internal sealed class AvailableImages(UpgradeSpec spec)
 {
     private readonly List<(int Node, Choice Had)> installed = [];
@@ -32,7 +32,8 @@ internal sealed class AvailableImages(UpgradeSpec spec)
     /// <summary>Records an image installed by a rollout, a scripted action or a recovery.</summary>
     public void Installed(SimTime now, int node, int image) => installed.Add((node, new Choice(image, now)));
 
-    /// <summary>The image for a range, or else the first suitable release to come; null if there is neither.</summary>
+    /// <summary>The latest available image within a version range, or else the first future release within it; null for
+    /// neither.</summary>
     public Choice? For(int node, VersionBoundary range, SimTime now)
     {
         Choice[] all =

@@ -18,13 +18,13 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
     private readonly SealedBeacons beacons = start.Beacons ?? new SealedBeacons();
     private StopControl? control = first;
 
-    /// <summary>The refusal of the lowest chunk outside the version range.</summary>
+    /// <summary>The exit notice for the lowest chunk outside the node's version range.</summary>
     private Notice.OutsideVersionRange? lowest;
 
     /// <summary>The notice that the process reports when it exits.</summary>
     public Notice Reason => (Notice?)lowest ?? new Notice.StoppedAtBoundary(Boundary!.Value);
 
-    /// <summary>The first height that it does not verify.</summary>
+    /// <summary>The first height that the node does not verify.</summary>
     private Height? Boundary => flag ?? control?.Boundary.BeforeHeight;
 
     public void Finalized(Block block)
@@ -32,8 +32,8 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
         if (control is not null) control = control.Finalized(block.Height, block.ParentId, this).Control;
     }
 
-    /// <summary>Whether a chunk at a height triggers an exit: immediately with a flag, after the other chunks with
-    /// beacons.</summary>
+    /// <summary>Whether a chunk at a height makes the process exit: at once under a stop-height flag, after the
+    /// remaining chunks under version beacons.</summary>
     public bool Ends(Height height)
     {
         if (start.Ranges is not { } ranges) return flag is { } only ? height == only : height >= Boundary;
@@ -44,7 +44,8 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
 
     public bool IsAtOnce => flag is not null || lowest is { IsTooNew: true };
 
-    /// <summary>Whether a chunk at a height is skipped. A sealed chunk needs no other image.</summary>
+    /// <summary>Whether a chunk is skipped: above the stop-height flag or, with version ranges, if already
+    /// sealed.</summary>
     public bool PassesOver(Height height, bool isSealed) =>
         start.Ranges is null ? flag is not null && height > flag : isSealed;
 
@@ -52,6 +53,7 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
 
     public BlockId? FinalizedAt(Height height) => start.Ledger.At(height)?.Block.Id;
 
-    /// <remarks>This node executes no blocks, so the control itself never triggers an exit.</remarks>
+    /// <summary>Always false: a verification node executes no blocks, so stop control itself never triggers an
+    /// exit.</summary>
     public bool IsExecuted(BlockId block) => false;
 }

@@ -9,7 +9,7 @@ internal sealed class ResultFiles
     private readonly HeightQueue<ResultFile> byHeight = new();
     private IdMap<ResultFile> files = new();
 
-    /// <summary>The newest record for each block, which links to the others.</summary>
+    /// <summary>The newest result record for each block; it links to the block's other results.</summary>
     private IdMap<ResultFile> byBlock = new();
 
     /// <param name="written">The records persisted before a restart.</param>
@@ -68,7 +68,7 @@ internal sealed class ResultFiles
         }
     }
 
-    /// <summary>Whether the previous result is known to be correct.</summary>
+    /// <summary>Whether the previous result, on which a result builds, is known to be correct.</summary>
     /// <param name="byApproval">Whether this node's approval of one of its chunks suffices.</param>
     public bool IsPreviousGood(ExecutionResult result, bool byApproval)
     {
@@ -110,13 +110,13 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
     /// <summary>The record of an earlier result for the same block.</summary>
     public ResultFile? Rival { get; set; }
 
-    /// <summary>The node's own approvals of its chunks.</summary>
+    /// <summary>The node's own approvals of the result's chunks.</summary>
     public List<ResultApproval> Approvals => field ??= [];
 
     /// <summary>Approvals withheld until the previous result is known to be correct.</summary>
     public List<ResultApproval> Withheld => field ??= [];
 
-    /// <summary>Whether the node found a chunk fault in it.</summary>
+    /// <summary>Whether the node found a chunk fault in the result.</summary>
     public bool HasFault { get; set; }
 
     public void AddExecutor(NodeId executor) => executors.Add(executor);

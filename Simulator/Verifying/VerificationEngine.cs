@@ -63,7 +63,8 @@ public sealed class VerificationEngine : IEngine
         newest = start.Disk.Finalized;
     }
 
-    /// <remarks>A process that is stopped at the instant of its start leaves its persisted work unchanged.</remarks>
+    /// <summary>The state to persist. A process stopped at the instant of its start leaves its unfinished chunks
+    /// unchanged.</summary>
     public object? Saved => (hasStarted
         ? new VerificationDisk(files.ToList(), [.. queue.ToList(), .. left], files.LastSeal, faults)
         : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat)) with
@@ -182,7 +183,7 @@ public sealed class VerificationEngine : IEngine
         }
     }
 
-    /// <remarks>A chunk that triggers an exit stays on disk for the next image.</remarks>
+    /// <summary>Queues an assigned chunk. A chunk that triggers an exit stays on disk for the next image.</summary>
     private void Enqueue(ExecutionResult result, int chunk, Effects into)
     {
         if (stop.PassesOver(result.Height, files.IsPast(result))) return;
@@ -281,7 +282,7 @@ internal sealed class ChunkJob(ExecutionResult result, int chunk)
 
     public int Chunk { get; } = chunk;
 
-    /// <summary>Whether its chunk data pack has arrived.</summary>
+    /// <summary>Whether the chunk data pack has arrived.</summary>
     public bool HasData { get; set; }
 
     /// <summary>Requests sent so far.</summary>

@@ -34,10 +34,8 @@ public sealed record VerificationSpec
     /// </remarks>
     public bool DescendantApproval { get; init; } = true;
 
-    /// <summary>
-    /// Without <see cref="DescendantApproval"/>: whether the node's own approval of a chunk of the previous result
-    /// suffices; otherwise that result must be sealed.
-    /// </summary>
+    /// <summary>Whether the node's own approval of one chunk suffices to trust the previous result; otherwise that
+    /// result must be sealed. Applies only without <see cref="DescendantApproval"/>.</summary>
     /// <remarks>That approval says nothing about the other chunks. Waiting for seals limits sealing to one height at a
     /// time.</remarks>
     public bool OwnApprovalSuffices { get; init; } = true;
@@ -53,7 +51,7 @@ internal sealed record VerificationDisk(
     IReadOnlyList<ResultFile> Files, IReadOnlyList<(ExecutionResult Result, int Chunk)> Unfinished, Seal LastSeal,
     int Faults = 0, bool IsToRepeat = false) : IMendable
 {
-    /// <summary>Whether its operator has lifted the limit on chunk workers.</summary>
+    /// <summary>Whether the node's operator has lifted the limit on chunk workers.</summary>
     public bool HasMoreWorkers { get; init; }
 
     public object Mended(Remedy what) => what == Remedy.VerifyAgain
