@@ -30,6 +30,9 @@ public sealed record FinishedRun(
 public sealed class Execution(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool isWatched,
     QueueKind engine = QueueKind.Wheel)
 {
+    /// <summary>The estimated CPU time of the shortest study that was measured to gain (docs/speed.md).</summary>
+    private const double LongSeconds = 120;
+
     private readonly bool isRepeated = engine != QueueKind.Wheel;
 
     /// <summary>Processor time that other processes spent on runs.</summary>
@@ -51,10 +54,11 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     {
         SavedSearch.Note(runs);
         IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id, StringComparer.Ordinal)];
-        int toSimulate = distinct.Count(run => isFresh || isRepeated || !store.Has(run.Key));
+        PlannedRun[] toSimulate =
+            [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
         object gate = new();
-        using WorkerPool pool = new(RunWork.Order(file, isWatched), new RunWork(runs, isWatched, within),
-            Math.Clamp(toSimulate, 1, workers));
+        using WorkerPool pool = new(RunWork.Order(file, isWatched) with { IsLong = IsLong(toSimulate, workers) },
+            new RunWork(runs, isWatched, within), Math.Clamp(toSimulate.Length, 1, workers));
         pool.Share(distinct.Length, (slot, i, stop) =>
         {
             FinishedRun done = Finish(distinct[i].First(), slot, stop);
@@ -70,6 +74,11 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
         }, cancel);
         CpuBeside = pool.CpuBeside;
     }
+
+    /// <summary>Whether each worker will simulate long enough to repay the warm-up of profile-guided optimization.
+    /// </summary>
+    internal static bool IsLong(IEnumerable<PlannedRun> runs, int workers) =>
+        LikelyTime.Seconds(runs) > LongSeconds * workers;
 
     private FinishedRun Finish(PlannedRun run, WorkSlot slot, CancellationToken cancel)
     {

@@ -11,14 +11,15 @@ internal static class Self
     /// <summary>Starts this executable as a child with the same environment and redirected streams.</summary>
     /// <remarks>The executable may have any name and location. The <c>dotnet</c> host is used only if it already hosts
     /// this process or FlowSim is used as a library. An application with custom rules starts itself.</remarks>
-    public static Process Start(params string[] words)
+    /// <param name="isProfiled">Whether to enable profile-guided optimization, unless the environment sets it.</param>
+    public static Process Start(IReadOnlyList<string> words, bool isProfiled)
     {
-        if (RuleRegistry.Host is { } host) return Start(host, words);
+        if (RuleRegistry.Host is { } host) return Start(host, words, isProfiled);
         string running = Environment.ProcessPath!;
         bool isItself = !IsHosted && Build.IsRunning;
         return Start(isItself
             ? running
-            : Path.Combine(AppContext.BaseDirectory, $"{Build.Program}.dll"), words);
+            : Path.Combine(AppContext.BaseDirectory, $"{Build.Program}.dll"), words, isProfiled);
     }
 
     private static bool IsHosted => Path.GetFileNameWithoutExtension(Environment.ProcessPath!) is Host;
@@ -26,13 +27,14 @@ internal static class Self
     /// <summary>Starts any FlowSim build.</summary>
     /// <param name="program">The executable or DLL.</param>
     /// <param name="words">The arguments.</param>
-    public static Process Start(string program, IReadOnlyList<string> words) =>
+    public static Process Start(string program, IReadOnlyList<string> words, bool isProfiled = false) =>
         Path.GetExtension(program) is ".dll"
-            ? Begin(IsHosted ? Environment.ProcessPath! : Host, ["exec", program, .. words])
-            : Begin(program, words);
+            ? Begin(IsHosted ? Environment.ProcessPath! : Host, ["exec", program, .. words], isProfiled)
+            : Begin(program, words, isProfiled);
 
-    private static Process Begin(string path, IReadOnlyList<string> words) => Process.Start(
-        new ProcessStartInfo(path, words)
+    private static Process Begin(string path, IReadOnlyList<string> words, bool isProfiled)
+    {
+        ProcessStartInfo start = new(path, words)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -40,5 +42,8 @@ internal static class Self
             StandardInputEncoding = new UTF8Encoding(false),
             StandardOutputEncoding = Encoding.UTF8,
             StandardErrorEncoding = Encoding.UTF8,
-        })!;
+        };
+        if (isProfiled) start.Environment.TryAdd("DOTNET_TieredPGO", "1");
+        return Process.Start(start)!;
+    }
 }

@@ -139,7 +139,7 @@ public sealed class Worker : IDisposable
     {
         try
         {
-            process = Self.Start(Verb);
+            process = Self.Start([Verb], order.IsLong);
         }
         catch (Win32Exception failed)
         {
@@ -303,6 +303,9 @@ public interface IWork
 /// <param name="Build">The sender's build hash; other builds refuse the order.</param>
 public sealed record WorkOrder(string Kind, string Text, string Build)
 {
+    /// <summary>Whether the workers start with the JIT compiler's profile-guided optimization.</summary>
+    internal bool IsLong { get; init; }
+
     /// <summary>Creates an order for this build.</summary>
     public static WorkOrder Of(string kind, string text) => new(kind, text, Scenarios.Build.ProgramHash);
 
