@@ -3,13 +3,13 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The probabilities of the conditions that have a <c>chance</c>.</summary>
+/// <summary>The probability of each scenario condition that has a <c>chance</c>.</summary>
 /// <param name="All">Each condition with its share of upgrades, in millionths, and source position.</param>
 internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Place At)> All)
 {
     public static readonly Chances None = new([]);
 
-    /// <summary>The base case's share of upgrades, in millionths.</summary>
+    /// <summary>The share of upgrades that meet none of the conditions, in millionths.</summary>
     public long Rest => StudyFormat.Everything - All.Sum(one => one.Share);
 
     public static Chances Of(IEnumerable<OtherWorld> conditions) => new(
@@ -20,8 +20,8 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
     ]);
 
     /// <summary>
-    /// The variants whose runs are needed to compute a model variant's expected downtime, in the order of
-    /// <see cref="All"/>; empty if that variant already has a condition.
+    /// The names of a model variant combined with each condition that has a chance. The variant's expected downtime
+    /// needs those runs. Empty if it already has a condition.
     /// </summary>
     /// <param name="world">The model variant; null for the assumed model.</param>
     public IEnumerable<string> WorldsUnder(string? world) => Scenario.ConditionOf(world) is JudgedThere.Calm

@@ -3,15 +3,17 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Sets with their own <c>consensus-nodes</c>. Committees of different sizes draw different leaders, so their
-/// runs are not paired.</summary>
+/// <summary>
+/// Handles parameter sets that override <c>consensus-nodes</c>. Committees of different sizes draw different leaders,
+/// so their runs are not paired.
+/// </summary>
 internal static class CommitteeFormat
 {
     private const string Unpaired = "committees of different sizes have different leaders and are not paired";
 
     private static string Key => SetFormat.ConsensusNodes.Key;
 
-    /// <summary>The error message for using the key in an upgrade study.</summary>
+    /// <summary>The error message for using <c>consensus-nodes</c> in an upgrade study.</summary>
     public static string NotInStudy => $"'{Key}' cannot vary in an 'upgrade-study', whose arms share one rollout and "
         + $"are compared seed by seed: {Unpaired}; write a scenario for each size";
 
@@ -30,7 +32,7 @@ internal static class CommitteeFormat
             new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(alike[FlowText.Of(Others(set))].First())))];
     }
 
-    /// <summary>Rejects keys that need paired sets or that also set the committee size.</summary>
+    /// <summary>Rejects scenario keys that conflict with a committee size per set.</summary>
     public static void Check(
         WrittenScenario scenario, FileFormat format, IReadOnlyList<CommitteeSize> committees, WrittenNodes nodes)
     {
@@ -56,7 +58,7 @@ internal static class CommitteeFormat
             throw than.At.Error($"'than' limits a paired difference, but {Unpaired}; limit the metric itself");
     }
 
-    /// <summary>Refuses a command that needs paired verdicts.</summary>
+    /// <summary>Refuses a command that needs paired runs if the committee sizes differ.</summary>
     public static void RefuseFor(string command, Scenario scenario)
     {
         if (scenario.Criteria.Committees.Count > 0)
@@ -68,11 +70,12 @@ internal static class CommitteeFormat
         ? (int)SetFormat.Size.Read(own)
         : nodes.Counts.FirstOrDefault(one => one.Role == Role.Consensus).Count;
 
-    /// <summary>What a set overrides besides the size.</summary>
+    /// <summary>A set's overrides other than the committee size.</summary>
     private static YamlMapping Others(WrittenSet set) => set.Parameters.With(set.Sections.With(Key, null));
 
     /// <summary>
-    /// A label for a set's other overrides: its other sweep levels, or else its name. Empty if it has none.
+    /// Labels a set by its overrides other than the committee size: its sweep values, or else its name. Empty if it has
+    /// no such overrides.
     /// </summary>
     private static string SettingsOf(WrittenSet first) => Others(first).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name

@@ -70,8 +70,10 @@ internal static class CompressionFormat
             })],
         };
 
-    /// <summary>1 - (1 - s)^k: the chance that any of the k real chunks behind a simulated one is affected. In
-    /// integers with 18 decimals, so that every platform gets the same run.</summary>
+    /// <summary>
+    /// Returns 1 - (1 - s)^k for a share s and a factor k: the chance that any of the k real chunks behind a simulated
+    /// one is affected. Uses integer arithmetic with 18 decimals, so that every platform gets the same run.
+    /// </summary>
     public static long Raised(long perBillion, int factor)
     {
         Int128 one = Billion * Billion;

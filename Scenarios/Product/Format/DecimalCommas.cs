@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Format;
 /// intended.</remarks>
 internal static class DecimalCommas
 {
-    /// <summary>Limits the cost: each examined list reparses the scenario.</summary>
+    /// <summary>The maximum number of lists examined, since each one reparses the scenario.</summary>
     private const int MostLists = 20;
 
     /// <summary>The warnings for a scenario that parsed without errors.</summary>
@@ -36,7 +36,6 @@ internal static class DecimalCommas
         }
     }
 
-    /// <remarks>YAML aliases share nodes, so each node is visited only once.</remarks>
     private static IEnumerable<Doubt> In(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
     {
         YamlScalar scalar => Of(Split(scalar), path),
@@ -53,7 +52,8 @@ internal static class DecimalCommas
     };
 
     /// <summary>
-    /// Splits a list without brackets, such as <c>1%, 2,5%</c>. Text without a space is one number, or invalid.
+    /// Splits a list without brackets, such as <c>1%, 2,5%</c>, at its commas. Empty if no comma is followed by a
+    /// space.
     /// </summary>
     private static YamlList Split(YamlScalar scalar) => new(scalar.At,
         !scalar.Text.Contains(", ", StringComparison.Ordinal) ? []
@@ -95,7 +95,7 @@ internal static class DecimalCommas
             || values.Zip(values.Skip(1)).All(pair => pair.First > pair.Second);
     }
 
-    /// <summary>An ambiguous list.</summary>
+    /// <summary>A YAML list in which a comma may be a decimal comma.</summary>
     /// <param name="Kind">Deduplication key: equal for equal lists at the same path.</param>
     /// <param name="Pairs">Adjacent values that may be one decimal number.</param>
     /// <param name="Pointed">The enclosing node, rewritten with decimal points.</param>

@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The key <c>difference</c> of behaviours and bugs.</summary>
 public static class DifferenceFormat
 {
-    /// <summary>The key's values; the first is the default.</summary>
+    /// <summary>The values of <c>difference</c>; the first is the default.</summary>
     public static readonly IReadOnlyList<(string Name, Difference Value)> Kinds =
         [("state", Difference.State), ("events", Difference.Events), ("register", Difference.Register)];
 
@@ -25,11 +25,11 @@ public static class DifferenceFormat
             + "'effect'", Key)
         : at.Or(Key, default);
 
-    /// <summary>The key with its value, which is null for the default.</summary>
+    /// <summary>The YAML entry for a kind of difference; its value is null for the default.</summary>
     internal static (string, object?) Entry(Difference difference) =>
         (Key.Key, difference == Difference.State ? null : Kinds.First(kind => kind.Value == difference).Name);
 
-    /// <summary>The suffix for "of chunks" in a sentence; empty for the default.</summary>
+    /// <summary>Describes a kind of difference, to follow "of chunks" in a sentence; empty for the default.</summary>
     internal static string Text(Difference difference) => difference switch
     {
         Difference.State => "",

@@ -116,7 +116,7 @@ public static class LeaderFormat
     private static readonly MappedShape<string, YamlScalar> Name =
         Scalars.Placed(Scalars.Text);
 
-    /// <summary>Yields null for weighted random leader selection.</summary>
+    /// <summary>Parses <c>leaders</c>; null means weighted random selection.</summary>
     public static readonly Shape<WrittenLeaders?> Shape = new EitherShape<WrittenLeaders?>(
         "'weighted-random', 'round-robin' or a list of consensus nodes",
         new MappedShape<string, WrittenLeaders?>(Scalars.OneOf("a leader selection rule",
@@ -151,15 +151,17 @@ public static class LengthFormat
             at.Has(Time) ? at.Get(Time) : null),
         Epochs, Views, Time);
 
-    /// <summary>The section, or its short forms <c>2m</c>, <c>300 views</c> and <c>2 epochs</c>.</summary>
+    /// <summary>
+    /// Parses <c>duration</c>, including the short forms <c>2m</c>, <c>300 views</c> and <c>2 epochs</c>.
+    /// </summary>
     internal static readonly Shape<RunLength> Shape = new EitherShape<RunLength>("a run length such as 2m",
         new MappedShape<string, RunLength>(
             new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)),
             (_, node) => Section.Read(Spelled((YamlScalar)node))), null, Section);
 
     /// <summary>
-    /// Expands a short form into the section. A bare number is unchanged, so that the error lists its possible
-    /// meanings.
+    /// Expands a short form such as <c>2m</c> into a mapping. A bare number is kept, so that the error lists its
+    /// possible meanings.
     /// </summary>
     private static YamlNode Spelled(YamlScalar written)
     {
@@ -183,10 +185,10 @@ public static class LengthFormat
 public sealed record Timeline(
     IReadOnlyList<EpochTiming> Epochs, StopCondition Stop, ulong FinishedEpochs, ulong PlannedViews)
 {
-    /// <summary>Views after the last epoch, so that its last block is seen and finalized.</summary>
+    /// <summary>Extra views simulated after the last epoch, so that its last block is finalized.</summary>
     private const ulong ViewsAfterTheEnd = 10;
 
-    /// <summary>The schedule allows for at least this multiple of the planned view rate.</summary>
+    /// <summary>A fixed-time run gets enough epochs for at least this multiple of the planned view rate.</summary>
     private const long LeastSpeedUp = 4;
 
     /// <summary>Lower bound on the view duration of a committee spread over regions.</summary>
@@ -201,7 +203,7 @@ public sealed record Timeline(
     public static Timeline Of(EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at) =>
         Of(plan, length, cruise, at, SimDuration.Zero);
 
-    /// <summary>Like the public overload, with extra epochs in case a fixed-time run is extended.</summary>
+    /// <summary>Schedules the epochs of a run, with spare epochs in case a fixed-time run is extended.</summary>
     internal static Timeline Of(
         EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at, SimDuration extension)
     {
@@ -216,7 +218,7 @@ public sealed record Timeline(
 
         if (length.Views is { } count)
         {
-            // Views 1 … count are passed once view count + 1 is entered.
+            // N views are complete once view N + 1 is entered.
             long needed = (long)plan.EpochOf((ulong)count + 1) + 1;
             RefuseEndless(at, (Int128)count * plan.TargetSeconds / views);
             return Build(plan, at, needed, new StopCondition(new View((ulong)count + 1), SimTime.Never),
@@ -230,7 +232,7 @@ public sealed record Timeline(
             ShortestView, cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay);
         long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
         if (covered < atFastest) covered = long.Min(atFastest, MostEpochs);
-        // The first epoch may be almost over.
+        // A run that resumes a saved state needs one more epoch, as its first may be almost over.
         if (plan.State is not null) covered = long.Min(covered + 1, MostEpochs);
         ulong planned = (ulong)((Int128)time.Nanoseconds * views
             / ((Int128)plan.TargetSeconds * SimDuration.NanosecondsPerSecond));

@@ -74,7 +74,6 @@ public static class FaultFormat
         [("keys", DiskLoss.BeaconKeys), ("everything", DiskLoss.Everything)]),
         "What a crash deletes from the disk: the random beacon keys, or everything since the root snapshot.");
 
-    /// <summary>Link faults.</summary>
     private static readonly Kind<WrittenFault>[] Links =
     [
         OnTheWay(new Field<long>("loss", Scalars.Percent,
@@ -92,7 +91,7 @@ public static class FaultFormat
             "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
     ];
 
-    /// <summary>Node faults. A map can vary their share of nodes.</summary>
+    /// <summary>The kinds of node fault. A <c>map</c> axis can vary the share of affected nodes.</summary>
     public static readonly IReadOnlyList<Kind<WrittenFault>> AtNodes =
     [
         These("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
@@ -152,7 +151,7 @@ public static class FaultFormat
             : throw at.Error("'rest' is listed twice; only one side can be 'rest'", key);
     });
 
-    /// <remarks>A neutral value is allowed as the start of a series; omitting both keys is a mistake.</remarks>
+    /// <summary>Reads a slow link's factor and extra delay. Neutral values are allowed, as a baseline.</summary>
     private static (long, SimDuration) SlowLinkOf(Values at) => at.Has(Factor) || at.Has(Extra)
         ? (at.Or(Factor, Unchanged), at.Or(Extra, SimDuration.Zero))
         : throw at.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
@@ -184,7 +183,7 @@ public static class OutageFormat
         new WrittenOutage(at.At, at.Get(Of), at.Get(Every), at.Get(Lasting),
             $"{GoDuration.Format(at.Get(Lasting))} every {GoDuration.Format(at.Get(Every))} per node"));
 
-    /// <summary>A scenario's outages: its own, or the profile's for <c>ordinary</c>.</summary>
+    /// <summary>Parses <c>outages</c>: explicit values, or <c>ordinary</c> for the profile's.</summary>
     public static readonly Shape<Func<Profile, WrittenOutage>> Shape = new EitherShape<Func<Profile, WrittenOutage>>(
         "'ordinary', or a mapping with 'of', 'every' and 'for'",
         new MappedShape<string, Func<Profile, WrittenOutage>>(Scalars.OneOf("'ordinary'", ["ordinary"]),
@@ -217,7 +216,8 @@ public static class WindowFormat
     public static string Format(Window window) => GoDuration.Format(window.From - SimTime.Zero) + ".."
         + (window.Until == SimTime.Never ? "" : GoDuration.Format(window.Until - SimTime.Zero));
 
-    /// <summary>The two ends of a range of durations, the second empty if it is open; null if the text is no range.
+    /// <summary>
+    /// Splits a range of durations into start and end; null if the text is not a range. An open range has an empty end.
     /// </summary>
     /// <remarks>Three dots count as the range separator, not as two dots and a decimal point.</remarks>
     internal static (string Start, string End)? EndsOf(string text)
@@ -261,7 +261,7 @@ public sealed record WrittenLiar(
     /// <summary>The entry's source text on one line.</summary>
     public string Written { get; init; } = "";
 
-    /// <summary>The region of a twin's second process; null for that of the first.</summary>
+    /// <summary>The region of a twin's second process; null for the first process's region.</summary>
     public YamlScalar? TwinRegion { get; init; }
 }
 

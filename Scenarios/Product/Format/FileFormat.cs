@@ -13,8 +13,8 @@ public sealed record FileFormat(int Number)
     public required bool MayHalt { get; init; }
 
     /// <summary>
-    /// Whether <c>expect</c> checks a censored metric at its last value. Otherwise the bound must hold for any
-    /// continuation.
+    /// Whether <c>expect</c> checks a censored metric at its last value. If false, the bound must hold however the run
+    /// would have continued.
     /// </summary>
     public required bool TakesUnfinished { get; init; }
 
@@ -22,7 +22,7 @@ public sealed record FileFormat(int Number)
     public required bool MayEndEarly { get; init; }
 
     /// <summary>
-    /// Whether an expectation on an unmeasurable metric is merely missed, rather than a scenario error.
+    /// Whether an expectation on an unmeasurable metric just fails, instead of making the file invalid.
     /// </summary>
     public required bool MayExpectAnything { get; init; }
 
@@ -81,10 +81,12 @@ public static class OldNames
     /// <exception cref="ScenarioException">A file of format 2 has an old name.</exception>
     public static YamlNode Replaced(YamlNode file) => new Walk(FileFormat.Of(file).Number == 1).Of(file);
 
-    /// <summary>Renames only metrics and classes, since a user may call a set or case <c>rj2</c>.</summary>
+    /// <summary>
+    /// Renames only metrics and node-start classes, since a user's set may have an old name such as <c>rj2</c>.
+    /// </summary>
     private sealed class Walk(bool isOld)
     {
-        /// <summary>YAML aliases share nodes, so each node is visited only once.</summary>
+        /// <summary>Caches the renamed nodes, because YAML aliases share nodes.</summary>
         private readonly Dictionary<YamlNode, YamlNode> done = new(ReferenceEqualityComparer.Instance);
 
         public YamlNode Of(YamlNode node)

@@ -104,7 +104,7 @@ public static class Flags
         /// <summary>Names of the ignored flags.</summary>
         public List<string> Others { get; } = [];
 
-        /// <summary>A boolean separated from its flag by a space, which flow-go ignores.</summary>
+        /// <summary>A boolean flag whose value follows a space instead of '='. flow-go ignores that value.</summary>
         public YamlScalar? Apart { get; private set; }
 
         /// <summary>Accepts a string of flags, or a mapping from flag names to values.</summary>
@@ -130,7 +130,7 @@ public static class Flags
                 string word = Regex.Replace(match.Value, "[\"'“”„]", "");
                 YamlScalar at = new(line.IsVerbatim ? line.At.Right(match.Index) : line.At, word, false);
                 string inner = Variable.Replace(word, "");
-                // EXTRA_ARGS="--one --two", and a whole line in quotes.
+                // Split again if the word holds several flags, as in EXTRA_ARGS="--one --two" or a quoted line.
                 if (inner.Length < word.Length || Regex.IsMatch(word, @"\s[-–—]")) Split(at with { Text = inner });
                 else words.Add(at);
             }

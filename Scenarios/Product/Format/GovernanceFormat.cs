@@ -174,7 +174,7 @@ public static class GovernanceFormat
 }
 
 /// <summary>The parsed <c>protocol</c> section, with node selectors not yet resolved.</summary>
-/// <param name="Spec">The spec without governance.</param>
+/// <param name="Spec">The protocol specification without governance.</param>
 /// <param name="Members">Nodes that join or leave.</param>
 public sealed record WrittenProtocol(
     ProtocolSpec Spec, IReadOnlyList<WrittenMembership> Members, IReadOnlyList<WrittenGovernance> Governance, Place At);
@@ -236,7 +236,7 @@ public static class ProtocolFormat
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
     ];
 
-    /// <summary>The scalar keys.</summary>
+    /// <summary>The protocol keys that take a single value.</summary>
     public static readonly IReadOnlyList<Field> Single = Protocol.Fields();
 
     private static readonly Field<IReadOnlyList<WrittenMembership>> Members = new("members",
@@ -263,7 +263,7 @@ public static class ProtocolFormat
                 + System.FormattableString.Invariant($"{shortest}"), LaterOf(Extension.Field, Threshold.Field));
         return new WrittenProtocol(spec, at.Or(Members, []), at.Or(Governance, []), at.At);
 
-        // Blame the later key: it is probably a set's or condition's override.
+        // Report the error at the later key, which is probably a set's or condition's override.
         Field LaterOf(Field one, Field other) => at.Node(other)?.At.Line > (at.Node(one)?.At.Line ?? 0) ? other : one;
     }
 }

@@ -16,7 +16,7 @@ public sealed record WrittenGrid(
     Place At, Chain.Role? Role, IReadOnlyList<GridLayer> Strategies, IReadOnlyList<GridLayer> Cases,
     IReadOnlyList<double> Sensitivities, IReadOnlyList<WrittenCriterion> Scoreboard)
 {
-    /// <summary>The faults of all cases.</summary>
+    /// <summary>The faults of all grid cases (rows).</summary>
     public IEnumerable<WrittenFault> Faults()
     {
         foreach (GridLayer one in Cases)
@@ -25,7 +25,6 @@ public sealed record WrittenGrid(
         }
     }
 
-    /// <summary>Rejects a grid that conflicts with its scenario.</summary>
     public void Check(WrittenScenario scenario)
     {
         if (scenario.Map is not null) throw At.Error("a scenario cannot have both 'map' and 'grid'; remove one");
@@ -48,7 +47,7 @@ public sealed record WrittenGrid(
     }
 }
 
-/// <summary>The scenario overrides of a grid strategy or case.</summary>
+/// <summary>The scenario overrides of one grid column (strategy) or row (case).</summary>
 /// <param name="Class">The class of node starts that a case counts; null for all but initial starts.</param>
 /// <param name="Of">The nodes that a case counts; null for all.</param>
 /// <param name="Upgrade">Overrides the scenario's upgrade.</param>
@@ -65,10 +64,10 @@ public sealed record GridLayer(
 /// <summary>A line of the scoreboard: met if every condition holds in every run.</summary>
 public sealed record WrittenCriterion(YamlScalar Name, IReadOnlyList<WrittenCondition> All);
 
-/// <summary>An outcome that a case must have at the first sensitivity.</summary>
+/// <summary>A scoreboard condition: a metric limit that a grid case must meet at the first sensitivity.</summary>
 public sealed record WrittenCondition(YamlScalar Case, Limit Outcome);
 
-/// <summary>The <c>grid</c> section: compares upgrade strategies across cases.</summary>
+/// <summary>The <c>grid</c> section: compares upgrade strategies across test cases.</summary>
 public static class GridFormat
 {
     internal const int MostStrategies = 100;
@@ -165,7 +164,9 @@ public static class GridFormat
         return grid;
     }
 
-    /// <summary>Rejects random selectors: a cell aggregates over seeds, so its nodes must be fixed.</summary>
+    /// <summary>
+    /// Reads the nodes that a grid case counts. Random selectors are rejected, as a cell aggregates over seeds.
+    /// </summary>
     private static WrittenChoice? Settled(Values at) => !at.Has(Of) ? null
         : at.Get(Of) is { IsDrawn: false } of ? of
         : throw at.Error("'count' and 'share' would select different nodes for each seed; name the nodes, as in { "
@@ -190,16 +191,17 @@ public sealed record ScenarioGrid(WrittenGrid Text)
 {
     private const double Billion = 1_000_000_000;
 
-    /// <summary>Reads a section with a strategy's and a case's overrides applied.</summary>
+    /// <summary>Reads a scenario section with the overrides of a grid strategy and case applied.</summary>
     public delegate T? Layered<T>(params IReadOnlyList<YamlNode?> over);
 
-    /// <summary>Whether behaviours keep the sensitivities of their images; the grid's only one then just labels the
-    /// cells.</summary>
+    /// <summary>
+    /// Whether the images keep their own shares of affected chunks. The grid's single sensitivity is then only a label.
+    /// </summary>
     internal bool KeepsSensitivities { get; private init; }
 
     /// <summary>
-    /// Fills in the default sensitivity label: the value that all behaviours share, 0 if there are no behaviours, or
-    /// "as written" if they differ.
+    /// Builds the grid. If it lists no sensitivities, its cells are labelled with the one that all image behaviours
+    /// share: 0 if there are no behaviours, "as written" if they differ.
     /// </summary>
     internal static ScenarioGrid Of(WrittenGrid text, Layered<WrittenUpgrade> upgrade)
     {
@@ -216,7 +218,7 @@ public sealed record ScenarioGrid(WrittenGrid Text)
         return new ScenarioGrid(text with { Sensitivities = [label] }) { KeepsSensitivities = true };
     }
 
-    /// <summary>The set name of a cell at a sensitivity.</summary>
+    /// <summary>The name of the parameter set for a strategy, grid case and sensitivity.</summary>
     public static string CellOf(GridLayer strategy, GridLayer one, double sensitivity) =>
         $"{strategy.Name.Text}+{one.Name.Text}+{GridStudy.LabelOf(sensitivity)}";
 

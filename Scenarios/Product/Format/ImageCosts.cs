@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>processing</c> of an image: costs that replace or multiply those of the scenario.</summary>
+/// <summary>
+/// The <c>processing</c> key of a node image, which replaces or multiplies the scenario's processing times.
+/// </summary>
 internal sealed class ImageCosts
 {
     private const long LargestFactor = 1_000;
@@ -40,7 +42,7 @@ internal sealed class ImageCosts
             : null,
     };
 
-    /// <summary>All runs of a set share one result, as hashing a distribution is slow.</summary>
+    /// <summary>Caches the results of <see cref="Over"/>, as hashing a distribution for every run is slow.</summary>
     private readonly ConditionalWeakTable<ProcessingSpec, ProcessingSpec> made = [];
 
     private readonly (Setting<ProcessingSpec, Quantiles> Cost, Func<Quantiles, Quantiles> Change)[] changes;
@@ -52,10 +54,10 @@ internal sealed class ImageCosts
         Written = at.Only(Fields);
     }
 
-    /// <summary>The keys and their values.</summary>
+    /// <summary>The image's <c>processing</c> keys as written.</summary>
     public YamlMapping Written { get; }
 
-    /// <summary>For instance <c>validate 2x, execute-block 300ms</c>.</summary>
+    /// <summary>Describes the overrides, as in <c>validate 2x, execute-block 300ms</c>.</summary>
     public string Text =>
         string.Join(", ", Written.Entries.Select(entry => $"{entry.Key.Text} {FlowText.Inner(entry.Value)}"));
 
@@ -65,7 +67,7 @@ internal sealed class ImageCosts
             ? [.. upgrade.ImageTexts.Select(image => image.Costs?.Over(ofSet) ?? ofSet)]
             : null;
 
-    /// <summary>The costs of a node with the image.</summary>
+    /// <summary>Applies the image's overrides to the scenario's processing times.</summary>
     public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
         changes.Aggregate(usual, (spec, one) => one.Cost.With(spec, one.Change(one.Cost.In(spec)))));
 

@@ -16,14 +16,14 @@ public sealed record WrittenImage(
     /// <summary>Processing cost overrides; null to use the set's.</summary>
     internal ImageCosts? Costs { get; init; }
 
-    /// <summary>Its start-up time as written; null for none.</summary>
+    /// <summary>The image's start-up time as written; null for none.</summary>
     internal YamlNode? StartUp { get; init; }
 }
 
 /// <summary>Parsed overrides of a set's parameters.</summary>
 public sealed record WrittenParameter(Place At, Func<Parameters, Parameters> Over);
 
-/// <summary>A parsed image behaviour.</summary>
+/// <summary>A parsed entry of an image's <c>behaviours</c> (execution rules).</summary>
 /// <param name="Condition">The key that selects its blocks; null for all blocks.</param>
 /// <param name="ConditionAt">That key's source position.</param>
 public sealed record WrittenImageBehaviour(
@@ -91,7 +91,7 @@ public static class ImageFormat
         "Applies to blocks for which the version beacon requires this software version or a newer one. Default all "
         + "blocks.");
 
-    /// <summary>The keys that select a behaviour's blocks; each strategy reads at most one.</summary>
+    /// <summary>The keys that restrict a behaviour to some blocks; each upgrade strategy reads at most one.</summary>
     private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromTime, FromVersion];
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
@@ -211,7 +211,7 @@ public static class ImageFormat
 /// <summary>A reference to an image by name.</summary>
 public static class ImageName
 {
-    /// <summary>A name that is looked up once all images are known.</summary>
+    /// <summary>Parses an image name, which is looked up once all images are known.</summary>
     public static readonly MappedShape<string, YamlScalar> Shape = Scalars.Placed(Scalars.Name);
 
     /// <summary>The index of the named image.</summary>
@@ -280,7 +280,7 @@ public static class BugFormat
         if (at.Has(Below) && at.Get(Below) <= at.Or(From, 1))
             throw at.Error("the height range is empty; 'below-height' must be greater than 'from-height'", Below);
         Func<ulong, long, Bug> make = at.Or(Effect, (key, chance) => new Bug.WrongResult(key, chance));
-        // The prefix keeps a bug's chunks independent of a same-named behaviour's.
+        // The prefix makes a bug affect other random chunks than a behaviour of the same name.
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
         Bug bug = make(key, (long)Math.Round(at.Get(Chance) * Billion));
         return new WrittenBug(bug with

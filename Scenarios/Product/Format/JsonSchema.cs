@@ -26,7 +26,7 @@ public static class JsonSchema
     /// <summary>The schema as text, with one line per leaf key.</summary>
     public static string Text() => TextOf(Document(), "") + "\n";
 
-    /// <remarks>With standard pretty-printing, 40 % of the text would be indentation.</remarks>
+    /// <summary>Formats JSON compactly: with standard pretty-printing, 40 % would be indentation.</summary>
     private static string TextOf(JsonNode node, string indent, bool isTable = false)
     {
         string line = node.ToJsonString(Plain), inner = indent + "  ";
@@ -41,7 +41,7 @@ public static class JsonSchema
 /// <summary>Moves large repeated subschemas into definitions.</summary>
 internal sealed class SharedSchemas
 {
-    /// <summary>Shorter subschemas are easier to read inline.</summary>
+    /// <summary>Subschemas with fewer characters stay inline, where they are easier to read.</summary>
     private const int LeastLength = 200;
 
     private readonly Dictionary<string, int> places = new(StringComparer.Ordinal);
@@ -58,7 +58,7 @@ internal sealed class SharedSchemas
     /// <summary>The definitions, named after the first key that uses each.</summary>
     public JsonObject Definitions { get; } = [];
 
-    /// <remarks>Counts the children of a repeated subschema only once.</remarks>
+    /// <summary>Counts each subschema's occurrences, descending only into the first.</summary>
     private JsonObject Count(JsonObject schema, string key)
     {
         string text = TextOf(schema);
@@ -93,7 +93,7 @@ internal sealed class SharedSchemas
         return bare.ToJsonString();
     }
 
-    /// <summary>A copy with the direct subschemas replaced.</summary>
+    /// <summary>Copies a schema, applying a function to each direct subschema.</summary>
     private static JsonObject Inside(JsonObject schema, string key, Func<JsonObject, string, JsonObject> replace)
     {
         JsonObject copy = [];

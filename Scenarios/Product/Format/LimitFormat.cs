@@ -13,17 +13,17 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="In">The conditions under which it applies; empty for all.</param>
 public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IReadOnlyList<YamlScalar> In)
 {
-    /// <summary>The limit as comparisons apply it.</summary>
+    /// <summary>The limit in the form that the comparison of parameter sets uses.</summary>
     internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)]);
 
-    /// <summary>Treats <c>in: all</c> as the default, unless a condition has that name.</summary>
+    /// <summary>Treats <c>in: all</c> as "every condition", unless a condition is named <c>all</c>.</summary>
     internal WrittenLimit Among(IReadOnlyList<OtherWorld> conditions) =>
         In is [{ Text: "all" }] && !conditions.Any(one => one.Name.Text is "all") ? this with { In = [] } : this;
 
     /// <summary>Rejects references to unknown sets and conditions.</summary>
     public void Check(WrittenScenario scenario) => Check(scenario, [.. scenario.Sets.Select(set => set.Name)]);
 
-    /// <summary>Checks against explicit set names, such as a study's arms.</summary>
+    /// <summary>Rejects references to unknown sets and conditions, given the valid set names.</summary>
     internal void Check(WrittenScenario scenario, string[] sets)
     {
         Refuse("set", Than is null ? [] : [Than], sets);
@@ -119,7 +119,8 @@ public readonly record struct Amount(string Text, double Value, bool IsDuration,
 }
 
 /// <summary>
-/// A bound on a metric. Valid units depend on the metric, so <see cref="AmountFormat.Bound"/> checks them.
+/// Parses a metric's <c>min</c> or <c>max</c>. <see cref="AmountFormat.Bound"/> checks the unit, which depends on the
+/// metric.
 /// </summary>
 internal sealed class BoundShape : Shape<double>
 {
@@ -146,23 +147,22 @@ internal sealed class BoundShape : Shape<double>
     internal override void Examine(YamlNode node, bool isComplete) => Check(node);
 }
 
-/// <summary>Amounts of metrics, and the metrics' names.</summary>
+/// <summary>Parses metric names and values.</summary>
 public static class AmountFormat
 {
     private static readonly string Pattern =
         $@"{GoDuration.Pattern}|^\d+(\.\d+)?%$|^\d+(\.\d+)?$";
 
-    /// <summary>A metric's name.</summary>
     public static readonly ScalarShape<string> Metric =
         Scalars.OneOf("a metric", [.. MetricCatalogue.Known.Select(metric => metric.Name)],
             [.. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
                 .Where(name => FirstNames.MetricNow(name) is not null)], MeantBy);
 
-    /// <summary>An amount that may be a share.</summary>
+    /// <summary>Parses a duration, a number or a percentage.</summary>
     public static readonly ScalarShape<Amount> WithShare = new("an amount such as 20ms, 0.5 or 1%",
         text => text.EndsWith('%') ? Share(text) : Plain(text), () => Schema(Pattern));
 
-    /// <summary>An amount in the unit of the metric.</summary>
+    /// <summary>Parses a duration or a number, but no percentage.</summary>
     public static readonly ScalarShape<Amount> InUnit = new("an amount such as 1s or 0.5", Plain,
         () => Schema($@"{GoDuration.Pattern}|^\d+(\.\d+)?$"));
 
@@ -274,7 +274,7 @@ public static class ExpectationFormat
     private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
             "The metric to check.", true);
 
-    /// <summary>Exposed because the scenario checks that the set exists.</summary>
+    /// <summary>The key <c>set</c>; public so that the scenario can check that the set exists.</summary>
     public static readonly Field<string> Set = new("set", Scalars.SetName,
         "The parameter set to check. Default every set.");
 

@@ -18,7 +18,7 @@ public static class LoneScenario
     public static string TextOf(YamlMapping scenario) =>
         BlockText.Of(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))));
 
-    /// <summary>The standalone text for another folder, with relative paths adjusted.</summary>
+    /// <summary>The text of a file with only this scenario, with relative paths adjusted to its new folder.</summary>
     /// <param name="files">The files that it may reference.</param>
     /// <param name="from">The user's file.</param>
     /// <param name="to">The file to write.</param>

@@ -3,14 +3,13 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed map.</summary>
+/// <summary>A parsed <c>map</c>: the probability of an outcome over two factors.</summary>
 /// <param name="X">The horizontal factor.</param>
 /// <param name="Y">The vertical factor.</param>
 /// <param name="Outcome">The outcome whose probability each cell estimates.</param>
 /// <param name="OutcomeAt">The outcome's source position.</param>
 public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Outcome, Place OutcomeAt)
 {
-    /// <summary>Refuses axes that do not fit the scenario's sets.</summary>
     public void Check(IReadOnlyList<WrittenSet> sets)
     {
         if (X.IsSets && Y.IsSets) throw At.Error("both axes are 'sets'; only one can be");
@@ -26,7 +25,7 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
         }
     }
 
-    /// <summary>The faults of all levels.</summary>
+    /// <summary>The faults at all levels of both axes.</summary>
     public IEnumerable<WrittenFault> Faults()
     {
         foreach (WrittenLevel level in (IReadOnlyList<WrittenLevel>)[.. X.Levels, .. Y.Levels])
@@ -53,7 +52,7 @@ public static class MapFormat
         new WrittenMap(at.At, at.Get(X), at.Get(Y), at.Get(OutcomeField), at.Node(OutcomeField)!.At));
 }
 
-/// <summary>Expands a map into one parameter set per pair of levels.</summary>
+/// <summary>Expands a two-factor <c>map</c> into one parameter set per pair of levels.</summary>
 /// <param name="Text">The parsed map.</param>
 public sealed record ScenarioMap(WrittenMap Text)
 {
@@ -114,7 +113,7 @@ public sealed record WrittenLevel(string Label, string Name, YamlScalar? Set, Wr
 /// <param name="IsSets">Whether its levels are parameter sets.</param>
 public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<WrittenLevel> Levels)
 {
-    /// <summary>Its name without the unit.</summary>
+    /// <summary>The factor's name without its unit.</summary>
     internal string Name { get; init; } = Title;
 }
 

@@ -5,16 +5,16 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>How much of a boundary's version is also its maximum.</summary>
+/// <summary>Which part of a version boundary's minimum version also serves as its maximum.</summary>
 internal enum VersionCap : byte
 {
     /// <summary>There is no maximum, as in flow-go.</summary>
     None,
 
-    /// <summary>The major and minor number, so patch releases are not excluded.</summary>
+    /// <summary>Only the major and minor number are capped, so patch releases stay allowed.</summary>
     Minor,
 
-    /// <summary>The whole version without its build suffix.</summary>
+    /// <summary>The whole version is capped, except its build suffix.</summary>
     Exact,
 }
 
@@ -22,16 +22,16 @@ internal enum VersionCap : byte
 /// <c>initial-max-version</c> of the strategy <c>hcu</c>.</summary>
 internal static class MaxVersionFormat
 {
-    /// <summary>Completes "Not implemented in flow-go, …" in descriptions.</summary>
+    /// <summary>The clause that follows "Not implemented in flow-go," in messages.</summary>
     public const string Ahead = "whose version boundaries give only a minimum version";
 
-    /// <summary>Stands for the whole version of the boundary, or of the first image.</summary>
+    /// <summary>The keyword that caps at the whole version of the boundary, or of the first image.</summary>
     public const string Exact = "exact";
 
     /// <summary>The operational cost of an exact maximum, as a clause.</summary>
     public const string Price = "every release of an execution or verification node needs a boundary";
 
-    /// <summary>Stands for the major and minor version of the boundary itself.</summary>
+    /// <summary>Marks a maximum equal to the boundary's own major and minor version.</summary>
     private const string Own = "own";
 
     private const string Expected = "a major and minor version such as 0.42";
@@ -81,8 +81,10 @@ internal static class MaxVersionFormat
             : maximum;
     }
 
-    /// <summary>The strategy of an upgrade, with what a maximum version implies: a cap from the start of the run, and
-    /// verification nodes that stop at boundaries.</summary>
+    /// <summary>
+    /// The strategy of an upgrade. A maximum version adds a cap from the start of the run, and makes verification nodes
+    /// stop at boundaries.
+    /// </summary>
     public static Strategy StrategyOf(WrittenUpgrade upgrade, WrittenProtocol? protocol)
     {
         Strategy written = upgrade.Strategy;

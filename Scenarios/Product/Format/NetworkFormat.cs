@@ -16,7 +16,7 @@ public sealed record WrittenNetwork(
     /// <summary>Whether broadcasts are relayed through GossipSub meshes.</summary>
     internal bool HasGossip { get; init; }
 
-    /// <summary>The cost per gossip hop; null for the default.</summary>
+    /// <summary>The processing time per gossip hop; null for the default.</summary>
     internal SimDuration? GossipHop { get; init; }
 
     /// <summary>Builds the network spec from an RTT matrix.</summary>
@@ -102,7 +102,7 @@ public static class NetworkFormat
         at => new MessageSizes(at.Get(Proposal), at.Get(Vote), at.Get(Timeout))),
         "Wire size per message type.", true);
 
-    /// <summary>Rejects percentages mixed with plain numbers: 50% could be half of 1, or 50 times as much.</summary>
+    /// <summary>Rejects shares that mix percentages and plain numbers, whose common scale would be ambiguous.</summary>
     private static IReadOnlyList<(YamlScalar, long)> RefuseMixed(
         IReadOnlyList<(YamlScalar Region, long Share)> shares, YamlNode node)
     {
@@ -131,7 +131,7 @@ public static class MatrixName
     /// <summary>File extensions of tables.</summary>
     public const string PathPattern = @"\.(csv|tsv|txt|md|json|cdc|xlsx?|ods)$";
 
-    /// <summary>Matrices in the folder Data.</summary>
+    /// <summary>The names of the built-in RTT matrices, from the Data folder.</summary>
     public static readonly string[] BuiltIn = ["aws"];
 
     public static readonly ScalarShape<string> Shape = new(
@@ -147,7 +147,7 @@ public static class MatrixName
         });
 
     /// <summary>
-    /// Whether the text is a table's path. Workbooks count, so that the reader can explain what to do.
+    /// Whether the text is a table's path. Spreadsheet files count too, so that they get a helpful error.
     /// </summary>
     public static bool IsPath(string text) =>
         Regex.IsMatch(text, PathPattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
@@ -161,7 +161,9 @@ public static class MatrixName
 public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IReadOnlyList<IReadOnlyList<long>> OneWay,
     IReadOnlyList<string> Notes)
 {
-    /// <summary>Every run has this many built-in regions; later ones only if nodes are placed there.</summary>
+    /// <summary>
+    /// Every run includes this many regions of the built-in matrix. Later regions are added only as nodes need them.
+    /// </summary>
     private const int Usual = 14;
 
     private readonly NameIndex index = new(Regions);
@@ -172,7 +174,7 @@ public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRead
     /// <summary>Reads a table of round trips: a matrix, or a pair of regions in each row.</summary>
     public static RttMatrix Read(InputFile file) => new RttTable(file).Matrix();
 
-    /// <summary>The index of a region, or -1. The name may be that of a zone in it, as <c>us-east-1a</c>.</summary>
+    /// <summary>The index of a region, or -1. Also accepts an availability zone, such as <c>us-east-1a</c>.</summary>
     public int IndexOf(string region) => IndexOf(index, region);
 
     /// <inheritdoc cref="IndexOf(string)"/>

@@ -40,8 +40,8 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     public static NodeList Read(InputFile file) => Read(file, null);
 
     /// <summary>
-    /// Reads a node list for a scenario. If the scenario references a cell including its <c> # text</c>, comments are
-    /// disabled.
+    /// Reads a node list. <c>#</c> starts a comment, unless the scenario uses a name from the list including its
+    /// <c>#</c> part.
     /// </summary>
     internal static NodeList Read(InputFile file, YamlNode? scenario)
     {
@@ -78,7 +78,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
         _ => false,
     };
 
-    /// <summary>The current epoch's participants that are not ejected.</summary>
+    /// <summary>Lists a snapshot's current epoch participants, without ejected nodes.</summary>
     private static NodeList OfSnapshot(InputFile file)
     {
         (ulong epoch, IReadOnlyList<SnapshotMember> members) = SnapshotReader.Members(file);
@@ -226,7 +226,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             throw cell.At.Error($"unknown role '{cell.Text}'; {Nearest.Allowed(cell.Text, names)}");
         }
 
-        /// <remarks>The decimal separator is inferred from the whole column.</remarks>
+        /// <summary>Parses a weight, with the decimal separator inferred from the whole column.</summary>
         private ulong Weight(YamlScalar? cell)
         {
             if (cell is null) return 100;

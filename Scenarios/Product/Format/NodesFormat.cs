@@ -210,7 +210,7 @@ public sealed class Placement
     private readonly long[] credit;
     private readonly long total;
 
-    /// <summary>Starts a sequence.</summary>
+    /// <summary>Starts assigning nodes to regions.</summary>
     /// <param name="shares">One per region of the matrix; at least one must be positive.</param>
     public Placement(IReadOnlyList<long> shares)
     {

@@ -1,6 +1,9 @@
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The properties of a study arm that determine an ordering's outcome.</summary>
+/// <summary>
+/// The properties of a study arm (a strategy with its options) that decide whether a node diverges under an ordering of
+/// events.
+/// </summary>
 internal sealed record OrderingArm(StrategySetup Strategy)
 {
     /// <inheritdoc cref="WrittenStudy.Cap"/>
@@ -12,11 +15,13 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// <inheritdoc cref="WrittenStudy.StopsLate"/>
     public bool StopsLate { get; init; }
 
-    /// <summary>How an affected chunk differs.</summary>
+    /// <summary>What differs in an affected chunk: state, events or registers.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>Under <c>hcu</c>, whether a joining node knows no earlier version beacon. This is hypothetical:
-    /// flow-go's snapshots have carried the beacon for as long as nodes have stopped for it.</summary>
+    /// <summary>
+    /// Under <c>hcu</c>, whether a joining node knows no earlier version beacon. This is hypothetical: flow-go's
+    /// snapshots have included the beacon ever since nodes first stopped at boundaries.
+    /// </summary>
     public bool ForgetsBeacons { get; init; }
 
     /// <summary>
@@ -24,7 +29,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// </summary>
     public bool SwapsVerifiers { get; init; }
 
-    /// <summary>The arm's assumptions that go beyond flow-go, as clauses.</summary>
+    /// <summary>What this strategy assumes beyond flow-go, as clauses for reports.</summary>
     public IEnumerable<string> Assumes
     {
         get

@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>orderings</c> of a study as written.</summary>
+/// <summary>The parsed <c>orderings</c> key, which makes a study enumerate the orders of one node's events.</summary>
 /// <param name="At">Where it is written.</param>
 /// <param name="ForgetsBeacons">See <see cref="OrderingArm.ForgetsBeacons"/>.</param>
 /// <param name="SwapsVerifiers">See <see cref="OrderingArm.SwapsVerifiers"/>; null for the study's.</param>

@@ -90,15 +90,14 @@ public static class ParameterFormat
     private static readonly Field<YamlMapping> FlagText = new("flags", Flags.Shape,
         "Flags as on a node's command line: --name=value, separated by spaces.");
 
-    /// <summary>The keys a user may write; <see cref="Flags.Expand"/> turns <c>flags</c> into the
-    /// others.</summary>
+    /// <summary>All keys allowed under <c>parameters</c>, including the <c>flags</c> line.</summary>
     public static readonly IReadOnlyList<Field> Written = [.. FlagFields, Constants, RulesFormat.Key, FlagText];
 
-    /// <summary>The section before <c>flags</c> is expanded.</summary>
+    /// <summary>The <c>parameters</c> section before its <c>flags</c> line is split into keys.</summary>
     public static readonly UnreadShape Layer = new(
         new Section<YamlMapping>("parameters", Written, at => at.Only(Written)));
 
-    /// <summary>The section after expansion.</summary>
+    /// <summary>The <c>parameters</c> section after its <c>flags</c> line is split into keys.</summary>
     public static readonly Section<Parameters> Section = new("parameters", [.. FlagFields, Constants, RulesFormat.Key],
         Build);
 
@@ -136,7 +135,9 @@ public static class ParameterFormat
             .Where(setting => why.Contains(setting.Field.Key, StringComparison.Ordinal))
             .Select(setting => $"{setting.Field.Key} is {setting.TextIn(made)}"));
 
-    /// <summary>Places the error at the first written parameter whose default would fix it.</summary>
+    /// <summary>
+    /// Creates the error for invalid parameters, located at the first one whose default would fix it.
+    /// </summary>
     private static ScenarioException Mistake(Values at, Parameters made, string why)
     {
         Setting<Parameters>[] all = [.. FlagSettings, .. ConstantSettings];
@@ -185,7 +186,6 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
 
     public override SimDuration Read(YamlNode node) => plain.Read(node);
 
-    /// <remarks>Uses command-line flag syntax.</remarks>
     public override string TextOf(SimDuration value) => GoDuration.FormatFlag(value);
 
     public override void Check(YamlNode node)
@@ -202,7 +202,7 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
         ? TextOf(to, new SimDuration(-by.Nanoseconds), !isLess)
         : $"{to} {(isLess ? '-' : '+')} {GoDuration.FormatFlag(by)}";
 
-    /// <summary>A set's value of a duration that others can reference.</summary>
+    /// <summary>A set's value of a duration parameter or of the target view time.</summary>
     public static SimDuration ValueOf(string key, ParameterSet set) => Setting(key) is { } setting
         ? GoDuration.Parse(setting.TextIn(set.Parameters))
         : set.Epoch.TargetView;

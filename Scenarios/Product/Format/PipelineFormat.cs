@@ -12,18 +12,18 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Behaviours">Nodes that execute or verify differently.</param>
 public sealed record WrittenPipeline(PipelineSpec Spec, IReadOnlyList<WrittenBehaviour> Behaviours, Place At)
 {
-    /// <summary>The consensus nodes that seal without approvals in an emergency; null for all or none.</summary>
+    /// <summary>The consensus nodes with emergency sealing; null if all or none have it.</summary>
     public WrittenChoice? EmergencySealers { get; init; }
 }
 
-/// <summary>A deviation from the specified execution behaviour.</summary>
+/// <summary>Nodes whose execution or verification deviates from the specification.</summary>
 /// <param name="Name">Nodes with the same behaviour name deviate on the same chunks.</param>
 /// <param name="Of">The deviating nodes.</param>
 /// <param name="SensitivityPerBillion">Probability that a chunk's result differs.</param>
 /// <param name="Written">The selector's source YAML.</param>
 public sealed record WrittenBehaviour(string Name, WrittenChoice Of, long SensitivityPerBillion, YamlNode Written)
 {
-    /// <summary>How an affected chunk differs.</summary>
+    /// <summary>What differs in an affected chunk: state, events or registers.</summary>
     public Difference Difference { get; init; }
 
     /// <summary>The behaviour in the simulator's representation.</summary>
@@ -77,10 +77,11 @@ public static class PipelineFormat
         });
 }
 
-/// <summary>The parsed <c>switches</c>, with node selectors not yet resolved.</summary>
+/// <summary>The parsed protocol <c>switches</c> of a pipeline, with node selectors not yet resolved.</summary>
 /// <param name="Spec">The pipeline with the switches applied.</param>
-/// <param name="Emergency">The consensus nodes with emergency sealing; null if the spec enables it for all or
-/// none.</param>
+/// <param name="Emergency">
+/// The consensus nodes with emergency sealing; null if the spec enables it for all or none.
+/// </param>
 public sealed record WrittenSwitches(PipelineSpec Spec, WrittenChoice? Emergency);
 
 /// <summary>

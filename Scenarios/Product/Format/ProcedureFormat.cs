@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>How a study's execution and verification nodes receive the release in practice.</summary>
+/// <summary>How operators upgrade a study's execution and verification nodes: by hand, early or not at all.</summary>
 internal sealed record StudyProcedure
 {
     /// <summary>Where <c>verifiers: by-operator</c> is written; null if verification nodes stop by themselves.
@@ -36,7 +36,7 @@ internal sealed record NodeCounts(int Execution, int Verification, Place At)
 /// <summary>The keys <c>verifiers</c>, <c>verifier-restarts</c>, <c>early</c> and <c>outdated</c> of a study.</summary>
 internal static class ProcedureFormat
 {
-    /// <summary>Whether operators restart verification nodes.</summary>
+    /// <summary>Parses <c>verifiers</c>; true means that operators restart verification nodes.</summary>
     public static readonly MappedShape<string, bool> Ways =
         Choices.Of("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]);
 

@@ -37,10 +37,12 @@ internal sealed record ProtocolSnapshot(string File, ulong View, long Seconds, S
 {
     public string? ChainId { get; init; }
 
-    /// <summary>The final view of each extension, in order.</summary>
+    /// <summary>The final view of each epoch extension, in order.</summary>
     public IReadOnlyList<ulong> Extensions { get; init; } = [];
 
-    /// <summary>Whether epoch fallback mode is triggered, even if a committed next epoch delays it.</summary>
+    /// <summary>
+    /// Whether epoch fallback mode is triggered. It may not have begun yet if the next epoch is committed.
+    /// </summary>
     public bool IsFallbackTriggered { get; init; }
 
     /// <summary>The next epoch, if it is committed.</summary>
@@ -49,7 +51,9 @@ internal sealed record ProtocolSnapshot(string File, ulong View, long Seconds, S
     /// <summary>The finalization safety threshold, in views.</summary>
     public ulong? SafetyThreshold { get; init; }
 
-    /// <summary>The length of the next extension: from the key-value store, or else that of the last one.</summary>
+    /// <summary>
+    /// The length of the next epoch extension, from the key-value store; otherwise the last extension's length.
+    /// </summary>
     public ulong? ExtensionViews { get; init; }
 
     /// <summary>The participants of the current epoch, ejected ones included.</summary>

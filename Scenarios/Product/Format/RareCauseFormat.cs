@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>rare-cause</c> of a study as written.</summary>
+/// <summary>The parsed <c>rare-cause</c> of a study: the event for which seeds are screened.</summary>
 /// <param name="Event">A restore or a restart; an upgrade for <c>unsafe-orderings</c>.</param>
 /// <param name="Role">The role of the affected node.</param>
 /// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
@@ -12,7 +12,9 @@ internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int
 {
     public bool IsOrderings => Event == CaseKind.Upgrade;
 
-    /// <summary>Whether the written seeds run unchanged, and screened seeds only top up rare strata.</summary>
+    /// <summary>
+    /// Whether allocation is proportional: the file's seeds run unchanged, and screened seeds only fill rare strata.
+    /// </summary>
     public bool IsByWeight { get; init; }
 
     /// <summary>The minimum seeds per stratum with by-weight allocation; null for the default.</summary>
@@ -25,16 +27,16 @@ internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int
 internal sealed record SeedStrata(
     WrittenRareCause Cause, double Probability, IReadOnlyDictionary<ulong, Stratum> BySeed)
 {
-    /// <summary>The strata of <c>unsafe-orderings</c>; null for an event.</summary>
+    /// <summary>The seed strata of <c>rare-cause: unsafe-orderings</c>; null if the cause is a single event.</summary>
     public OrderingScreening? Screening { get; init; }
 
-    /// <summary>Each screened seed's stratum, by predicted number of lost nodes.</summary>
+    /// <summary>Each screened seed's stratum, by predicted number of diverged or stuck nodes.</summary>
     public IReadOnlyDictionary<ulong, NodeRange> LostNodes { get; init; } = new Dictionary<ulong, NodeRange>();
 
-    /// <summary>With by-weight allocation, the seeds that were not selected by stratum.</summary>
+    /// <summary>Under proportional allocation, the file's own seeds, which were not selected by stratum.</summary>
     public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
 
-    /// <summary>All strata, the most relevant first, followed by nulls for unscreened seeds.</summary>
+    /// <summary>All strata, the most relevant first, then a null entry for unscreened seeds.</summary>
     public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
         ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
         : [.. Screening.Strata.Select(one => (Stratum.ByOrderings, one.LostNodes)), (null, null)];

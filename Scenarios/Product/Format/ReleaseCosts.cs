@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The keys of an upgrade study's <c>change</c> that become keys of its new image.</summary>
+/// <summary>The processing and start-up times of the release in an upgrade study.</summary>
 /// <param name="Processing">The image's processing costs; null for those of the scenario.</param>
 /// <param name="StartUp">Its start-up time; null for none.</param>
 /// <param name="WrittenStartUp">The start-up time as written.</param>
@@ -12,11 +12,11 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
 
     public static readonly Field[] Keys = [ImageFormat.Costs, ImageFormat.StartUp];
 
-    /// <summary>The keys of the new image.</summary>
+    /// <summary>The release's processing and start-up times as YAML keys of the new image.</summary>
     public YamlMapping OfImage =>
         Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp));
 
-    /// <summary>The study's assumptions about these costs, as sentences.</summary>
+    /// <summary>Describes the release's processing and start-up times, in sentences.</summary>
     public IEnumerable<string> Assumptions
     {
         get

@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The <c>rules</c> of an upgrade study's <c>change</c>, which become those of its new image.</summary>
+/// <summary>The consensus <c>rules</c> that the release in an upgrade study adds.</summary>
 internal static class ReleaseRules
 {
     public static readonly Field<YamlNode> Key = new(RulesFormat.Key.Key, new UnreadShape(RulesFormat.Key.Shape),
@@ -23,7 +23,7 @@ internal static class ReleaseRules
                 + "choose from rolling, protocol-version and when-ready")
             : study;
 
-    /// <summary>The keys of the new image.</summary>
+    /// <summary>The consensus rules as YAML keys of the new image.</summary>
     public static YamlMapping OfImage(YamlMapping? rules, StrategySetup strategy) => Yaml.Mapping(
         (WorldFormat.Parameters.Key, rules is null ? null : Yaml.Mapping((Key.Key,
             rules.With(RulesFormat.From.Key, IsVersioned(strategy) ? StrategySetup.NewProtocolVersion : null)))));

@@ -11,10 +11,10 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Rate">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenRestores(Place At, WrittenChoice? Of, Place? DuringAt, RestoreRate Rate);
 
-/// <summary>The <c>restores</c> of <c>operators</c>.</summary>
+/// <summary>Parses <c>operators.restores</c>: random restores from backups.</summary>
 internal static class RestoreFormat
 {
-    /// <summary>Limit on the mean number of backups per node that await their restore.</summary>
+    /// <summary>The maximum ratio of backup age to restore interval, which bounds the backups kept per node.</summary>
     private const long MostBackups = 1_000;
 
     private const string Expected = "a duration such as 5m, or a range such as 1m..6m";
@@ -23,10 +23,10 @@ internal static class RestoreFormat
 
     private static readonly string Duration = GoDuration.Pattern.TrimStart('^').TrimEnd('$');
 
-    /// <summary>The mean time between two random events at a node.</summary>
+    /// <summary>Parses the mean time between two restarts or restores of a node.</summary>
     public static readonly Shape<SimDuration> Interval = Scalars.Duration(SimDuration.FromSeconds(1), Longest);
 
-    /// <summary>The lowest and the highest age of a backup.</summary>
+    /// <summary>Parses a backup age, or a range of ages.</summary>
     public static readonly Shape<(SimDuration Youngest, SimDuration Oldest)> Ages =
         new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
             () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" });

@@ -70,7 +70,7 @@ public static class RolloutFormat
 
     public static readonly Section<WrittenRollout> Section = SectionOf(PaceFormat.Kinds, WaveFormat.Kinds);
 
-    /// <summary>Builds the rollout parser for the given pace and wave kinds.</summary>
+    /// <summary>Builds the rollout parser for the given kinds of restart timing and wave.</summary>
     public static Section<WrittenRollout> SectionOf(IReadOnlyList<PaceKind> paces, IReadOnlyList<WaveKind> waves)
     {
         Field<IReadOnlyList<Wave>> waveField = new("waves", WaveFormat.ShapeOf(waves),
@@ -132,7 +132,7 @@ public static class RolloutFormat
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
             throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
                 + $"{GoDuration.Format(at.Get(From))}", Lead);
-        // A shared gate matters even after the last wave, since it can stop other rollouts.
+        // A shared health gate matters even after the last wave, since it can stop other rollouts.
         if (at.Or(Gate, default).IsShared && waves > 0) return;
         if (at.Has(WaveTime) && waves < FewestGated)
             throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
@@ -154,7 +154,7 @@ public sealed record WaveKind(Field Key, Func<Values, SimDuration, Wave> Read)
     }
 }
 
-/// <summary>An entry of <c>waves</c>: a part of a rollout's nodes.</summary>
+/// <summary>An entry of <c>waves</c>: the nodes that one stage of a rollout upgrades.</summary>
 public static class WaveFormat
 {
     private const long Million = 1_000_000;
@@ -213,7 +213,7 @@ public static class WaveFormat
 /// <param name="Read">Builds the pace from the rollout's values.</param>
 public sealed record PaceKind(Field Key, Func<Values, Pace> Read)
 {
-    /// <summary>Defines a pace kind.</summary>
+    /// <summary>Defines a way to time the restarts within a wave.</summary>
     public static PaceKind Of<T>(string key, Shape<T> shape, string description, Func<T, Pace> make)
     {
         Field<T> field = new(key, shape, description);
@@ -233,7 +233,7 @@ public static class PaceFormat
     private static readonly Field<long> Laggard = new("laggard", Scalars.Percent,
         "Share of nodes that upgrade after a median of 10 days. ASSUMPTION.");
 
-    /// <summary>All pace kinds. By default, a wave's nodes restart simultaneously.</summary>
+    /// <summary>All ways to time a wave's restarts. By default they are simultaneous.</summary>
     public static readonly IReadOnlyList<PaceKind> Kinds =
     [
         PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
@@ -245,7 +245,7 @@ public static class PaceFormat
             shares => new Pace.Habits(shares)),
     ];
 
-    /// <summary>Reads the pace, by default simultaneous restarts.</summary>
+    /// <summary>Reads how a wave's restarts are timed; simultaneous by default.</summary>
     /// <exception cref="ScenarioException">Two paces are given.</exception>
     public static Pace Read(Values at, IReadOnlyList<PaceKind> kinds)
     {

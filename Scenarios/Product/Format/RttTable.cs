@@ -39,7 +39,7 @@ internal sealed class RttTable
     private static readonly Regex Unit = new(
         @"[(\[_](?<unit>ms|s|µs|μs)[)\]]?\z"
         + @"|(?<![a-z])(?<unit>ms\z|milliseconds?|millis|seconds|microseconds)(?![a-z])"
-        // After any other word, 'us' is the country.
+        // 'us' means microseconds only after these words; elsewhere it is the country.
         + @"|(rtt|latency|ping|delay|time|way|owd|median|avg|average|mean|p_?[0-9]+)[ _-]*"
         + @"[(\[]?(?<unit>us|usec)[)\]]?\z",
         AnyCase);
@@ -70,7 +70,7 @@ internal sealed class RttTable
             $"{file.Name}: its header says that times are one-way, so they are doubled to round trips");
     }
 
-    /// <summary>The whole matrix.</summary>
+    /// <summary>Parses the file into one RTT matrix.</summary>
     public RttMatrix Matrix()
     {
         for (int row = 0; row < sheet.Rows.Count;)
@@ -110,7 +110,7 @@ internal sealed class RttTable
         return new RttMatrix(file.Name, [.. regions.Select(region => region.Text)], rows, notes);
     }
 
-    /// <summary>The median of a pair's values.</summary>
+    /// <summary>The median time listed for a pair of regions; null if there is none.</summary>
     private long? Time(int from, int to)
     {
         if (!times.TryGetValue((from, to), out List<long>? all)) return null;
@@ -118,7 +118,7 @@ internal sealed class RttTable
         return all[all.Count / 2];
     }
 
-    /// <summary>Reads a table of pairs if its header is in this row.</summary>
+    /// <summary>Reads a table of region pairs if its header is in this row.</summary>
     /// <returns>The next unread row, or null.</returns>
     private int? PairsFrom(int header)
     {
@@ -146,9 +146,9 @@ internal sealed class RttTable
     }
 
     /// <summary>
-    /// Reads a matrix if this row is its header, that is, if a row below is labelled with one of its names.
+    /// Reads a matrix whose header is this row; null if no row below is labelled with one of its column names.
     /// </summary>
-    /// <returns>The next unread row, or null.</returns>
+    /// <returns>The next unread row.</returns>
     private int? GridFrom(int header)
     {
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
@@ -179,7 +179,7 @@ internal sealed class RttTable
                 && (columns.Contains(KeyOf(row[first])) || !IsRemark(row, names.Count))),
         ];
         HashSet<string> begun = [.. rows.Select(row => KeyOf(row[first]))];
-        // If the label column is not first, the columns were rearranged, so use the row order.
+        // If the label column is not first, the columns were rearranged, so number the regions in row order.
         if (first > 0 && begun.Contains(KeyOf(names[0]))) Array.ForEach(rows, row => Region(row[first]));
         int[] to = [.. names.Select(_ => -1)];
         HashSet<int> seen = [];

@@ -49,7 +49,7 @@ internal static class RulesFormat
             rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
     ];
 
-    /// <summary>The rule settings that a sweep or search can vary.</summary>
+    /// <summary>The consensus rule settings that <c>sweep</c> and <c>tune</c> can vary.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty];
 
     public static readonly Field<Func<Parameters, Parameters>> Key = new("rules",
@@ -69,11 +69,11 @@ internal static class RulesFormat
         }),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
-    /// <summary>Whether a key is one of <see cref="All"/>.</summary>
+    /// <summary>Whether a key names a consensus rule setting.</summary>
     public static bool Has(string key) => All.Any(setting => Is(setting, key));
 
     /// <summary>
-    /// Sets one of <see cref="All"/> in a set's keys. Leader rules other than reputation ignore a penalty.
+    /// Writes a rule setting into a parameter set's YAML. A penalty is ignored unless the leader rule is reputation.
     /// </summary>
     public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
     {
@@ -86,7 +86,7 @@ internal static class RulesFormat
             : rules.With(key, value));
     }
 
-    /// <summary>A set's value for one of <see cref="All"/>; null if unset.</summary>
+    /// <summary>A parameter set's value for a rule setting; null if unset.</summary>
     public static YamlNode? Find(YamlMapping set, string key)
     {
         var rules = set.Find(Key.Key) as YamlMapping;
@@ -105,7 +105,7 @@ internal static class RulesFormat
 
     private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
-    /// <remarks>flow-go's rules are stored as null, so that spelling them out does not change the run id.</remarks>
+    /// <summary>Sets the rules. flow-go's are stored as null, so that listing them keeps the run id.</summary>
     private static Parameters With(Parameters parameters, ConsensusRules rules) =>
         parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
 
@@ -126,7 +126,9 @@ internal static class RulesFormat
     private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
         NameOf<TKind, UserRule?>(kind, method, own => own, own => own?.Name ?? FlowGo);
 
-    /// <summary>The name of flow-go's rule, of a built-in one, or of one that the host has registered.</summary>
+    /// <summary>
+    /// Parses a rule's name: flow-go's rule, a built-in one, or one that the host program registered.
+    /// </summary>
     private static ScalarShape<T> NameOf<TKind, T>(string kind, string method, Func<UserRule?, T> of,
         Func<T, string> write, params (string Name, T Rule)[] builtIn)
     {

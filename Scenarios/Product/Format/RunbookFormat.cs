@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Spec">The times; the images are filled in later from the upgrade.</param>
 internal sealed record WrittenRunbook(YamlNode Text, Runbook Spec);
 
-/// <summary>The value of <c>recovery</c> that has operators follow the runbook, in an upgrade and in a study.</summary>
+/// <summary>Parses <c>recovery: runbook</c>, under which simulated operators diagnose and repair incidents.</summary>
 internal static class RunbookFormat
 {
     public const string Key = "recovery";
@@ -89,8 +89,8 @@ internal static class RunbookFormat
     }
 
     /// <summary>
-    /// Whether any part of a scenario may use a runbook. This is scenario-wide because sets, conditions and cells share
-    /// their epochs.
+    /// Whether any part of a scenario may use the recovery runbook. This is decided per scenario, since all its runs
+    /// share their epochs.
     /// </summary>
     public static bool MayBeIn(YamlNode? scenario) => scenario switch
     {

@@ -26,7 +26,7 @@ public sealed record Scenario
 
     public required NetworkSpec Network { get; init; }
 
-    /// <summary>The file's own network and processing settings, as written; the rest comes from the profile.</summary>
+    /// <summary>The scenario's overrides of the profile's network and processing settings, as text.</summary>
     public IReadOnlyList<string> Written { get; init; } = [];
 
     /// <summary>Notes on assumed values and ignored input.</summary>
@@ -41,34 +41,42 @@ public sealed record Scenario
     /// <summary>The scenario's YAML after expanding its <c>upgrade-study</c>; null without one.</summary>
     internal YamlMapping? Expansion { get; init; }
 
-    /// <summary>Where a condition or assumption first overrides the study; null if none does.</summary>
+    /// <summary>
+    /// The source position of the first condition or assumption that overrides <c>upgrade-study</c> keys; null if none
+    /// does.
+    /// </summary>
     internal Place? StudyOverrideAt { get; init; }
 
-    /// <summary>The grid's strategies, if a study with <c>orderings</c> generated the grid; otherwise empty.</summary>
+    /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
     internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s planned activation time; null without a study.</summary>
     internal SimTime? StudyActivation { get; init; }
 
-    /// <summary>When the chain is expected to reach the activation.</summary>
+    /// <summary>When the chain is expected to reach the study's activation height.</summary>
     internal SimTime? ExpectedActivation { get; init; }
 
-    /// <summary>The <c>upgrade-study</c>'s arms, in set order; empty without a study.</summary>
+    /// <summary>
+    /// The <c>upgrade-study</c>'s arms (one per set and strategy), in set order; empty without a study.
+    /// </summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
     /// <summary>Whether the study's release changes consensus rules but no execution result.</summary>
     internal bool ChangesOnlyRules { get; init; }
 
-    /// <summary>Per arm, the properties that determine the outcomes of orderings.</summary>
+    /// <summary>Each study arm's strategy and the options that decide which event orderings are safe.</summary>
     internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
-    /// <summary>Indices of the arms whose study and window the schedule-based estimate supports.</summary>
+    /// <summary>Indices of the study arms whose divergence can be estimated from operator schedules alone.</summary>
     internal IReadOnlyList<int> EstimatedArms { get; init; } = [];
 
-    /// <summary>The unexpanded study, for replanning with other inputs; null without one, and in a variant.</summary>
+    /// <summary>
+    /// The <c>upgrade-study</c> before expansion, for replanning with other inputs. Null without a study, and in model
+    /// variants.
+    /// </summary>
     internal StudySource? StudySource { get; init; }
 
-    /// <summary>The distinct shares of joining nodes across the arms.</summary>
+    /// <summary>The distinct shares of joining nodes in the study's arms.</summary>
     internal IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
 
     /// <summary>
@@ -103,10 +111,12 @@ public sealed record Scenario
     /// <summary>The conditions' probabilities.</summary>
     internal Chances Chances { get; init; } = Chances.None;
 
-    /// <summary>Whether its expected downtime is the weighted sum over the base case and the conditions.</summary>
+    /// <summary>
+    /// Whether the expected downtime is weighted over the base case and the conditions that have a <c>chance</c>.
+    /// </summary>
     internal bool IsWeighted => Chances.All.Count > 0 && Condition is JudgedThere.Calm;
 
-    /// <summary>Whether this scenario's condition has a chance, so that its downtime enters the weighted sum.</summary>
+    /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
     internal bool HasChance => Chances.All.Any(one => one.Condition.Equals(Condition, StringComparison.Ordinal));
 
     /// <summary>Names of the model variants in which the verdict is retested.</summary>
@@ -127,7 +137,7 @@ public sealed record Scenario
     /// <summary>The name in the file, without the variant suffix.</summary>
     public string NameInFile => World is null ? Name : Name[..^(World.Length + 1)];
 
-    /// <summary>The profile's calibrated costs.</summary>
+    /// <summary>The profile's fitted processing times.</summary>
     public required IReadOnlyList<CalibrationInForce> Calibrations { get; init; }
 
     /// <summary>Faults that apply to all sets.</summary>
@@ -163,13 +173,13 @@ public sealed record Scenario
     /// <summary>Whether a permanent halt is an acceptable result.</summary>
     public required bool MayHalt { get; init; }
 
-    /// <summary>The map, if the scenario has one.</summary>
+    /// <summary>The two-factor <c>map</c> of an outcome; null for none.</summary>
     public ScenarioMap? Map { get; init; }
 
-    /// <summary>The grid, if the scenario has one.</summary>
+    /// <summary>The <c>grid</c> of strategies and cases; null for none.</summary>
     public ScenarioGrid? Grid { get; init; }
 
-    /// <summary>The window in which divergence is counted; null to derive it from the plan.</summary>
+    /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>
     public DivergenceWindow? DivergenceWindow { get; init; }
 
     /// <summary>The scenario with a set's overrides applied.</summary>
@@ -190,7 +200,7 @@ public sealed record Scenario
     /// <summary>The primary metrics, with source positions.</summary>
     public required IReadOnlyList<YamlScalar> Decides { get; init; }
 
-    /// <summary>Plan checks to skip while collecting an invalid file's remaining errors.</summary>
+    /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
 
     /// <summary>Constraints that disqualify sets.</summary>
@@ -230,7 +240,8 @@ public sealed record Scenario
     internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 
     /// <summary>
-    /// Adds the divergence window's metrics to a run. Weighted downtime is omitted, as it needs several runs.
+    /// Adds the metrics of the divergence window to a run's measurement. Downtime is omitted if it is weighted over
+    /// conditions, which takes several runs.
     /// </summary>
     internal Measurement InWindow(Measurement run, RunSpec plan, DivergenceWindow window) =>
         WindowValues.Of(run, plan, window, Compression) is var measured
@@ -242,7 +253,7 @@ public sealed record Scenario
     public WrittenTune? Tune { get; init; }
 }
 
-/// <summary>A profile's calibration in a scenario.</summary>
+/// <summary>A profile's fitted processing time, and whether a scenario overrides it.</summary>
 /// <param name="IsReplaced">Whether the scenario overrides the calibrated cost, so that the fit does not apply.</param>
 public sealed record CalibrationInForce(Calibration Calibration, bool IsReplaced);
 
@@ -270,7 +281,7 @@ public sealed record ParameterSet(
     /// <summary>This set's upgrade; null for the scenario's.</summary>
     public WrittenUpgrade? Upgrade { get; init; }
 
-    /// <summary>The nodes of a set with its own committee size; null for the scenario's.</summary>
+    /// <summary>This set's nodes if it overrides the committee size; otherwise null.</summary>
     internal SetPopulation? Population { get; init; }
 
     /// <summary>This set's value of each swept parameter; empty outside a sweep.</summary>

@@ -32,7 +32,7 @@ public sealed record WrittenScenario(
     /// <summary>Uncertain assumptions in addition to the profile's.</summary>
     public required IReadOnlyList<Assumption> Assumed { get; init; }
 
-    /// <summary>Plan checks to skip while collecting an invalid file's remaining errors.</summary>
+    /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
 
     /// <inheritdoc cref="Scenario.CommaNotes"/>
@@ -63,7 +63,9 @@ public sealed record WrittenScenario(
     internal IEnumerable<OtherWorld> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
 
-    /// <summary>Whether to expand the study as release 0.2.0 did, to open that release's stored runs.</summary>
+    /// <summary>
+    /// Whether to expand the <c>upgrade-study</c> as FlowSim 0.2.0 did, so that its stored runs can be opened.
+    /// </summary>
     internal bool IsOfRelease020 { get; init; }
 
     /// <summary>The time compression already applied; null for none.</summary>
@@ -72,7 +74,7 @@ public sealed record WrittenScenario(
     /// <summary>The scenario's source YAML.</summary>
     internal YamlMapping? Source { get; init; }
 
-    /// <summary>The study expansion that produced this scenario; null if written directly.</summary>
+    /// <summary>The expanded <c>upgrade-study</c> that produced this scenario; null without one.</summary>
     internal ExpandedStudy? Expanded { get; init; }
 
     /// <summary>The parsed <c>map</c>, if any.</summary>
@@ -81,7 +83,7 @@ public sealed record WrittenScenario(
     /// <summary>The parsed <c>grid</c>, if any.</summary>
     public WrittenGrid? Grid { get; init; }
 
-    /// <summary>The window in which divergence is counted; null to derive it from the plan.</summary>
+    /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>
     public DivergenceWindow? DivergenceWindow { get; init; }
 }
 
@@ -197,7 +199,7 @@ public static class ScenarioFormat
     private static readonly Field<IReadOnlyList<WrittenScenario>> Scenarios = new("scenarios",
         new ListShape<WrittenScenario>("a list of at least one scenario", Section, 1, Most), "The scenarios.", true);
 
-    /// <summary>The whole file.</summary>
+    /// <summary>Parses a whole scenario file.</summary>
     public static readonly Section<IReadOnlyList<WrittenScenario>> File = new("the file", [Version, Scenarios],
         at =>
         {
@@ -275,7 +277,7 @@ public static class ScenarioFormat
                 throw at.Error($"this scenario has no 'upgrade'; leave out '{key.Key}'", key);
         }
 
-        // The arms of a study get their names when it is expanded.
+        // A study's limits are checked later, once expansion has named its sets.
         foreach (WrittenLimit one in scenario.Study is null ? scenario.Limits : []) one.Check(scenario);
         scenario.Map?.Check(scenario.Sets);
         scenario.Grid?.Check(scenario);

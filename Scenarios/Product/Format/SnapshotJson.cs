@@ -40,7 +40,9 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
         ? Value.GetBoolean()
         : throw Invalid("true or false");
 
-    /// <summary>An integer; tools that rewrite JSON also produce <c>1.8e+09</c> and <c>"1800000000"</c>.</summary>
+    /// <summary>
+    /// Reads an integer, also in the forms <c>1.8e+09</c> and <c>"1800000000"</c> that JSON tools produce.
+    /// </summary>
     public ulong Whole(ulong least, ulong most)
     {
         string text = Value.ValueKind == JsonValueKind.String ? Text()
@@ -51,7 +53,7 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
             : throw Invalid(FormattableString.Invariant($"an integer from {least} to {most}"));
     }
 
-    /// <summary>The same value under a shorter path.</summary>
+    /// <summary>Copies this JSON value with another path for error messages.</summary>
     public SnapshotJson Named(string path) => this with { Path = path };
 
     /// <summary>The error for an unexpected value.</summary>

@@ -35,7 +35,9 @@ internal static class SnapshotReader
     /// <exception cref="ScenarioException">The file is damaged, too old or not a snapshot.</exception>
     public static ProtocolSnapshot Read(InputFile file) => Parse(file, root => Snapshot(file.Name, root));
 
-    /// <summary>The participants of the current epoch, also from snapshots that are too old for <c>Read</c>.</summary>
+    /// <summary>
+    /// The participants of the current epoch, also from snapshots in the format from before mid-2024.
+    /// </summary>
     /// <exception cref="ScenarioException">The file is damaged or not a snapshot.</exception>
     public static (ulong Counter, IReadOnlyList<SnapshotMember> Members) Members(InputFile file) => Parse(file, root =>
     {
@@ -126,7 +128,9 @@ internal static class SnapshotReader
     }
 
     /// <summary>The header of the newest block, and the protocol state entry that it commits to.</summary>
-    /// <remarks>During 2025 blocks were wrapped in proposals, and later lost their nested header.</remarks>
+    /// <remarks>
+    /// Accepts flow-go's layouts from 2025: blocks wrapped in proposals, and blocks without a nested header.
+    /// </remarks>
     private static (SnapshotJson Header, SnapshotJson State) Head(SnapshotJson root)
     {
         SnapshotJson segment = root["SealingSegment"];
@@ -150,7 +154,7 @@ internal static class SnapshotReader
         ulong phase = setup["DKGPhase2FinalView"].Whole(phase1 + 1, final) - phase1;
         // The target view time must be at least a millisecond.
         ulong duration = setup["TargetDuration"].Whole((final - first) / 1000 + 1, Year);
-        // The event does not record the end of the staking phase; the first DKG phase is as long as the second.
+        // The EpochSetup event lacks the end of the staking phase. Derive it, as DKG phases have equal lengths.
         return new SnapshotEpoch(setup["Counter"].Whole(0, MostViews), new EpochTiming(new View(first), new View(final),
                 duration, setup["TargetEndTime"].Whole(0, LatestTime)),
             phase1 - ulong.Min(phase, phase1 - first), phase);
@@ -173,7 +177,10 @@ internal static class SnapshotReader
             : throw new FormatException("the epoch's extensions last more than ten years");
     }
 
-    /// <remarks>The threshold was renamed and moved from <c>Params</c> into the key-value store in 2024.</remarks>
+    /// <summary>
+    /// Reads the safety threshold and the extension length. In 2024 flow-go renamed the threshold and moved it from
+    /// <c>Params</c> to the key-value store.
+    /// </summary>
     private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? older)
     {
         Dictionary<string, ulong> store = new(StringComparer.Ordinal);

@@ -20,7 +20,7 @@ public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallb
     /// <summary>The snapshot, once it is read.</summary>
     internal ProtocolSnapshot? Snapshot { get; init; }
 
-    /// <summary>The state with its values, read from its snapshot if it has one.</summary>
+    /// <summary>Fills in the state from its snapshot file, if it names one.</summary>
     public WrittenState Read(Func<YamlScalar, InputFile> include)
     {
         if (File is not { } saved) return this;
@@ -139,7 +139,7 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     /// <summary>Views in each of the three DKG phases.</summary>
     public ulong DkgPhaseViews { get; init; }
 
-    /// <summary>Views of the next extension; null if the file does not say.</summary>
+    /// <summary>The next epoch extension's length in views; null if the snapshot lacks it.</summary>
     public ulong? ExtensionViews { get; init; }
 
     /// <summary>The finalization safety threshold in views; null if the file does not say.</summary>
@@ -148,7 +148,8 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     /// <summary>Whether the next epoch is committed.</summary>
     internal bool IsCommitted { get; init; }
 
-    /// <summary>Whether EFM is triggered but has not begun: a committed next epoch still begins, without a DKG.
+    /// <summary>
+    /// Whether epoch fallback mode is triggered but postponed: the committed next epoch begins first, without a DKG.
     /// </summary>
     internal bool IsFallbackTriggered { get; init; }
 

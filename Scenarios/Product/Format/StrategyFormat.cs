@@ -21,11 +21,13 @@ public sealed record StrategyKind(
     public IReadOnlyList<Field> Keys { get; init; } = [];
 
     /// <summary>
-    /// The behaviour key by which the strategy selects rules; null if images execute every block alike.
+    /// The key that selects the blocks to which an image's new rules apply; null if they apply to all blocks.
     /// </summary>
     public Field? Condition { get; init; }
 
-    /// <summary>Completes "not implemented in flow-go, …"; null if flow-go implements the strategy.</summary>
+    /// <summary>
+    /// The clause that follows "not implemented in flow-go," in messages; null if flow-go implements the strategy.
+    /// </summary>
     public string? Ahead { get; init; }
 }
 
@@ -154,7 +156,7 @@ public static class StrategyFormat
         });
     }
 
-    /// <summary>Refuses the keys of a strategy that the chosen one does not read.</summary>
+    /// <summary>Rejects keys that belong to another strategy than the chosen one.</summary>
     private static void RefuseKeysOf(StrategyKind kind, StrategyKind chosen, Values at)
     {
         Field[] foreign =

@@ -15,7 +15,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
     {
-        // Verifiers that restart at any other time check some blocks under the wrong rules.
+        // By default verifiers stop at the height too; otherwise they check some blocks under the wrong rules.
         Options = Mapping(("verifiers", change.SwapsVerifiers ? null : "like-execution")),
         Governance = Boundary(change, MaxVersionFormat.Written(change.Cap, change.Version)),
         New = change.Rules(),
@@ -37,7 +37,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         new("rolling", (plan, change) => plan with { New = change.Rules() }) { HasActivation = false };
 
     /// <summary>
-    /// Rolling as in release 0.2.0, which treated the new rules as correct from the planned activation on.
+    /// The rolling strategy as FlowSim 0.2.0 planned it: the new rules count as correct from the planned activation on.
     /// </summary>
     public static readonly StrategySetup RollingOfRelease020 = new(Rolling.Name, (plan, change) =>
         Rolling.Complete(plan, change)
@@ -77,7 +77,10 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     private static YamlNode[] Activation(string kind, int version, PlannedChange change) =>
         [Mapping(("at", Announced), (kind, Mapping(("version", version), ("view", change.Activation))))];
 
-    /// <remarks>Mainnet freezes a boundary 1,000 blocks before it, which would not fit a short run.</remarks>
+    /// <summary>
+    /// The governance actions that set a version boundary. They shorten mainnet's freeze period of 1,000 blocks to fit
+    /// a short run.
+    /// </summary>
     private static YamlNode[] Boundary(PlannedChange change, string? maximum = null) =>
     [
         Mapping(("at", "1s"), ("freeze-period", 10)),
@@ -107,8 +110,7 @@ internal sealed record PlannedChange(
     /// <summary>The version of the new image in studies.</summary>
     public static string NewVersion(bool isPatch) => isPatch ? "0.41.1" : "0.42.0";
 
-    /// <summary>The key <c>behaviours</c> of an image that has the new rules, under a condition if one is given.
-    /// </summary>
+    /// <summary>The new image's <c>behaviours</c> key, optionally restricted to some blocks.</summary>
     public YamlMapping Rules(params IReadOnlyList<(string, object?)> condition) => Mapping(("behaviours", List(Mapping(
         [("name", "new-rules"), ("sensitivity", ChunksAffected), DifferenceFormat.Entry(Difference), .. condition]))));
 }

@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An <c>upgrade-study</c> after its expansion.</summary>
+/// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario.</summary>
 /// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
 /// <param name="Assumptions">What the study assumes, in sentences.</param>
 /// <param name="Notes">Where the expansion had to deviate from the study.</param>
@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record ExpandedStudy(
     YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation)
 {
-    /// <summary>One for each set or cell of the expansion, in order.</summary>
+    /// <summary>The study's arms: one per generated set or grid cell, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
     /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
@@ -31,7 +31,7 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.Joiners"/>
     public IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
 
-    /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
+    /// <summary>The activation time, including the delay from restarts of consensus nodes.</summary>
     public SimTime ExpectedActivation { get; init; }
 
     /// <inheritdoc cref="Scenario.OrderingArms"/>
@@ -46,7 +46,7 @@ internal sealed record ExpandedStudy(
 internal sealed record StudySource(
     WrittenScenario Text, Profile Profile, PackedFiles Files, IReadOnlyList<WrittenSet> Sets);
 
-/// <summary>Keys of a scenario that an <c>upgrade-study</c> would have to override or ignore.</summary>
+/// <summary>Rejects scenario keys that an <c>upgrade-study</c> would have to override or ignore.</summary>
 internal static class StudyConflicts
 {
     private const string Advice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
@@ -55,7 +55,7 @@ internal static class StudyConflicts
 
     private static readonly string[] OtherQuestions = ["map", "tune"];
 
-    /// <summary>The keys that need paired verdicts.</summary>
+    /// <summary>The keys that compare sets seed by seed, which <c>rare-cause</c> does not support.</summary>
     private static readonly string[] Paired = ["decides", "limits", "sweep", "conditions", "challenge"];
 
     private static readonly string[] DerivedProtocol =
@@ -69,7 +69,7 @@ internal static class StudyConflicts
         scenario.Find(StudyFormat.Key.Key) is not null
         && Derived.Concat(OtherQuestions).Contains(key, StringComparer.Ordinal);
 
-    /// <summary>Whether adding a key would avoid conflicts with an existing or newly added study.</summary>
+    /// <summary>Whether a key can be added to a scenario without conflicting with an <c>upgrade-study</c>.</summary>
     /// <param name="scenario">The scenario as written.</param>
     /// <param name="above">The enclosing section's key; empty for the top level.</param>
     public static bool Allows(YamlMapping scenario, string above, string key) =>
@@ -124,7 +124,9 @@ internal static class StudyConflicts
         }
     }
 
-    /// <summary>Refuses keys of a study in the sets and the sweep of a scenario that has none.</summary>
+    /// <summary>
+    /// Rejects sets and sweeps that override <c>upgrade-study</c> keys in a scenario without a study.
+    /// </summary>
     public static void RefuseOverrides(IEnumerable<WrittenSet> sets)
     {
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
@@ -135,7 +137,7 @@ internal static class StudyConflicts
             + "remove this");
     }
 
-    /// <summary>Rejects study overrides that a condition or assumption variant may not make.</summary>
+    /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
     public static void RefuseInWorlds(WrittenScenario scenario)
     {
         foreach (OtherWorld other in scenario.StudyOverrides)

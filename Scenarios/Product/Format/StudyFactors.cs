@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 /// </summary>
 internal static class StudyFactors
 {
-    /// <summary>Each factor with the key of the study that it stands for.</summary>
+    /// <summary>Each sweep factor with the <c>upgrade-study</c> key that it sets.</summary>
     private static readonly (string Name, string Section, string Key)[] All =
     [
         ("backup-age", "restores", "backup-age"), ("chunks-affected", "change", "chunks-affected"),
@@ -18,7 +18,7 @@ internal static class StudyFactors
 
     public static IEnumerable<string> Names => All.Select(factor => factor.Name);
 
-    /// <summary>The study overrides for some sweep levels; null if none is a study factor.</summary>
+    /// <summary>Converts sweep values to <c>upgrade-study</c> overrides; null if none sets a study key.</summary>
     public static YamlMapping? Override(IEnumerable<YamlEntry> levels)
     {
         YamlMapping? study = null;
@@ -35,7 +35,9 @@ internal static class StudyFactors
         return study;
     }
 
-    /// <summary>Crosses every set with every cell, ordered by ascending first factor.</summary>
+    /// <summary>
+    /// Combines every parameter set with every sweep cell. Cells are sorted by their first factor if it is numeric.
+    /// </summary>
     /// <exception cref="ScenarioException">A set has a key that the sweep would replace.</exception>
     public static WrittenSet[] Crossed(IReadOnlyList<WrittenSet> sets, IReadOnlyList<WrittenSet> cells)
     {
@@ -83,7 +85,9 @@ internal static class StudyFactors
         };
     }
 
-    /// <summary>A set's own value for a factor; disabling the factor's section counts as one.</summary>
+    /// <summary>
+    /// A set's own value for a sweep factor. Setting the factor's section to <c>none</c> also counts.
+    /// </summary>
     private static YamlNode? Written(WrittenSet set, string factor)
     {
         static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;

@@ -15,22 +15,24 @@ internal sealed record WrittenStudy(
     Place At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
     SimDuration? RestartsEvery, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
 {
-    /// <summary>The cause on which seeds are stratified; null for plain seeds.</summary>
+    /// <summary>The rare event by which seeds are stratified; null for unstratified seeds.</summary>
     public WrittenRareCause? RareCause { get; init; }
 
-    /// <summary>The orderings to enumerate; null to sample upgrades.</summary>
+    /// <summary>The settings for enumerating event orderings; null to sample upgrades at random.</summary>
     public WrittenOrderings? Orderings { get; init; }
 
     /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
     public (int Factor, Place At)? Compression { get; init; }
 
-    /// <summary>Whether the old image handles the first block of a new protocol version.</summary>
+    /// <summary>
+    /// Whether the old image still executes the first block of a new protocol version, under the old rules.
+    /// </summary>
     public bool StopsLate { get; init; }
 
     /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 
-    /// <summary>Whether some strategy enforces a maximum version.</summary>
+    /// <summary>Whether the study includes <c>hcu</c> with a maximum version.</summary>
     public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
 
     public required StudyProcedure Procedure { get; init; }
@@ -38,11 +40,15 @@ internal sealed record WrittenStudy(
     /// <summary>How operators recover; null if they do not.</summary>
     public WrittenRunbook? Runbook { get; init; }
 
-    /// <summary>Whether operators restart the verification nodes under some strategy, as in flow-go.</summary>
+    /// <summary>
+    /// Whether the study includes <c>hcu</c> with verification nodes that operators restart, as in flow-go.
+    /// </summary>
     public bool SwapsVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
         && Strategies.Contains(StrategySetup.Hcu);
 
-    /// <summary>Whether some strategy has nodes that run the new image early.</summary>
+    /// <summary>
+    /// Whether the study includes <c>hcu</c> with nodes that run the new image before the upgrade height.
+    /// </summary>
     public bool HasEarlyNodes => Procedure.Early is not null && Strategies.Contains(StrategySetup.Hcu);
 
     public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
@@ -58,7 +64,7 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
     /// <summary>The new image's consensus rules, as written; null for none.</summary>
     public YamlMapping? Rules { get; init; }
 
-    /// <summary>How an affected chunk differs.</summary>
+    /// <summary>What differs in an affected chunk: state, events or registers.</summary>
     public Difference Difference { get; init; }
 
     /// <summary>Whether the release raises only the patch number.</summary>
@@ -103,7 +109,7 @@ internal static class StudyFormat
     private static readonly SimDuration Second = SimDuration.FromSeconds(1);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    /// <summary>A percentage, or a fraction below 1; <c>1</c> alone could be either.</summary>
+    /// <summary>Parses a percentage, or a fraction below 1. A bare <c>1</c> is rejected as ambiguous.</summary>
     internal static readonly ScalarShape<long> Share = new("a share such as 1% or 0.01", ParseShare,
         () => new JsonObject
         {

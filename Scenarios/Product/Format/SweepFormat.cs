@@ -10,7 +10,7 @@ public static class SweepFormat
 {
     private const int MostParameters = 2;
 
-    /// <summary>An unparsed value of any parameter.</summary>
+    /// <summary>Accepts any value as text; the swept parameter validates it later.</summary>
     public static readonly ScalarShape<string> Value = new("a value", text => text,
         () => new JsonObject
         {
@@ -46,7 +46,7 @@ public static class SweepFormat
         + "size. In an 'upgrade-study', every set and "
         + $"strategy runs at every combination, and these are factors too: {string.Join(", ", StudyFactors.Names)}.");
 
-    /// <summary>The set name for a combination of levels.</summary>
+    /// <summary>The set name for a combination of sweep values.</summary>
     internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(level =>
         FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] text && char.IsAsciiLetter(last)
             ? text
@@ -117,16 +117,16 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Overrides of the scenario's <c>upgrade-study</c>, or null.</summary>
     internal YamlNode? Study { get; init; }
 
-    /// <summary>Its own <c>state</c>; null for the scenario's.</summary>
+    /// <summary>The set's own epoch <c>state</c>; null for the scenario's.</summary>
     internal YamlNode? State { get; init; }
 
-    /// <summary>Its own committee size; null for the scenario's.</summary>
+    /// <summary>The set's own committee size; null for the scenario's.</summary>
     internal YamlNode? ConsensusNodes { get; init; }
 
     /// <summary>The set's value of each sweep factor; empty outside a sweep.</summary>
     internal IReadOnlyList<YamlEntry> Levels { get; init; } = [];
 
-    /// <summary>Its keys other than the name and the parameters.</summary>
+    /// <summary>The set's keys other than its name and parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
         (WorldFormat.Processing.Key, Processing), ("state", State), ("upgrade", Upgrade),
         (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes));

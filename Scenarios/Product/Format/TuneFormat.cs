@@ -17,16 +17,16 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
     /// <summary>The duration parameter that the values are relative to; null if absolute.</summary>
     public string? To { get; init; }
 
-    /// <summary>Whether operators can set it; a constant needs a release of flow-go.</summary>
+    /// <summary>Whether the parameter is a node flag; changing a constant needs a flow-go release.</summary>
     internal bool IsFlag => ParameterFormat.FlagSettings.Contains(Setting);
 
-    /// <summary>The value that a set has.</summary>
+    /// <summary>This parameter's value in a set, as text.</summary>
     public string ValueIn(ParameterSet set) => To is null
         ? Setting.TextIn(set.Parameters)
         : RelativeDuration.TextOf(To,
             GoDuration.Parse(Setting.TextIn(set.Parameters)) - RelativeDuration.ValueOf(To, set));
 
-    /// <summary>Whether a value lies within the range, even between its steps.</summary>
+    /// <summary>Whether a value lies within the searched range, even if it is not a candidate.</summary>
     public bool Holds(string value) => Values.Contains(value, StringComparer.Ordinal)
         || (TuneFormat.NumberOf(value) >= Values.Min(TuneFormat.NumberOf)
             && TuneFormat.NumberOf(value) <= Values.Max(TuneFormat.NumberOf));
@@ -40,7 +40,7 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
 }
 
 /// <summary>The <c>tune</c> section: parameter ranges to search.</summary>
-/// <remarks>A range is discretized into round numbers; a set must tolerate a change of one step.</remarks>
+/// <remarks>A range is discretized into round numbers. A result must be robust to a change of one step.</remarks>
 public static class TuneFormat
 {
     /// <summary>Maximum steps per range.</summary>
@@ -129,7 +129,7 @@ public static class TuneFormat
     private static IReadOnlyList<YamlNode> EndsOf(YamlNode written) => written is YamlList list ? list.Items
         : [.. RangeShape.Ends((YamlScalar)written).Select(end => (YamlScalar)written with { Text = end })];
 
-    /// <summary>Validates a value like a set's, and formats it in node configuration syntax.</summary>
+    /// <summary>Validates a parameter value and formats it in node configuration syntax.</summary>
     private static string TextOf(Setting<Parameters> setting, YamlNode value)
     {
         setting.Field.Shape.Check(value);

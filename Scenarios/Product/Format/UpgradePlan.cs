@@ -3,29 +3,35 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An upgrade under one strategy. Studies and briefs both write their scenarios from it.</summary>
+/// <summary>
+/// An upgrade plan for one strategy, from which studies and <c>flowsim brief</c> generate scenario YAML.
+/// </summary>
 /// <param name="Strategy">The strategy's name in scenarios.</param>
 internal sealed record UpgradePlan(string Strategy)
 {
-    /// <summary>Keys of <c>strategy</c> after its name.</summary>
+    /// <summary>The YAML keys of <c>strategy</c> other than its name.</summary>
     public YamlMapping Options { get; init; } = Mapping();
 
     /// <summary>The entries of <c>governance</c>.</summary>
     public IReadOnlyList<YamlNode> Governance { get; init; } = [];
 
-    /// <summary>Whether nodes can stop as too old, and then need a release, even without governance.</summary>
+    /// <summary>
+    /// Whether the new version activates without governance, so that outdated nodes stop and need a release.
+    /// </summary>
     public bool ActivatesItself { get; init; }
 
-    /// <summary>Keys of the old images after their name and version.</summary>
+    /// <summary>The old images' YAML keys, other than name and version.</summary>
     public YamlMapping Old { get; init; } = Mapping();
 
-    /// <summary>Keys of the new images after their name and version.</summary>
+    /// <summary>The new images' YAML keys, other than name and version.</summary>
     public YamlMapping New { get; init; } = Mapping();
 
     /// <summary>The time from which nodes that stop as outdated get the new image.</summary>
     public SimDuration ReleaseAt { get; init; }
 
-    /// <summary>Whether nodes are compared with the network's own results, as no rules are specified.</summary>
+    /// <summary>
+    /// Whether divergence is measured against the network's own results, because no rules are specified as correct.
+    /// </summary>
     public bool UsesNetworkReference { get; init; }
 
     public IReadOnlyList<PlannedRollout> Rollouts { get; init; } = [];
@@ -75,10 +81,10 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
     /// <summary>A height that must be finalized before the rollout starts; null for none.</summary>
     public long? NotBefore { get; init; }
 
-    /// <summary>Whether any node is left after the canaries.</summary>
+    /// <summary>Whether any node remains to be upgraded after the canary wave.</summary>
     public bool HasRest { get; init; } = true;
 
-    /// <summary>Whether a failure also ends the image's other rollouts.</summary>
+    /// <summary>Whether a failed health check also ends the image's other rollouts.</summary>
     public bool SharesGate { get; init; }
 
     public YamlMapping Written(Func<SimDuration, string> time)

@@ -35,7 +35,7 @@ public static class WorldFormat
         [Nodes, Network, Processing, Pipeline, Protocol, Epoch, Parameters];
 
     /// <summary>
-    /// The sections that can be uncertain assumptions. Parameters are excluded because they are chosen.
+    /// The model sections that an uncertain assumption can vary: all but <c>parameters</c>, which the user chooses.
     /// </summary>
     public static readonly IReadOnlyList<Field<YamlNode>> Assumable = [.. Fields.Where(field => field != Parameters)];
 }
@@ -141,10 +141,10 @@ public static class ProfileName
 /// <param name="Predicts">Measurements held out from the fit.</param>
 public sealed record Calibration(YamlScalar Constant, YamlNode Cost, string FittedOn, string Predicts)
 {
-    /// <summary>The cost as an override of <c>processing</c>; the profile sets it nowhere else.</summary>
+    /// <summary>The fitted time as a YAML override of <c>processing</c>. The profile sets it nowhere else.</summary>
     public YamlMapping Layer => new(Constant.At, [new YamlEntry(Constant, Cost)]);
 
-    /// <summary>The cost as it is written.</summary>
+    /// <summary>The fitted time as text.</summary>
     public string Written => FlowText.Of(Cost);
 }
 
@@ -183,7 +183,7 @@ public sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<O
     /// <summary>The assumption's name in sentences.</summary>
     internal string Called { get; init; } = Name.Text;
 
-    /// <summary>Whether the study's window kept the highest variant below the usual range.</summary>
+    /// <summary>Whether the highest alternative value was lowered to fit the study's observation window.</summary>
     internal bool IsCapped { get; init; }
 }
 
