@@ -18,7 +18,7 @@ internal sealed class Diagnosis(Closure files)
 
     private readonly List<ScenarioException> found = [];
 
-    /// <summary>Attaches a lazy search for all errors to the first one.</summary>
+    /// <summary>Lets the first error find the file's other errors on demand.</summary>
     public static void Offer(ScenarioException first, Closure files) =>
         first.FindAll = () => new Diagnosis(files).Lines(first);
 
@@ -75,13 +75,15 @@ internal sealed class Diagnosis(Closure files)
         {
             if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Most)
                 break;
-            // Strategies and cases of a grid are also checked against each other.
+            // Check the whole grid too, since its strategies and cases can conflict with each other.
             if (scenario.Find("grid") is not null) Readable(new Draft(scenario, []));
             ExamineCells(scenario, format);
         }
     }
 
-    /// <summary>The scenario with its format errors removed; null if the rest depends on one.</summary>
+    /// <summary>
+    /// Records a scenario's format errors and removes the invalid parts; null if one cannot be removed.
+    /// </summary>
     private Draft? Readable(Draft draft)
     {
         for (int round = 0; round <= Most; round++)
@@ -112,7 +114,7 @@ internal sealed class Diagnosis(Closure files)
             if (errors.DistinctBy(one => one.Error.At).Count() > Most) break;
         }
 
-        // An error about a whole section is placed at its topmost layer, which differs from cell to cell.
+        // Group errors about a whole section by their text, since their position differs between grid cells.
         foreach (var same in errors.GroupBy(one =>
             one.Cell.BeginsSection(one.Error) ? (null, TextOf(one.Error)) : (one.Error.At, one.Error.Rule)))
         {
@@ -168,7 +170,7 @@ internal sealed class Diagnosis(Closure files)
     private static string Named(string one, string several, string?[] names) =>
         $"{(names.Length == 1 ? one : several)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
 
-    /// <summary>A scenario with one strategy and one case of its grid; without a grid the whole scenario.</summary>
+    /// <summary>A scenario reduced to one cell of its grid, or the whole scenario if it has no grid.</summary>
     private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)
     {
         public static IEnumerable<Cell> Of(YamlMapping scenario) =>
@@ -180,7 +182,8 @@ internal sealed class Diagnosis(Closure files)
                   select new Cell(scenario.With("grid", one is null ? alone : alone.With("cases", Yaml.List(one))),
                       NameOf(strategy), NameOf(one));
 
-        /// <summary>Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of any layer.
+        /// <summary>
+        /// Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of the scenario or its grid.
         /// </summary>
         public bool BeginsSection(ScenarioException error) => Scenario.Find("grid") is YamlMapping grid
             && grid.Entries.SelectMany(entry => entry.Value.Each).OfType<YamlMapping>().Append(Scenario)

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="Unchecked">The plan rules to skip, because they would report the removed parts as missing.</param>
 internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Unchecked)
 {
-    /// <summary>The maximum depth of a removable part: a behaviour of an image of a grid's strategy.</summary>
+    /// <summary>The maximum YAML depth of a removable part, reached by an image behaviour in a grid strategy.</summary>
     private const int Deepest = 7;
 
     private const string Metrics = "QuestionRules.Metrics";
@@ -22,7 +22,9 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static readonly string[] NeedGovernance =
         ["StrategyRules.Awaited", Releases, NothingNew, "ImageRules.Specified", "ImageRules.Bugs"];
 
-    /// <summary>The removable parts by path suffix, each with the rules that its removal invalidates.</summary>
+    /// <summary>
+    /// The removable scenario parts by YAML path suffix, each with the validation rules to skip once it is removed.
+    /// </summary>
     private static readonly (string Path, string[] Rules)[] Parts =
     [
         (".faults[]", [Metrics]), (".liars[]", [Metrics]), (".outages", [Metrics]), (".expect[]", []),
@@ -38,8 +40,10 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         (".images[].bugs[]", []), (".images[].messages", []), (".images[].parameters", []),
     ];
 
-    /// <summary>Rules that can be skipped because no later rule relies on them, each with the rules that would
-    /// duplicate its error.</summary>
+    /// <summary>
+    /// Validation rules that can be skipped after they fail, as no later rule relies on them. Each lists the rules that
+    /// would repeat its error.
+    /// </summary>
     private static readonly (string Rule, string[] Rules)[] Skippable =
     [
         ("StrategyRules.Awaited", NeedGovernance), ("StrategyRules.HeightInImage", []), ("ImageRules.First", []),
@@ -52,11 +56,11 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static readonly (string Key, string Value)[] Fillers =
         [("name", "unnamed"), ("question", "Why?"), ("seeds", "1")];
 
-    /// <summary>The names of all rules that are mentioned here.</summary>
+    /// <summary>The names of all validation rules that a draft may skip.</summary>
     internal static IEnumerable<string> RuleNames =>
         Parts.SelectMany(part => part.Rules).Concat(Skippable.SelectMany(one => one.Rules.Append(one.Rule)));
 
-    /// <summary>Removes the cause of an error; null if further errors might only be its consequences.</summary>
+    /// <summary>Returns the draft without the cause of an error; null if validation cannot reliably continue.</summary>
     public Draft? Without(ScenarioException error)
     {
         if (error.At is not var (file, line, column)) return null;
@@ -98,7 +102,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static YamlNode? Pruned(
         YamlNode node, string path, int depth, Place at, List<string> rules, List<YamlNode> removed)
     {
-        // Never prune a variant: it might end up changing nothing, which is itself an error.
+        // Keep conditions and assumptions whole: one that changes nothing would be a new error.
         if (depth > Deepest || path is ".conditions" or ".assumed" || !Holds(node, at, [])) return node;
         if (Array.Find(Parts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } untrusted)
         {
@@ -130,7 +134,8 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         };
     }
 
-    /// <summary>Removes all of a set's flags and constants if the position is in one, since they depend on each other.
+    /// <summary>
+    /// Removes all of a set's flags and constants if one of them has the error, since they depend on each other.
     /// </summary>
     private static YamlMapping? WithoutParameters(YamlMapping set, Place at)
     {
@@ -140,7 +145,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
             ? set with { Entries = [.. entries[false]] } : null;
     }
 
-    /// <summary>The governance rules invalidated by removing the action at a source position.</summary>
+    /// <summary>The validation rules to skip after removing the governance action at a source position.</summary>
     private static IEnumerable<string> AfterAct(YamlList acts, Place at)
     {
         static bool Has(YamlNode act, params string[] keys) => keys.Any(key => (act as YamlMapping)?.Find(key) is { });
@@ -153,7 +158,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         }
     }
 
-    /// <remarks>Memoized, because YAML aliases can reference one node many times.</remarks>
+    /// <summary>Renames the key at a source position. Memoized, because YAML aliases share nodes.</summary>
     private static YamlNode Renamed(YamlNode node, Place at, string key, Dictionary<YamlNode, YamlNode> done)
     {
         if (node is YamlScalar) return node;

@@ -39,7 +39,7 @@ internal sealed class IndexedPlan
     /// <summary>The number of selected runs, including conditions and model variants.</summary>
     public int Total { get; }
 
-    /// <summary>Some runs of every selected set; see <see cref="Plan.Sample"/>.</summary>
+    /// <summary>A sample of runs that covers every selected set.</summary>
     public IReadOnlyList<PlannedRun> Sample { get; }
 
     /// <summary>All runs with their indexes, one at a time.</summary>
@@ -55,7 +55,7 @@ internal sealed class IndexedPlan
         return Array.ConvertAll(blocks[block].Variants, plan => plan(seed));
     }
 
-    /// <summary>The runs of a shard, each as <see cref="At"/> gives it.</summary>
+    /// <summary>The runs of a shard, grouped with their counterparts in the model variants.</summary>
     /// <exception cref="ScenarioException">The runs do not fit in memory.</exception>
     public PlannedRun[][] Of(Shard shard)
     {

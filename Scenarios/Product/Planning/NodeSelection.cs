@@ -50,11 +50,11 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             || IsKept(seed.For(purpose), Mix64.OfText(nodes[node].Name), perMillion));
     }
 
-    /// <summary>Whether <see cref="Thinned"/> keeps the node with a key.</summary>
+    /// <summary>Whether a node's random draw falls below the given probability.</summary>
     internal static bool IsKept(Luck.Purpose purpose, ulong node, long perMillion) =>
         Luck.Below(purpose.Draw(node), 1_000_000) < perMillion;
 
-    /// <summary>A node's rank in <see cref="Ranked"/>, given the keys of all candidates.</summary>
+    /// <summary>A node's rank among the candidates, ordered by their random draws.</summary>
     internal static int RankOf(Luck.Purpose purpose, ulong node, ulong[] candidates)
     {
         (ulong own, int rank) = (purpose.Draw(node), 0);

@@ -34,8 +34,10 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     public static (string Scenario, string? World) Parts(string name) =>
         name.Split(Mark, 2) is [var scenario, var world] ? (scenario, world) : (name, null);
 
-    /// <summary>A variant's overrides. Those from the profile's assumptions rank below the scenario's keys; the
-    /// scenario's own assumptions and conditions rank above them.</summary>
+    /// <summary>
+    /// A model variant's overrides, split by precedence. The profile's assumptions rank below the scenario's keys; all
+    /// other overrides rank above them.
+    /// </summary>
     /// <exception cref="ScenarioException">The variant is unknown.</exception>
     public (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) LayersOf(string? world)
     {
@@ -61,7 +63,7 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         return (below, above);
     }
 
-    /// <summary>The plan's counterparts of the given runs in model variants.</summary>
+    /// <summary>Finds the planned runs that repeat the given runs in a model variant.</summary>
     public static IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs, IReadOnlyList<PlannedRun> plan)
     {
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="IsWatched">Whether the invariant oracles are enabled.</param>
 public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spec, bool IsWatched)
 {
-    /// <remarks>Lazy, because hashing is slower than planning and a shard needs only some ids.</remarks>
+    /// <summary>The run's hashes. Lazy, because hashing is slow and a shard needs only some of them.</summary>
     private readonly Lazy<(string Asked, string Id)> names = new(() =>
     {
         string asked = RunId.Asked(Spec, Scenario.WarmupViews);
@@ -28,7 +28,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
     public string Id => names.Value.Id;
 
-    /// <summary><see cref="Asked"/>, followed by the hash that older releases computed.</summary>
+    /// <summary>The hash of the run's inputs, then that hash as older releases computed it.</summary>
     internal IEnumerable<string> AskedByAnyRelease
     {
         get
@@ -185,7 +185,7 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// <summary>Keeps only the first N seeds of each scenario; null for all.</summary>
     public int? FirstSeeds { get; init; }
 
-    /// <summary>Whether the file's other scenarios are only validated, so that their seeds need no screening.</summary>
+    /// <summary>Whether unselected scenarios are only validated, which skips the screening of their seeds.</summary>
     public bool IsAlone { get; init; }
 
     /// <summary>Whether runs of a scenario may match.</summary>

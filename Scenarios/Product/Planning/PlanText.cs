@@ -34,7 +34,7 @@ public static class PlanText
         to.Write(Line($"{Runs(total)}, about {Messages(runs):N0} {what} if no view times out"));
     }
 
-    /// <summary>Describes a parameter set and its scenario, omitting whatever depends on the number of runs.</summary>
+    /// <summary>Describes a parameter set and its scenario, without run counts or seeds.</summary>
     public static IReadOnlyList<string> Of(Scenario scenario, ParameterSet set)
     {
         using StringWriter text = new();
@@ -212,7 +212,7 @@ public static class PlanText
         if (constants.Length > 0) to.Write(Line($"    constants changed: {constants}"));
         if (set.Parameters.Rules is not null)
             to.Write(Line($"    rules (not in flow-go): {RulesFormat.TextOf(set.Parameters)}"));
-        // The cells of a grid and the arms of a study are too many to write out.
+        // Omit the protocol and upgrade of grid cells and study arms, which are too many to list.
         if (scenario is { Grid: null, Arms.Count: 0 }) WriteOwn(to, scenario.In(set), set);
         foreach (WrittenFault fault in set.Faults) to.Write(Line($"    fault: {fault.Written}"));
         foreach (WrittenLiar liar in set.Liars) to.Write(Line($"    Byzantine: {liar.Written}"));
@@ -266,7 +266,7 @@ public static class LikelyTime
     private const double OfNodeWithTransactions = 35e-6;
     private const double OfPairInLostView = 0.75e-6;
 
-    /// <summary>For instance <c>about 4 min with 2 workers: estimated from nodes and views …</c>.</summary>
+    /// <summary>Describes the estimated wall-clock time, as in <c>about 4 min with 2 workers</c>.</summary>
     /// <param name="workers">Number of concurrent runs.</param>
     public static string Text(IReadOnlyList<PlannedRun> runs, int workers)
     {

@@ -29,7 +29,8 @@ internal record PlannedUpgrade(
     /// seed.</summary>
     public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
 
-    /// <summary>Whether epoch membership was drawn for this seed, which must not cause the plan to be rejected.
+    /// <summary>
+    /// Whether epoch membership is random for this seed. An unlucky draw must not invalidate the plan.
     /// </summary>
     public bool HasDrawnMembers => IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => entry.Of.IsDrawn);
 
@@ -57,7 +58,7 @@ internal record PlannedUpgrade(
 /// <summary>An upgrade validated independently of any seed.</summary>
 internal sealed record UpgradeOfAnySeed(PlannedUpgrade Upgrade) : PlannedUpgrade(Upgrade);
 
-/// <summary>A scenario restricted to sets that share the same nodes, protocol and upgrade.</summary>
+/// <summary>A scenario reduced to the parameter sets that share nodes, protocol and upgrade, for validation.</summary>
 internal sealed record SharedWorld(Scenario Scenario);
 
 /// <summary>The planned end of a scenario's longest run.</summary>
@@ -117,7 +118,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
             return new PlannedLength(TimeOf(timeline.PlannedViews, set) + behind, timeline.Stop.View);
         }
 
-        // Without cruise control, views may be faster than their target.
+        // Without cruise control, views may be faster than their target, so use the view limit.
         return new PlannedLength(timeline.Stop.Time, set.Parameters.CruiseControl.Enabled
             ? new View(timeline.PlannedViews)
             : timeline.Stop.View);

@@ -8,12 +8,16 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The window in which a scenario counts divergence: explicit in the file, or derived from the planned upgrade
-/// steps.</summary>
+/// <summary>
+/// A scenario's observation window for divergence: explicit in the file, or derived from the planned upgrade steps.
+/// </summary>
 /// <remarks>The window is the same for all sets, and independent of run duration and outcomes.</remarks>
 internal static class PlannedWindow
 {
-    /// <summary>How long before the first step the window opens, and its length if nothing is planned.</summary>
+    /// <summary>
+    /// How long before the first upgrade step the observation window opens. Also the length of the step assumed if none
+    /// is planned.
+    /// </summary>
     private static readonly SimDuration Lead = SimDuration.FromSeconds(300);
 
     private static readonly SimDuration Step = SimDuration.FromSeconds(10);
@@ -22,13 +26,13 @@ internal static class PlannedWindow
     /// window.</summary>
     private const ulong ReferenceSeeds = 20;
 
-    /// <summary>The allowance, in percent, for heights falling behind their target times while nodes restart.</summary>
+    /// <summary>How much later than planned, in percent, the chain may reach a height while nodes restart.</summary>
     private const int Lateness = 15;
 
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
     private const ulong NinetyNinth = ulong.MaxValue / 100 * 99;
 
-    /// <summary>The window of a scenario with an upgrade.</summary>
+    /// <summary>The observation window of a scenario with an upgrade.</summary>
     /// <param name="runs">Its planned runs, at least one of each set.</param>
     public static DivergenceWindow Of(IReadOnlyList<PlannedRun> runs)
     {
@@ -43,7 +47,7 @@ internal static class PlannedWindow
             SimTime.Zero + Step.Times(from), SimTime.Zero + Step.Times(last) + DivergenceWindow.FollowUp);
     }
 
-    /// <summary>From the first planned change of an image until the last; null if the plan has none.</summary>
+    /// <summary>The period from the first to the last planned image change; null if there is none.</summary>
     /// <param name="runs">Planned runs of a scenario, at least one of each set.</param>
     public static Window? ImageChanges(IReadOnlyList<PlannedRun> runs)
     {
@@ -62,16 +66,20 @@ internal static class PlannedWindow
         ];
     }
 
-    /// <summary>How long after activation the window waits for restores of backups from before it.</summary>
+    /// <summary>
+    /// How long the observation window stays open after activation, to include restores of older backups.
+    /// </summary>
     public static SimDuration RestoreTail(RestoreRate rate) => SimDuration.Min(rate.OldestBackup, LongestRestoreTail);
 
     public static SimDuration LongestRestoreTail => SimDuration.FromSeconds(600);
 
-    /// <summary>When the last change of the rules is planned.</summary>
+    /// <summary>The planned time of the last activation of new rules.</summary>
     public static SimTime ActivationOf(PlannedRun run) => run.Scenario.StudyActivation
         ?? PlannedLength.TimeOf(Activations(run).DefaultIfEmpty().Max(), run.Set);
 
-    /// <summary>Each planned step, from its beginning until the nodes that it restarts process blocks again.</summary>
+    /// <summary>
+    /// The period of each planned upgrade step, until the nodes that it restarts process blocks again.
+    /// </summary>
     /// <remarks>Under a maximum version, a step can take two more swaps: to the old image, and back.</remarks>
     private static IEnumerable<Window> StepsOf(PlannedRun run)
     {
@@ -127,7 +135,7 @@ internal static class PlannedWindow
 
         foreach (SpecifiedChange.FromTime change in Specification.Of(spec).Changes.OfType<SpecifiedChange.FromTime>())
             yield return new Window(change.Time, change.Time + restores);
-        // The network adopts new rules at some time in their rollout.
+        // Without specified rules, the network may adopt the new ones at any time during the rollout.
         foreach (Rollout rollout in upgrade.HasNetworkReference ? upgrade.Rollouts : [])
             yield return new Window(rollout.From, rollout.From + LengthOf(rollout, spec) + restores);
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
@@ -177,6 +185,5 @@ internal static class PlannedWindow
     private static SimTime LateTimeOf(ulong view, PlannedRun run) =>
         SimTime.Zero + (PlannedLength.TimeOf(view, run.Set) - SimTime.Zero).Times(100 + Lateness, 100);
 
-    /// <summary>The 99th percentile.</summary>
     private static SimDuration Slow(Quantiles time) => new(time.Value(NinetyNinth));
 }

@@ -29,7 +29,9 @@ public static class Population
         (MatrixName.IsPath(network.Rtt.Text) ? RttMatrix.Read(files.Include(network.Rtt)) : RttMatrix.Aws)
             .With(network.ExtraRtt);
 
-    /// <summary>Nodes without a region follow the placement, independently of the list's order.</summary>
+    /// <summary>
+    /// Builds the nodes of a node list. Those without a region follow the placement, whatever the list's order.
+    /// </summary>
     private static List<NodeSpec> Listed(NodeList list, RttMatrix matrix, long[] shares)
     {
         Dictionary<Role, Placement> placements = [];
@@ -47,7 +49,7 @@ public static class Population
         return all;
     }
 
-    /// <summary>Names such as consensus-001: three digits, or more when a role needs them.</summary>
+    /// <summary>Generates nodes from counts per role, with names such as consensus-001.</summary>
     private static List<NodeSpec> Counted(WrittenNodes nodes, long[] shares)
     {
         List<NodeSpec> all = [];
@@ -83,8 +85,10 @@ public static class Population
                 "the shares of all regions are 0; at least one must be more");
     }
 
-    /// <summary>If the profile's placement does not fit the user's matrix, points at the matrix and asks for a
-    /// placement.</summary>
+    /// <summary>
+    /// The error for a placement region that the RTT matrix lacks. If the placement is the profile's, the error points
+    /// at the matrix instead.
+    /// </summary>
     private static ScenarioException Unplaceable(YamlScalar region, YamlScalar rtt, RttMatrix matrix, Closure files)
     {
         string problem = Placement.UnknownRegion(region.Text, matrix);

@@ -10,9 +10,11 @@ internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
 }
 
 /// <summary>Assigns random nodes to plan entries without collisions.</summary>
-/// <remarks>Each entry gets its first candidates that are fit and do not collide; if none is free, an earlier entry is
-/// reassigned. Among mutually exclusive entries this is bipartite matching by augmenting paths, so success does not
-/// depend on the draws.</remarks>
+/// <remarks>
+/// Each entry gets its first candidates that are usable and not taken; if none is free, an earlier entry is reassigned.
+/// Among mutually exclusive entries this is bipartite matching by augmenting paths, so success does not depend on the
+/// draws.
+/// </remarks>
 /// <param name="picks">The entries.</param>
 /// <param name="excludes">Whether two entries must not share a node.</param>
 internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
@@ -20,13 +22,13 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
     private readonly HashSet<int>[] held = [.. picks.Select(pick => pick.IsFixed ? pick.Ranked.ToHashSet() : [])];
     private readonly IReadOnlyList<int>[] order = [.. picks.Select(pick => pick.Ranked)];
 
-    /// <summary>Whether two entries share a node only when no other is left.</summary>
+    /// <summary>Whether two plan entries should share a node only as a last resort.</summary>
     public Func<int, int, bool> Avoids { get; init; } = (_, _) => false;
 
     /// <summary>Whether the given nodes are unusable for an entry.</summary>
     public Func<int, IReadOnlyList<int>, bool> IsUnfit { get; init; } = (_, _) => false;
 
-    /// <summary>The nodes of each entry.</summary>
+    /// <summary>Selects the nodes of each plan entry.</summary>
     /// <param name="tooFew">The error for an entry for which too few nodes are left.</param>
     public IReadOnlyList<IReadOnlySet<int>> Assign(Func<int, ScenarioException> tooFew)
     {

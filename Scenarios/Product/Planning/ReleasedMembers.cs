@@ -1,14 +1,16 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The specification members that past releases hashed even at their default value.</summary>
-/// <remarks>These lists are frozen: never extend them or add another. Any unlisted member is omitted from a run's id
-/// while at its default, so later releases keep the ids of 0.2.0.</remarks>
+/// <summary>The run specification's C# members that past releases hashed even at their default value.</summary>
+/// <remarks>
+/// These lists are frozen: never extend them or add another. Any unlisted member is omitted from a run's id while at
+/// its default, so later releases keep the ids of 0.2.0.
+/// </remarks>
 internal static class ReleasedMembers
 {
-    /// <summary>Release f6adba19, as <c>Type.Member</c>.</summary>
+    /// <summary>The members that release f6adba19 always hashed, as <c>Type.Member</c>.</summary>
     public static readonly IReadOnlySet<string> Third = Parse(OfThird);
 
-    /// <summary>Release 0.2.0, as <c>Type.Member</c>.</summary>
+    /// <summary>The members that release 0.2.0 always hashed, as <c>Type.Member</c>.</summary>
     public static readonly IReadOnlySet<string> Fourth = Parse($"{OfThird} {AddedByFourth}");
 
     private const string AddedByFourth = """

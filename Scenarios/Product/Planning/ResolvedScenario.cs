@@ -72,7 +72,7 @@ public sealed class ResolvedScenario
     /// <summary>The nodes whose execution or verification deviates from the specification.</summary>
     public IReadOnlyList<Deviation> Deviations => deviations;
 
-    /// <summary>Consensus nodes that seal without approvals in an emergency; null for all or none.</summary>
+    /// <summary>The consensus nodes with emergency sealing; null if all or none have it.</summary>
     public NodeSet? EmergencySealers { get; }
 
     /// <summary>The governance calls to the system contracts.</summary>

@@ -107,7 +107,9 @@ internal sealed class ResolvedUpgrade(
         return [.. acts.Select((act, entry) => act with { Nodes = SetOf(chosen[entry]) })];
     }
 
-    /// <summary>A random pick leaves out the node whose disk is copied.</summary>
+    /// <summary>
+    /// The candidate nodes for an operator action. A random selector excludes the node whose disk is copied.
+    /// </summary>
     private Pick PickOf(WrittenAct entry)
     {
         Pick pick = PickOf(entry.Of, $"mistake {entry.Kind}");
@@ -130,7 +132,7 @@ internal sealed class ResolvedUpgrade(
             Needing(step), step.After, step.Image is null ? null : IndexOf(step.Image), step.What))],
     };
 
-    /// <summary>The chosen nodes of the role that a step is for.</summary>
+    /// <summary>The nodes that a recovery step selects, restricted to the step's role.</summary>
     private NodeSet Needing(WrittenRecoveryStep step) => SetOf(Choose(step.Of, "recovery").Members.ToArray()
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
@@ -144,7 +146,7 @@ internal sealed class ResolvedUpgrade(
         return SetOf(pick.Ranked.Take(pick.Count));
     }
 
-    /// <summary>Without a seed, all candidates are selected.</summary>
+    /// <summary>Ranks a selector's candidates and says how many to take: all, if no seed is given.</summary>
     private Pick PickOf(WrittenChoice? choice, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
     {
         if (choice is null)

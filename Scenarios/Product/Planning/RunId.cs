@@ -21,8 +21,10 @@ public static class RunId
     /// <param name="warmupViews">Initial views excluded from the measurement.</param>
     public static string Asked(RunSpec spec, ulong warmupViews) => Hash(new Question(spec, warmupViews));
 
-    /// <summary><see cref="Asked"/> as release f6adba19 computed it. It differs only for runs with a protocol or an
-    /// upgrade.</summary>
+    /// <summary>
+    /// The hash of a run's inputs as release f6adba19 computed it. It differs only for runs with a protocol or an
+    /// upgrade.
+    /// </summary>
     internal static string AskedByThirdRelease(RunSpec spec, ulong warmupViews) => Convert.ToHexStringLower(
         SHA256.HashData(CanonicalForm.Json(new Question(spec, warmupViews), ReleasedMembers.Third)));
 
@@ -46,7 +48,7 @@ public static class RunId
 
     private sealed record Question(RunSpec Spec, ulong WarmupViews);
 
-    /// <summary>Everything that determines a run's record.</summary>
+    /// <summary>The inputs of a run's cache key.</summary>
     private sealed record Deciding(string Build, string Asked, bool IsWatched);
 }
 
@@ -59,10 +61,12 @@ public static class CanonicalForm
 {
     private static readonly ConcurrentDictionary<Type, Stored[]> StoredBy = new();
 
-    /// <summary>All runs of a scenario share their distributions, and hashing those is most of the work.</summary>
+    /// <summary>
+    /// Caches the hashes of distributions, which are slow to compute and shared by a scenario's runs.
+    /// </summary>
     private static readonly ConditionalWeakTable<Quantiles, string> Hashes = [];
 
-    /// <summary>UTF-8 JSON without white space.</summary>
+    /// <summary>Serializes a value canonically, as UTF-8 JSON without white space.</summary>
     public static byte[] Json(object value) => Json(value, ReleasedMembers.Fourth);
 
     /// <summary>Serializes as a past release did.</summary>
@@ -120,7 +124,7 @@ public static class CanonicalForm
         json.WriteEndObject();
     }
 
-    /// <remarks>For a nullable or reference type, zero is not the default.</remarks>
+    /// <summary>Whether a field has its default value. For nullable types, zero is not the default.</summary>
     private static bool IsDefault(FieldInfo field, object? value) => value switch
     {
         null or IList { Count: 0 } => true,

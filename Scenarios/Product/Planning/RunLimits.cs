@@ -7,10 +7,10 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The limits on the number of runs. They are checked by counting, before any run is planned.</summary>
 internal static class RunLimits
 {
-    /// <summary>Runs of one file, with all sets, conditions and model variants.</summary>
+    /// <summary>The maximum runs per file, over all sets, conditions and model variants.</summary>
     public const int MostRuns = 2_000_000;
 
-    /// <summary>Arms of one upgrade study.</summary>
+    /// <summary>The maximum arms (set and strategy combinations) per upgrade study.</summary>
     private const int MostArms = 1_000;
 
     /// <summary>A lower bound on the memory per planned run, including its id.</summary>
@@ -30,7 +30,6 @@ internal static class RunLimits
         return runs;
     }
 
-    /// <summary>Refuses a file with too many runs.</summary>
     public static void RefuseRuns(string file, decimal runs)
     {
         if (runs > MostRuns)
@@ -39,7 +38,9 @@ internal static class RunLimits
                 + "use fewer seeds, sets or conditions, or split the scenarios into several files");
     }
 
-    /// <summary>Refuses an upgrade study with too many arms. With orderings, each is a strategy of a grid.</summary>
+    /// <summary>
+    /// Refuses an upgrade study with too many arms. With <c>orderings</c>, the limit on grid strategies applies.
+    /// </summary>
     public static void RefuseArms(long arms, bool hasOrderings, Place study)
     {
         int most = hasOrderings ? GridFormat.MostStrategies : MostArms;

@@ -70,7 +70,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
     }
 
-    /// <summary>Loads a file without seed screening, for workers, which receive each seed explicitly.</summary>
+    /// <summary>
+    /// Loads a file without screening seeds for a rare cause. Workers use this, as they receive each seed explicitly.
+    /// </summary>
     internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
     {
         YamlNode written = YamlText.Parse(files.Root);
@@ -85,7 +87,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             [.. TextsOf(written, files).Select(text => text with { IsOfRelease020 = true })], 0, others, null);
     }
 
-    /// <summary>Loads a single scenario instead of the file's, skipping some plan rules.</summary>
+    /// <summary>Loads one scenario from its YAML, skipping the named validation rules.</summary>
     internal static ScenarioFile Of(
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
         Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
@@ -282,7 +284,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         PlanRules.Refuse(new SharedWorld(scenario));
         ResolvedScenario.OfAnySeed(scenario);
         if (scenario.Protocol is not { Members.Count: > 0 }) return;
-        // The other seeds are checked when their runs are planned.
+        // Check the first 1,000 seeds now; the others are checked when their runs are planned.
         foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.Under(scenario, seed);
     }
 

@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>One machine's share of a study: every Nth run, so that expensive and cheap runs mix.</summary>
+/// <summary>One machine's share of a file's runs: every Nth run, so that expensive and cheap runs mix.</summary>
 /// <param name="Number">The 1-based shard number.</param>
 /// <param name="Count">The number of shards.</param>
 public readonly record struct Shard(int Number, int Count)

@@ -4,8 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A profile overridden by a snapshot, with an account of what was read, what was assumed and where the two
-/// conflict. A scenario's own keys override both.</summary>
+/// <summary>
+/// Overrides a profile with a protocol snapshot's values, and records what was read, assumed or in conflict. A
+/// scenario's own keys override both.
+/// </summary>
 internal sealed class SnapshotLayer
 {
     private readonly ProtocolSnapshot snapshot;
@@ -41,13 +43,13 @@ internal sealed class SnapshotLayer
     /// <summary>The number of clusters to simulate; null if the profile's stays.</summary>
     public int? Clusters { get; private set; }
 
-    /// <summary>The lengths and members that the file provides.</summary>
+    /// <summary>Describes the epoch lengths and members read from the snapshot.</summary>
     public IReadOnlyList<string> Read => read;
 
     /// <summary>The values assumed because the snapshot lacks them.</summary>
     public IReadOnlyList<string> Assumed => assumed;
 
-    /// <summary>The values in which file and profile differ, the file's first.</summary>
+    /// <summary>Describes where the snapshot and the profile differ, with the snapshot's value first.</summary>
     public IReadOnlyList<string> Conflicts => conflicts;
 
     /// <summary>What was read, assumed and overridden, as notes.</summary>
@@ -69,11 +71,11 @@ internal sealed class SnapshotLayer
             $"view {saved.View:N0} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC, ")
         + FormattableString.Invariant($"final view {saved.Timing.FinalView.Value:N0}, {Lag(saved.SecondsBehind)}");
 
-    /// <summary>For instance <c>6 h behind schedule</c>.</summary>
+    /// <summary>Formats the schedule lag, as in <c>6 h behind schedule</c>.</summary>
     public static string Lag(double secondsBehind) => Math.Abs(secondsBehind) < 5 ? "on schedule"
         : $"{Words.Time(Math.Abs(secondsBehind))} {(secondsBehind > 0 ? "behind" : "ahead of")} schedule";
 
-    /// <summary>For instance <c>7 consensus, 2 access</c>.</summary>
+    /// <summary>Formats node counts, as in <c>7 consensus, 2 access</c>.</summary>
     public static string ByRole(Func<Role, int> count) => string.Join(", ", NodesFormat.Roles
         .Where(role => count(role.Role) > 0)
         .Select(role => FormattableString.Invariant($"{count(role.Role)} {role.Name}")));
@@ -121,7 +123,9 @@ internal sealed class SnapshotLayer
             : "regular epochs are like the current one");
     }
 
-    /// <summary>Takes the number of nodes per role, so that generated names such as consensus-001 stay valid.</summary>
+    /// <summary>
+    /// Copies only the snapshot's node count per role, so that generated names such as consensus-001 stay valid.
+    /// </summary>
     private void TakeMembers()
     {
         if (snapshot.Active(Role.Consensus) == 0)

@@ -2,8 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Baselines store the lines of <see cref="PlanText.Of"/> to detect scenario edits. This translates the
-/// wording of older baselines, so that it is not reported as an edit.</summary>
+/// <summary>
+/// Translates the plan text in older regression baselines to the current wording, so that it is not reported as a
+/// scenario edit.
+/// </summary>
 internal static class StoredPlanText
 {
     private static readonly (string Older, string Current)[] Wordings =

@@ -9,7 +9,8 @@ public static class Words
     private const double Hour = 3600;
     private const double Day = 86_400;
 
-    /// <summary>For instance <c>10 s</c>, <c>4 min 20 s</c>, <c>25 min</c>, <c>3 h 10 min</c> or <c>2.5 days</c>.
+    /// <summary>
+    /// Formats seconds as in <c>10 s</c>, <c>4 min 20 s</c>, <c>25 min</c>, <c>3 h 10 min</c> or <c>2.5 days</c>.
     /// </summary>
     public static string Time(double seconds) => seconds switch
     {
@@ -35,7 +36,7 @@ public static class Words
         _ => throw new InvalidOperationException($"{bound} has no words"),
     };
 
-    /// <summary>For instance <c>1 node</c>, <c>2 nodes</c>.</summary>
+    /// <summary>Formats a count, as in <c>1 node</c>, <c>2 nodes</c>.</summary>
     public static string Count(int number, string one) => Count(number, one, one + "s");
 
     /// <summary>Formats a count with an irregular plural.</summary>

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <see cref="RunLimits"/> counts again later. Format errors are left to the parser.</remarks>
 internal static class WrittenSize
 {
-    /// <summary>Keeps products of counts far from overflow.</summary>
+    /// <summary>Counts are capped at this value, so that their products cannot overflow.</summary>
     private const long Enough = 1_000_000_000;
 
     /// <param name="file">The whole file.</param>

@@ -14,7 +14,7 @@ internal static class OrderingExpansion
     private static readonly string[] StudyKeys =
         ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
 
-    /// <summary>The cases simulated for every arm.</summary>
+    /// <summary>The grid cases simulated for every strategy: one per event ordering, and the two baselines.</summary>
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
         .. OrderingGrid.OtherCases(),
@@ -60,7 +60,7 @@ internal static class OrderingExpansion
             },
         };
 
-        // Different sets can yield the same name, such as a+b and a-b.
+        // Numbers duplicate names, which sets such as a+b and a-b would produce.
         string Free(string name) => Enumerable.Range(1, arms.Length)
             .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
             .First(taken.Add);
@@ -77,7 +77,7 @@ internal static class OrderingExpansion
             throw study.Orderings.At.Error(
                 "under a maximum version, verification nodes stop by themselves and joining nodes know the version "
                 + $"beacon; in set '{set.Name}', write 'orderings: all' or remove 'max-version'");
-        // A plus separates the parts of a cell's name.
+        // Replace '+', which separates the parts of a grid cell's name.
         string name = set.Name.Replace('+', '-');
         return study.Strategies.Select(strategy => (
             text.Source!.Find("sets") is not { SaysNothing: false } ? strategy.Name
@@ -111,8 +111,7 @@ internal static class OrderingExpansion
     }
 }
 
-/// <summary>The scoreboard of a grid of orderings: the network-wide criteria behind the limitations and goals.
-/// </summary>
+/// <summary>The pass/fail criteria for the whole network in a grid of event orderings.</summary>
 internal static class PlanCriteria
 {
     public const string AllRoles = "no role stays outdated", NoStandby = "no node waits for its operator",
@@ -126,7 +125,9 @@ internal static class PlanCriteria
         Criterion(NoAmbiguity, LateJoin.Name, ("version-ambiguity", "max", 0)),
     ];
 
-    /// <summary>A node that joins after the announcement and can learn of it only from its bootstrap snapshot.
+    /// <summary>
+    /// The ordering in which a node joins after the upgrade is announced, and can learn of it only from its bootstrap
+    /// snapshot.
     /// </summary>
     public static Ordering LateJoin { get; } = new(
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);

@@ -5,17 +5,23 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Writes orderings as the cases of a grid, and study arms as its strategies, on one small network.</summary>
-/// <remarks>A case applies the same ordering to one execution node and one verification node. A seal needs two
-/// receipts, so the other executors decide every result and the other verifiers approve it. The two nodes can then
-/// interact only if the executor passes the activation before the others, so orderings without an event get separate
-/// cases. An arm defines how all nodes get the new image; a case defines only what happens to these two.</remarks>
+/// <summary>
+/// Builds a grid with a case per ordering of one node's upgrade events and a strategy per study arm, on one small
+/// network.
+/// </summary>
+/// <remarks>
+/// A case applies the same ordering to one execution node and one verification node. A seal needs two receipts, so the
+/// other executors decide every result and the other verifiers approve it. The two nodes can then interact only if the
+/// executor passes the activation before the others, so orderings without an event get separate cases. An arm defines
+/// how all nodes get the new image; a case defines only what happens to these two.
+/// </remarks>
 internal static class OrderingGrid
 {
-    /// <summary>The case in which all nodes follow the plan.</summary>
+    /// <summary>The name of the grid case in which all nodes follow the upgrade plan.</summary>
     public const string AsPlanned = "as-planned";
 
-    /// <summary>The case in which one consensus, collection and access node each still run the old image at activation.
+    /// <summary>
+    /// The grid case in which one consensus, collection and access node each still run the old image at activation.
     /// </summary>
     public const string Laggards = "other-roles-old";
 
@@ -31,14 +37,16 @@ internal static class OrderingGrid
 
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
 
-    /// <summary>A fourth verifier, so that the first epoch has three without a joiner. It then leaves, so that the same
-    /// three verify every chunk.</summary>
+    /// <summary>
+    /// A fourth verifier that leaves after the first epoch. That epoch then has three even without a joining node, and
+    /// later the same three verify every chunk.
+    /// </summary>
     private static readonly YamlMapping Leaver = Mapping(("of", Verifiers(4)), ("leaves-after", 0));
 
-    /// <summary>The node whose orderings are simulated.</summary>
+    /// <summary>The name of a role's node under test.</summary>
     public static string NodeOf(Role role) => $"{NodesFormat.NameOf(role)}-003";
 
-    /// <summary>The keys of a scenario after its name, question, profile and seeds.</summary>
+    /// <summary>The YAML keys of the generated scenario, except its name, question, profile and seeds.</summary>
     /// <param name="strategies">Written by <see cref="Strategy"/>.</param>
     /// <param name="cases">Written by <see cref="Case(Ordering)"/> and <see cref="OtherCases"/>.</param>
     public static YamlMapping Keys(IEnumerable<YamlMapping> strategies, IEnumerable<YamlMapping> cases) => Mapping(
@@ -57,7 +65,7 @@ internal static class OrderingGrid
         ("grid", Mapping(("strategies", strategies), ("cases", cases))),
         ("duration", Mapping(("time", Seconds(EndSeconds)))), ("may-halt", true));
 
-    /// <summary>An arm as a strategy of the grid, with all chunks affected.</summary>
+    /// <summary>Builds the grid strategy for a study arm, with all chunks affected.</summary>
     public static YamlMapping Strategy(string name, OrderingArm arm)
     {
         string version = PlannedChange.NewVersion(arm.IsPatch);
@@ -67,8 +75,8 @@ internal static class OrderingGrid
                 Cap = arm.Cap,
                 SwapsVerifiers = arm.SwapsVerifiers,
             });
-        // If verifiers do not stop, no single swap time suits every chunk: the last old chunks become available only
-        // when the executors are back, together with the first new ones. An early and a late verifier keep sealing
+        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last old chunks arrive
+        // with the first new ones, once the executors are back. Upgrading one verifier early and one late keeps sealing
         // live.
         (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
             [
@@ -86,7 +94,7 @@ internal static class OrderingGrid
             Old = arm.StopsLate ? Mapping() : plan.Old,
             Rollouts = [.. later.Select(one => new PlannedRollout(New, one.Of, Seconds(one.At), Seconds(0)))],
         };
-        // The rollout before the activation is over when the run begins.
+        // Roles that would be upgraded before the activation start the run with the new image.
         plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
             .Except(later.Select(one => one.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
         YamlNode[] images =
@@ -96,7 +104,7 @@ internal static class OrderingGrid
             ("upgrade", plan.Written(images, New, StudyText.Of)));
     }
 
-    /// <summary>The cases that are not orderings.</summary>
+    /// <summary>The two baseline grid cases: all as planned, and other roles left on the old image.</summary>
     public static YamlMapping[] OtherCases() =>
     [
         Mapping(("name", AsPlanned)),
@@ -104,11 +112,11 @@ internal static class OrderingGrid
             UpgradePlan.Named(["consensus-004", "collection-001", "access-001"]), ActivationSeconds - 8, Old)))))),
     ];
 
-    /// <summary>An ordering as a case of the grid.</summary>
+    /// <summary>Builds the grid case that simulates an ordering of events.</summary>
     public static YamlMapping Case(Ordering ordering) =>
         Case(ordering, isAlone: ordering.Event is OrderingEvent.None or OrderingEvent.Copy);
 
-    /// <summary>Builds an ordering's case, with or without the other role's node.</summary>
+    /// <summary>Builds an ordering's grid case, for its own node alone or for both nodes under test.</summary>
     public static YamlMapping Case(Ordering ordering, bool isAlone)
     {
         (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
@@ -135,9 +143,10 @@ internal static class OrderingGrid
                 ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
     }
 
-    /// <summary>The time in seconds from which the node's outcome counts. Before a post-activation event the node
-    /// follows the plan, which other orderings cover. Before any other event, or a late upgrade, no rollout has reached
-    /// it.</summary>
+    /// <summary>
+    /// The time in seconds from which the tested node's outcome counts. For an event after the activation, the time
+    /// before it is excluded, as other orderings cover it. Earlier events and late upgrades count from 0.
+    /// </summary>
     public static int BeginOf(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
             ? 0
@@ -145,8 +154,9 @@ internal static class OrderingGrid
 
     private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
-    /// <summary>A time in seconds that keeps an event, its downtime and its backup inside the period. The
-    /// post-activation time is after all stopped nodes are back, including verifiers, which wait for the executors.
+    /// <summary>
+    /// The time in seconds of an event in an upgrade period; its downtime and backup fit in the period too. After the
+    /// activation, all stopped executors and verifiers are back by then.
     /// </summary>
     private static int TimeIn(UpgradePeriod period) => period switch
     {

@@ -7,12 +7,16 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The outcome of an ordering, from the run of its grid case.</summary>
+/// <summary>
+/// Determines whether a node stays correct, stops, gets stuck or diverges under an ordering of events.
+/// </summary>
 internal static class OrderingOutcomes
 {
     private static readonly ConcurrentDictionary<(OrderingArm, string), Lazy<OrderingOutcome[]>> Known = [];
 
-    /// <summary>Simulates the ordering's case in this process, once for both roles.</summary>
+    /// <summary>
+    /// Simulates an ordering in this process and returns its outcome. One cached run serves both roles.
+    /// </summary>
     public static OrderingOutcome Of(OrderingArm arm, Ordering ordering) =>
         Known.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
         {
@@ -20,7 +24,7 @@ internal static class OrderingOutcomes
             return [.. Ordering.Roles.Select(role => In(run, ordering with { Role = role }))];
         })).Value[ordering.Role == Role.Execution ? 0 : 1];
 
-    /// <summary>The outcome for an ordering's node in the run of its case.</summary>
+    /// <summary>Reads the tested node's outcome from the run of an ordering.</summary>
     public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
         if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
@@ -28,20 +32,21 @@ internal static class OrderingOutcomes
             && !(one.EndedAtSeconds < OrderingGrid.BeginOf(ordering)))];
         if (run.Divergence!.Cases.Any(one => one.IsStuck && IsOf(ordering, one.Node))
             || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }]) return OrderingOutcome.Stuck;
-        // With a suitable image on its disk, a node that exits as outdated is back after an ordinary downtime.
+        // A downtime longer than an ordinary restart means that the node waited for its operator.
         return starts.Zip(starts.Skip(1)).Any(pair => pair.First.EndedBy == StopCause.Outdated
             && pair.Second.StartedAtSeconds - pair.First.EndedAtSeconds > OrderingGrid.DowntimeSeconds + 1)
             ? OrderingOutcome.Stops
             : OrderingOutcome.Correct;
     }
 
-    /// <summary>The case in which the ordering's node diverged; null if it did not, or was repaired before the event.
+    /// <summary>
+    /// The tested node's divergence; null if there was none, or it was repaired before the ordering's event.
     /// </summary>
     public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
         run.Divergence!.Cases.FirstOrDefault(one => IsOf(ordering, one.Node) && one.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
-    /// <summary>The run of one case of the grid.</summary>
+    /// <summary>Simulates one grid case under one strategy.</summary>
     public static Measurement Simulate(OrderingArm arm, YamlMapping one)
     {
         YamlMapping scenario = Yaml.Mapping(("name", "ordering"), ("question", "Is this ordering safe?"),

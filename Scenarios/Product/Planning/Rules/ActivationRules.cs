@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Whether the nodes that an activation stops can resume.</summary>
+/// <summary>Checks that nodes that stop at a version activation can resume.</summary>
 internal static class ActivationRules
 {
     /// <summary>Warns if nodes exit as outdated and the plan never gives them a compatible image.</summary>
@@ -14,7 +14,7 @@ internal static class ActivationRules
         // A rejected or late governance call may stop no node, and has its own warning.
         if (run.Spec is not { Upgrade: { } upgrade, Protocol: { } protocol, Nodes: var nodes }
             || TimingRules.TooLate(run).Any()) yield break;
-        // If the scenario expects such stops, they are intended.
+        // No warning if the scenario expects nodes to exit as outdated.
         if (run.Scenario.Expectations.Any(expected => expected is { Metric: "outdated-stops", Min: > 0 })) yield break;
         foreach (Activation activation in Activations(protocol, upgrade.Strategy))
         {

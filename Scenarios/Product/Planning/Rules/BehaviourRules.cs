@@ -5,7 +5,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Warnings about plans whose behaviour change makes nodes diverge regardless of what operators do.</summary>
+/// <summary>
+/// Warnings about plans whose change of execution rules makes nodes diverge regardless of what operators do.
+/// </summary>
 /// <remarks>Entries under <c>mistakes</c> and <c>initial</c> are taken as intentional.</remarks>
 internal static class BehaviourRules
 {
@@ -16,7 +18,7 @@ internal static class BehaviourRules
     public static IEnumerable<Note> EarlyRollout(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade } upgrade) yield break;
-        // A study upgrades nodes early only on request, and its assumptions say so.
+        // In an upgrade study early upgrades are requested explicitly, so they need no warning.
         if (run.Scenario.Expansion is not null) yield break;
         SpecifiedChange.FromHeight[] changes = [.. ChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
         foreach ((WrittenRollout text, Rollout rollout) in run.Met.Upgrade!.Rollouts.Zip(upgrade.Rollouts))
@@ -45,7 +47,7 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>Warns if a behaviour is not tied to the strategy's activation, or is never activated.</summary>
+    /// <summary>Warns if an image's new execution rules apply before the strategy's activation, or never.</summary>
     public static IEnumerable<Note> Untied(PlannedRun run)
     {
         if (run.Met.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
@@ -100,12 +102,14 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>An old image that can create the next protocol version, but not decode it, stops one block late.
-    /// flow-go does so with its unfinished version 3.</summary>
+    /// <summary>
+    /// Warns if an old image stops one block late because it can create the next protocol version but not decode it.
+    /// flow-go does so with its unfinished version 3.
+    /// </summary>
     public static IEnumerable<Note> StopsLate(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
-        // A study has this stop only on request, and its assumptions say so.
+        // In an upgrade study the late stop is requested explicitly, so it needs no warning.
         if (run.Scenario.Expansion is not null) yield break;
         Image[] left = [.. Enumerable.Range(0, run.Spec.Nodes.Count).Where(node => Executes(run.Spec.Nodes[node].Role)
                 && !upgrade.Rollouts.Any(rollout => rollout.Nodes.Contains(node) && rollout.NeverPerMillion == 0))
@@ -147,7 +151,9 @@ internal static class BehaviourRules
         entry is { ExecutionVersion: null or 0, FromHeight: null, FromTime: null, FromVersion: null }
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
 
-    /// <summary>For cumulative forks: the image's first unconditional behaviour that the other image lacks.</summary>
+    /// <summary>
+    /// The first behaviour of an image that has no fork height or time and that the other image lacks.
+    /// </summary>
     private static Behaviour UntiedOnlyIn(Image image, Image other) =>
         image.FirstOf(entry => entry is { FromHeight: null, FromTime: null } && !other.Behaviours.Contains(entry));
 
@@ -167,8 +173,9 @@ internal static class BehaviourRules
         || (entry.FromVersion is { } from
             && BoundariesAsked(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0));
 
-    /// <summary>Suggested fixes: the condition to add to a behaviour, and any version support that its image also
-    /// needs.</summary>
+    /// <summary>
+    /// Advice for a warning: the activation key to add to a behaviour, and any version range to add to its image.
+    /// </summary>
     private static (string Tie, string Handles) Tie(PlannedRun run, string key, Image image)
     {
         if (key is "from-version") return ($"'{key}: {BoundariesAsked(run).FirstOrDefault()}'", "");

@@ -113,13 +113,15 @@ internal static class UsualWarmup
                 + FormattableString.Invariant($"{Before(one, run.Set.Epoch.TargetView)}', or a later {one.Kind}")));
     }
 
-    /// <summary>The faults that count as events. One that lasts the whole run is part of the environment.</summary>
+    /// <summary>The faults that shorten the warm-up: all but those that last the whole run.</summary>
     private static IEnumerable<Event> Faults(IEnumerable<WrittenFault> faults, SimTime end) => faults
         .Where(fault => fault.During.From > SimTime.Zero || fault.During.Until < end)
         .Select(fault => new Event("fault", fault.Name, fault.During.From));
 
-    /// <summary>The upgrade events that take nodes offline. Releases do not: their recipients have already stopped at
-    /// an activation.</summary>
+    /// <summary>
+    /// The upgrade events that take nodes offline. Releases are excluded, as they reach only nodes that have already
+    /// stopped.
+    /// </summary>
     private static IEnumerable<Event> Upgrades(WrittenUpgrade? upgrade, WrittenProtocol? protocol, ParameterSet set)
     {
         if (upgrade is null) yield break;

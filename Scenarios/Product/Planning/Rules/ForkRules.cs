@@ -4,10 +4,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Validates how releases change each other's compiled-in forks.</summary>
+/// <summary>Validates hard forks whose height or time is compiled into the images.</summary>
 internal static class ForkRules
 {
-    /// <summary>The entry with the earliest fork of all releases, and whether the newest release has it.</summary>
+    /// <summary>
+    /// The image behaviour that forks earliest in any release, and whether the newest release has it.
+    /// </summary>
     /// <param name="plan">An upgrade with compiled-in forks.</param>
     /// <param name="key">The behaviour key that sets the activation, such as <c>from-height</c>.</param>
     /// <param name="what">The key's noun for messages, such as "height".</param>
@@ -63,8 +65,10 @@ internal static class ForkRules
             run.Spec.HasTimestamps ? PlannedLength.Format(new SimTime(position)) : Invariant($"height {position}");
     }
 
-    /// <summary>Warns if an image has different forks but the same version as an earlier one, so that its forks are not
-    /// the reference.</summary>
+    /// <summary>
+    /// Warns if an image has the version of an earlier image but different forks. Only the earlier image's forks count
+    /// as correct.
+    /// </summary>
     public static IEnumerable<Note> SameVersion(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade

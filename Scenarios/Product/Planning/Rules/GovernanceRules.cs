@@ -50,7 +50,7 @@ internal static class GovernanceRules
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
             throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; use the "
                 + "strategy 'hcu', or remove this action");
-        // Under a maximum version, such a boundary still raises or lowers the cap.
+        // A boundary that no image is too old for is useless, unless it changes a maximum version.
         if (plan.Spec.Strategy.InitialRange is null
             && plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
             throw at.Error($"no image is older than {version}, so this boundary stops no node; write a newer version, "
@@ -79,7 +79,7 @@ internal static class GovernanceRules
         plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
-    /// <summary>A boundary must lie beyond the freeze period, even if it is set at height 0.</summary>
+    /// <summary>Rejects a version boundary that is within the freeze period even when seen from height 0.</summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
@@ -186,7 +186,10 @@ internal static class GovernanceRules
     private static bool IsOld(int node, UpgradeSpec upgrade, VersionBoundary boundary) =>
         upgrade.Images[upgrade.Initial[node]].Version?.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0;
 
-    /// <remarks>Suggests twice the range needed at the median swap time, since half the swaps take longer.</remarks>
+    /// <summary>
+    /// Suggests a block range over which to stagger the stops: twice what the median swap delay needs, since half the
+    /// swaps take longer.
+    /// </summary>
     private static string Advice(int all, int spare, SimDuration away, ParameterSet set)
     {
         if (spare == 0) return "";

@@ -9,7 +9,9 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates software images and their assignment to nodes.</summary>
 internal static class ImageRules
 {
-    /// <summary>Rejects pipeline behaviours alongside an upgrade, whose images determine execution.</summary>
+    /// <summary>
+    /// Rejects <c>pipeline.behaviours</c> in a scenario with an upgrade, where the images determine execution.
+    /// </summary>
     public static void BesideBehaviours(SharedWorld world)
     {
         if (world.Scenario is { Upgrade: { } upgrade, Pipeline.Behaviours.Count: > 0 })
@@ -17,7 +19,7 @@ internal static class ImageRules
                 + "'pipeline', or move them to 'images'");
     }
 
-    /// <summary>Every behaviour must be able to apply, and behaviours with the same name must be equal.</summary>
+    /// <summary>Rejects image behaviours that can never apply, and different behaviours with the same name.</summary>
     public static void Behaviours(PlannedUpgrade plan)
     {
         Dictionary<string, WrittenImageBehaviour> known = new(StringComparer.Ordinal);
@@ -130,8 +132,9 @@ internal static class ImageRules
     }
 
     /// <summary>Validates the entries under <c>specified</c>.</summary>
-    /// <remarks>A height beyond the run is allowed: it marks a pending change, and restarts are classified by whether
-    /// they are ahead of it.</remarks>
+    /// <remarks>
+    /// A height beyond the run is allowed: it marks a pending change, which affects how restarts are classified.
+    /// </remarks>
     public static void Specified(PlannedUpgrade plan)
     {
         int image = 0;
@@ -143,7 +146,7 @@ internal static class ImageRules
             Place at = text.Image.At;
             if (plan.Scenario.Pipeline is null)
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
-            // One image can change behaviour at a version, but not at a height.
+            // A change at a height needs another image; only at a version can one image switch its rules.
             if (change.Image == image && change is SpecifiedChange.FromHeight)
                 throw at.Error($"'{text.Image.Text}' is already the specified image before this change; remove the "
                     + "change, or name another image (list an image's errors under its 'bugs')");

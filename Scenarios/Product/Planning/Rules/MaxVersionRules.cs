@@ -8,7 +8,9 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates plans that use <c>max-version</c>.</summary>
 internal static class MaxVersionRules
 {
-    /// <summary>The strategy must enforce the maximum, and no other setting may decide where nodes stop.</summary>
+    /// <summary>
+    /// Rejects a maximum version that the strategy does not enforce, or that other settings contradict.
+    /// </summary>
     public static void Enforced(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Text.WrittenStrategy;
@@ -34,8 +36,7 @@ internal static class MaxVersionRules
         Place At(Field key) => text.Find(key)?.At ?? text.At;
     }
 
-    /// <summary>Warns if the version range below a boundary admits that boundary's image although its rules differ.
-    /// </summary>
+    /// <summary>Warns if the maximum version lets an image with new rules execute blocks below its boundary.</summary>
     public static IEnumerable<Note> TooWide(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: not null, Specified.Count: 0 } upgrade) yield break;
@@ -57,7 +58,7 @@ internal static class MaxVersionRules
         }
     }
 
-    /// <summary>Warns if an exact maximum keeps a release without a boundary from executing or verifying.</summary>
+    /// <summary>Warns if an exact maximum version excludes an image that no boundary allows.</summary>
     public static IEnumerable<Note> NoBoundary(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];

@@ -7,10 +7,12 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Whether there are enough nodes of each role, from the first to the last epoch.</summary>
+/// <summary>Checks that every epoch has enough nodes of each role.</summary>
 internal static class MemberRules
 {
-    /// <summary>Receipts by so many execution nodes are needed to seal (incorporated_result_seals.go).</summary>
+    /// <summary>
+    /// The number of execution nodes whose receipts a seal needs (flow-go's incorporated_result_seals.go).
+    /// </summary>
     private const int LeastExecutors = 2;
 
     /// <summary>The newest consensus-only profile.</summary>
@@ -38,7 +40,7 @@ internal static class MemberRules
         }
     }
 
-    /// <summary>The epochs whose members may differ from those before.</summary>
+    /// <summary>The epochs in which the membership may change, including epoch 0.</summary>
     private static SortedSet<int> Changes(WrittenProtocol protocol)
     {
         SortedSet<int> epochs = [0];
@@ -87,7 +89,7 @@ internal static class MemberRules
         }
     }
 
-    /// <summary>Whether ejections leave enough nodes to collect, decide, execute, verify and seal.</summary>
+    /// <summary>Warns if ejections leave too few nodes to collect, finalize, execute or verify.</summary>
     public static IEnumerable<Note> Ejections(PlannedRun run)
     {
         if (run.Spec is not { Protocol: { } protocol, Pipeline: { } pipeline }) yield break;
@@ -204,7 +206,7 @@ internal static class MemberRules
     private static double AllAway(int drawn, int away, int of) =>
         Enumerable.Range(0, drawn).Aggregate(1.0, (chance, i) => chance * Math.Max(0, away - i) / (of - i));
 
-    /// <summary>The members of a role at a given time, at the target view time.</summary>
+    /// <summary>The members of a role at a given time, assuming that views meet their target time.</summary>
     private static int[] MembersAt(PlannedRun run, Role role, SimTime at)
     {
         int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(at, run.Set));

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates operator actions other than rollouts, and their durations.</summary>
 internal static class OperatorRules
 {
-    /// <summary>Every operator setting must apply to some node, migration, release or recovery.</summary>
+    /// <summary>Rejects <c>operators</c> settings that apply to no node, migration, release or recovery.</summary>
     public static void Habits(PlannedUpgrade plan)
     {
         foreach ((Role role, Place at) in plan.Text.WrittenOperator.Roles)
@@ -62,7 +62,7 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>Whether two actions must not share a node.</summary>
+    /// <summary>Whether two operator actions would conflict if they targeted the same node.</summary>
     public static bool Collide(OperatorAct act, OperatorAct other) =>
         act.At == other.At && act is not OperatorAct.ForgetMigration && other is not OperatorAct.ForgetMigration;
 
@@ -133,9 +133,11 @@ internal static class OperatorRules
             throw entry.From!.At.Error($"{from.Name} joins later and may have no disk; name a node of the first epoch");
     }
 
-    /// <summary>Operator actions must target nodes that are members at that time, at the target view time.</summary>
-    /// <remarks>A node that has left only follows the chain. A node that has not joined has no state to lose, but may
-    /// be given an image.</remarks>
+    /// <summary>Rejects operator actions on nodes that are not members at the planned time.</summary>
+    /// <remarks>
+    /// A node that has left only follows the chain. A node that has not joined has no state to lose, but may be given
+    /// an image.
+    /// </remarks>
     public static void AbsentNodes(PlannedUpgrade plan)
     {
         if (plan.HasDrawnMembers) return;
@@ -147,8 +149,10 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>Why an action cannot target these nodes; null if it can. Named nodes must all be present; otherwise one
-    /// suffices.</summary>
+    /// <summary>
+    /// Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must all be
+    /// members; of other selections, one member suffices.
+    /// </summary>
     public static string? Absence(
         Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenChoice of, OperatorAct act, IReadOnlyList<int> chosen)
     {
@@ -183,7 +187,7 @@ internal static class OperatorRules
                 + $"{PlannedLength.Format(left)}, and no longer participates; choose an earlier time, or another node";
     }
 
-    /// <summary>The first view at which a node may take its snapshot.</summary>
+    /// <summary>The first view at which a joining node may take its bootstrap snapshot.</summary>
     private static ulong JoinView(int epoch, ParameterSet set, ProtocolSpec protocol) =>
         set.Epoch.FirstViewOf((ulong)(epoch - 1))
         + (protocol.Joining.Phase == JoinPhase.AtOnce ? 0 : set.Epoch.Begin(protocol).StakingViewsOf(epoch - 1));

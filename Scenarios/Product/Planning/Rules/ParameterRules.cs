@@ -26,7 +26,7 @@ internal static class ParameterRules
             throw waiting.At.Error($"'{RulesFormat.From.Key}' needs a protocol state; add a 'protocol' section");
     }
 
-    /// <summary>Whether the parameters of a set fit each other.</summary>
+    /// <summary>Warns if a set's timeout, view duration limits and target view time conflict.</summary>
     public static IEnumerable<Note> Limits(PlannedRun run) => LimitsOf(run.Set);
 
     private static IEnumerable<Note> LimitsOf(ParameterSet set)
@@ -78,8 +78,10 @@ internal static class ParameterRules
         new("timeout below the view", $"views time out after {Text(set.Parameters.Pacemaker.MinTimeout)}, no later "
             + $"than {what}, {Text(than)}, so healthy views can fail; write {advice}");
 
-    /// <summary>With a short target, suggests lowering the maximum view duration, the likely oversight, instead of only
-    /// raising the timeout.</summary>
+    /// <summary>
+    /// Advice for a timeout at or below the maximum view duration: lower that maximum if the target view time allows,
+    /// otherwise raise the timeout.
+    /// </summary>
     private static string FitFor(ParameterSet set, SimDuration longest)
     {
         SimDuration fit = RoundedUp(set.Epoch.TargetView + RoomToSlowDown);
@@ -103,8 +105,7 @@ internal static class ParameterRules
 
     private static string Text(SimDuration duration) => GoDuration.FormatFlag(duration);
 
-    /// <summary>Warns about limits that conflict only with an image's parameters, and about image parameters that no
-    /// node uses.</summary>
+    /// <summary>Warns if an image's parameters add a timing conflict, or if no node uses them.</summary>
     public static IEnumerable<Note> OfImages(PlannedRun run)
     {
         if (run.Spec.ImageParameters.Count == 0) yield break;
@@ -117,7 +118,7 @@ internal static class ParameterRules
             string image = upgrade.Images[i].Name;
             if (!given.Contains(i))
             {
-                // Other roles follow an image's rules too.
+                // An image's consensus rules also affect other roles, so warn only if it changes none.
                 if (texts[i].Parameters is not null && run.Spec.ImageParameters[i].Rules == run.Spec.Parameters.Rules)
                     yield return new Note($"unused parameters: {image}",
                         $"the 'parameters' of image '{image}' have no effect: they apply only to consensus nodes, and "
@@ -143,8 +144,10 @@ internal static class SettingParameters
             ? [.. upgrade.ImageTexts.Select(image => Over(ofSet, image.Parameters))]
             : [];
 
-    /// <summary>The parameters after each governance action, in file order. Actions accumulate in order of activation
-    /// view.</summary>
+    /// <summary>
+    /// The consensus parameters after each governance action, listed in file order. Changes accumulate in order of
+    /// activation view.
+    /// </summary>
     public static IReadOnlyList<Parameters> OfGovernance(WrittenProtocol? protocol, Parameters ofSet)
     {
         WrittenGovernance[] acts = [.. (protocol?.Governance ?? []).Where(act => act.Parameters is not null)];

@@ -16,7 +16,7 @@ internal static class PlanRules
 {
     public static readonly IReadOnlyList<PlanRule> All =
     [
-        // The parsed scenario: each set, then the whole.
+        // Rules for each parsed parameter set, then for the whole scenario.
         new Refused<(WrittenScenario, ParameterSet)>(QuestionRules.Length),
         new Refused<(WrittenScenario, ParameterSet)>(StudyRules.ViewTime),
         new Refused<Scenario>(QuestionRules.Cases),
@@ -26,14 +26,14 @@ internal static class PlanRules
         new Noted<Scenario>(QuestionRules.OneSeed),
         new Noted<Scenario>(QuestionRules.FewSeeds),
 
-        // The configuration that some sets share, then each set's parameters.
+        // Rules for the nodes, protocol and upgrade that sets share, then for each set's parameters.
         new Refused<SharedWorld>(ProtocolRules.Missing),
         new Refused<SharedWorld>(ProtocolRules.ShortEpochs),
         new Refused<SharedWorld>(ProtocolRules.AfterTheEnd),
         new Refused<SharedWorld>(ImageRules.BesideBehaviours),
         new Refused<(Scenario, ParameterSet)>(ParameterRules.NoStart),
 
-        // The upgrade without a seed, where selectors yield all candidates.
+        // Upgrade rules checked once without a seed, where selectors yield all candidates.
         new Refused<UpgradeOfAnySeed>(ImageRules.Behaviours),
         new Refused<UpgradeOfAnySeed>(StrategyRules.HeightInImage),
         new Refused<UpgradeOfAnySeed>(StrategyRules.TimeInImage),
@@ -49,7 +49,7 @@ internal static class PlanRules
         new Refused<UpgradeOfAnySeed>(OperatorRules.Habits),
         new Refused<UpgradeOfAnySeed>(OperatorRules.Restores),
 
-        // The upgrade without a seed, and again for each seed if selectors are random.
+        // Upgrade rules checked without a seed, and again for each seed if selectors are random.
         new Refused<PlannedUpgrade>(RolloutRules.Rollouts),
         new Refused<PlannedUpgrade>(RolloutRules.Waves),
         new Refused<PlannedUpgrade>(RolloutRules.Overlaps),
@@ -58,17 +58,17 @@ internal static class PlanRules
         new Refused<PlannedUpgrade>(RolloutRules.NothingNew),
         new Refused<PlannedUpgrade>(OperatorRules.Recoveries),
 
-        // Faults and membership, in the same two passes.
+        // Fault and membership rules, checked without a seed and then per seed.
         new Refused<ResolvedScenario>(FaultRules.Crashes),
         new Refused<ResolvedScenario>(MemberRules.ThinEpochs),
 
-        // All runs of a scenario; warnings see one run per set.
+        // Rules for all runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths),
         new Noted<PlannedRun[]>(ImageRules.Unused),
         new Noted<PlannedRun[]>(ImageRules.Alike),
 
-        // One run of a set.
+        // Warnings checked on one run of each set.
         new Noted<PlannedRun>(ParameterRules.Limits),
         new Noted<PlannedRun>(ParameterRules.OfImages),
         new Noted<PlannedRun>(MemberRules.NoQuorum),
@@ -130,7 +130,7 @@ internal static class PlanRules
         _ => null,
     };
 
-    /// <summary>The warnings of all rules for this subject.</summary>
+    /// <summary>Applies all warning rules for this type of subject.</summary>
     public static IEnumerable<Note> Notes<T>(T planned) =>
         All.OfType<Noted<T>>().SelectMany(rule => rule.Notes(planned));
 }
@@ -157,7 +157,7 @@ internal sealed record Note(string Topic, string Text);
 /// <summary>Formats plan warnings for users.</summary>
 public static class PlanNotes
 {
-    /// <summary>More sets than these are counted instead of named.</summary>
+    /// <summary>A warning names at most this many other sets; beyond that it gives their count.</summary>
     private const int MostNamed = 3;
 
     /// <summary>Prints each warning once; for a variant, only those that its base scenario lacks.</summary>

@@ -72,7 +72,7 @@ internal static class ProtocolRules
         ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(reach.Last.Value));
         foreach (WrittenMembership entry in protocol.Members)
         {
-            // An epoch is set up during the one before.
+            // Nodes may join the epoch after the last, since it is set up one epoch ahead.
             if (entry.Joins > (int)ended + 1)
                 throw entry.Written.At.Error(
                     FormattableString.Invariant($"the run is planned to end in epoch {ended}, so these nodes never ")
@@ -84,7 +84,6 @@ internal static class ProtocolRules
         }
     }
 
-    /// <summary>Warns if DKG phases are too short for messages to arrive in time.</summary>
     public static IEnumerable<Note> ShortPhases(PlannedRun run)
     {
         if (run.Spec.Protocol is not { } protocol) return [];
@@ -109,10 +108,11 @@ internal static class ProtocolRules
         return [];
     }
 
-    /// <summary>Warns about restarts during an epoch's DKG for the next epoch; each restarted node gets no beacon key.
-    /// </summary>
-    /// <remarks>Planned restarts are always reported, since they are easy to move. Faults are intentional and reported
-    /// only if the DKG fails.</remarks>
+    /// <summary>Warns about restarts during the DKG held in one epoch; restarted nodes get no beacon key.</summary>
+    /// <remarks>
+    /// Planned restarts are always reported, since they are easy to move. Faults are intentional and reported only if
+    /// the DKG fails.
+    /// </remarks>
     private static Note? RestartsIn(PlannedRun run, ProtocolSpec protocol, int epoch)
     {
         if (epoch == 0 && (protocol.BeginsInFallback || protocol.BeginsCommitted)) return null;

@@ -7,7 +7,7 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that a scenario's runs can answer its question.</summary>
+/// <summary>Checks that a scenario's runs can measure the metrics that it asks for.</summary>
 internal static class QuestionRules
 {
     private const string OtherMetric = "name another metric";
@@ -32,8 +32,10 @@ internal static class QuestionRules
             NodeSelection.NamesOf(of, scenario);
     }
 
-    /// <summary><c>chance</c> requires a study with downtime, and the weighted downtime cannot be tested per run or
-    /// condition.</summary>
+    /// <summary>
+    /// Rejects <c>chance</c> outside a study that measures downtime. Also rejects checks of the weighted downtime for
+    /// single runs or conditions.
+    /// </summary>
     public static void Chances(Scenario scenario)
     {
         if (scenario.Chances.All is not [var (_, _, at), ..]) return;

@@ -10,7 +10,7 @@ internal static class RolloutRules
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Releases must be in time order, and some node must be able to need one.</summary>
+    /// <summary>Rejects releases that are out of order, or that no node can ever need.</summary>
     public static void Releases(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Text.Releases.Count; i++)
@@ -157,7 +157,7 @@ internal static class RolloutRules
         }
     }
 
-    /// <summary>Whether two rollouts must not share a node.</summary>
+    /// <summary>Whether two rollouts overlap in time with different images, and so must not share a node.</summary>
     public static bool Collide(Rollout rollout, Rollout other) =>
         rollout.Image != other.Image && rollout.From <= EndOf(other) && other.From <= EndOf(rollout);
 
@@ -187,7 +187,7 @@ internal static class RolloutRules
         foreach ((_, Action<int?[]> happen) in Events(plan).OrderBy(entry => entry.At)) happen(has);
     }
 
-    /// <summary>The events that change what is known about each node's image, in file order.</summary>
+    /// <summary>The events that set a node's image or make it unknown, in file order.</summary>
     private static List<(SimTime At, Action<int?[]> Happen)> Events(PlannedUpgrade plan)
     {
         List<(SimTime, Action<int?[]>)> events = [];

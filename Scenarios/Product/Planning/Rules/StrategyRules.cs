@@ -102,7 +102,9 @@ internal static class StrategyRules
         ? [new Note($"ahead {name}", $"'{name}' is not implemented in flow-go, {lack}")]
         : [];
 
-    /// <summary>The strategy or safeguard of a run that flow-go lacks, with a clause about flow-go; null for none.
+    /// <summary>
+    /// The name of the run's strategy or safeguard that flow-go lacks, and a clause saying what flow-go does instead;
+    /// null for none.
     /// </summary>
     public static (string Name, string Lack)? Ahead(PlannedRun run) =>
         run.Spec.Upgrade?.Strategy.InitialRange is not null ? (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead)

@@ -13,10 +13,14 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="State">The chain time of the state that the node starts from.</param>
 internal readonly record struct ExpectedStart(int Node, CaseKind Kind, SimTime At, bool IsImageNew, SimTime State);
 
-/// <summary>Predicts the operator schedule of a study's execution nodes for any seed, without planning or simulating a
-/// run.</summary>
-/// <remarks>Uses the same random draws as the run, and expected values for times that depend on the chain or the waves.
-/// Not thread-safe: an instance reuses its lists.</remarks>
+/// <summary>
+/// Predicts when a study's execution nodes are upgraded, restarted, restored or join under a seed, without planning or
+/// simulating a run.
+/// </summary>
+/// <remarks>
+/// Uses the same random draws as the run, and expected values for times that depend on the chain or the waves. Not
+/// thread-safe: an instance reuses its lists.
+/// </remarks>
 internal sealed class ExpectedStarts
 {
     private static readonly string FirstJoiners = ResolvedScenario.PurposeOfMembers(1);
@@ -32,7 +36,9 @@ internal sealed class ExpectedStarts
     private readonly Quantiles downtime;
     private readonly bool isForEstimate;
 
-    /// <summary>When each node joins, and when it gets the new image without a swap; never if it needs one.</summary>
+    /// <summary>
+    /// Per node: when it joins, and when a rollout or its join installs the new image; <c>Never</c> if neither does.
+    /// </summary>
     private readonly (SimTime Joined, SimTime Installed)[] times;
     private readonly List<DueEvent> due = [];
     private readonly List<ExpectedStart> starts = [];
@@ -62,7 +68,7 @@ internal sealed class ExpectedStarts
         Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LastEntry);
         (CaseKind Kind, EventScreen? Screen)[] all =
         [
-            // Without a rollout, no restart starts the new image early.
+            // The estimate skips restarts if there is no rollout, as none can then start the new image early.
             (CaseKind.Restart, isForEstimate && members.All(member => member.Rollouts.Length == 0) ? null
                 : EventScreen.OfCrashes(spec, Role.Execution, period)),
             (CaseKind.Restore, EventScreen.OfRestores(spec, Role.Execution, period)),
@@ -76,10 +82,10 @@ internal sealed class ExpectedStarts
     /// <summary>The number of execution nodes.</summary>
     public int Nodes => members.Length;
 
-    /// <summary>The mean number of starts per schedule, which is proportional to the cost of computing one.</summary>
+    /// <summary>The mean number of node starts per seed, a measure of the cost of a prediction.</summary>
     public double MeanCount => Nodes + screens.Sum(one => one.Screen.ExpectedEvents);
 
-    /// <summary>The schedule under a seed. The list is valid until the next call.</summary>
+    /// <summary>The predicted node starts for a seed. The list is valid until the next call.</summary>
     public List<ExpectedStart> Under(ulong seed)
     {
         Luck luck = new(seed);
@@ -96,7 +102,7 @@ internal sealed class ExpectedStarts
                 bool isNew = at >= installed;
                 if (at >= Activation)
                 {
-                    // A node that has the image on its disk only restarts.
+                    // At activation, a node with the new image on disk only restarts; others wait for their operator.
                     bool isBack = at >= SimTime.Max(joined, Activation)
                         + Pause(isForEstimate && isNew ? downtime : swapDelay, node, luck);
                     if (isForEstimate && !isBack) continue;
@@ -119,7 +125,10 @@ internal sealed class ExpectedStarts
         return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
     }
 
-    /// <summary>A node that no rollout reaches gets the new image after it stops at activation.</summary>
+    /// <summary>
+    /// Predicts a node's upgrade by a rollout. A node that no rollout reaches gets the new image after it stops at
+    /// activation.
+    /// </summary>
     private ExpectedStart Upgrade(Member member, Luck luck)
     {
         (SimTime installed, SimTime? upgraded) = (SimTime.Never, null);

@@ -4,8 +4,10 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Predicts how many execution nodes diverge or get stuck in an arm for a seed, from each node's event
-/// ordering. Each ordering is simulated on first use. Not thread-safe.</summary>
+/// <summary>
+/// Predicts how many execution nodes diverge or get stuck under one strategy and seed, from the order of each node's
+/// events. Each ordering is simulated on first use. Not thread-safe.
+/// </summary>
 internal sealed class LostNodes
 {
     private readonly OrderingArm arm;
@@ -27,7 +29,7 @@ internal sealed class LostNodes
     public static SimTime AnnouncementOf(PlannedRun run) =>
         run.Met.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
 
-    /// <summary>Maps a case kind to its ordering event.</summary>
+    /// <summary>Maps the cause of a node start to the event of an ordering.</summary>
     public static OrderingEvent EventOf(CaseKind kind) => kind switch
     {
         CaseKind.Upgrade => OrderingEvent.Upgrade,
@@ -53,7 +55,7 @@ internal sealed class LostNodes
         return count;
     }
 
-    /// <remarks>Memoized by event, image, and the upgrade periods of the start and of its state.</remarks>
+    /// <summary>Whether a node diverges or gets stuck after this start. Memoized by ordering.</summary>
     private bool Loses(ExpectedStart start)
     {
         OrderingEvent what = EventOf(start.Kind);

@@ -11,20 +11,27 @@ internal static class OrderingStrata
 {
     private const int MostSchedules = 1_000_000;
 
-    /// <summary>The budget of node starts per screening, about two seconds.</summary>
+    /// <summary>The number of node starts that one screening may predict, about two seconds of work.</summary>
     private const double MostStarts = 4e7;
 
     /// <summary>The search for seeds may take this multiple of the screening time.</summary>
     private const int MostSearches = 20;
 
-    /// <summary>Larger than any candidate derived from the file's seeds.</summary>
+    /// <summary>
+    /// The first seed used to estimate stratum weights; larger than any seed derived from the file's.
+    /// </summary>
     private const ulong FirstScreened = 1UL << 62;
 
-    /// <summary>By default, the three rare strata add at most 15% to the proportionally allocated runs.</summary>
+    /// <summary>
+    /// Under proportional allocation, a stratum by default gets at least one seed per this many in the file. The three
+    /// rare strata then add at most 15% to the runs.
+    /// </summary>
     private const int SeedsPerMinSeed = 20;
 
-    /// <summary>The strata and their seeds: one per stratum and seed in the file, or fewer under proportional
-    /// allocation.</summary>
+    /// <summary>
+    /// Builds the strata and picks their seeds. Each seed in the file yields one per stratum, or fewer under
+    /// proportional allocation.
+    /// </summary>
     /// <exception cref="ScenarioException">Finding enough seeds would take too long.</exception>
     public static (SeedStrata Strata, ulong[] Seeds) Of(
         Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written)
@@ -47,8 +54,10 @@ internal static class OrderingStrata
         }, [.. seeds.Select(one => one.Seed)]);
     }
 
-    /// <summary>Screens with the arm that loses the most nodes in a pilot sample, among arms whose losses follow from
-    /// orderings.</summary>
+    /// <summary>
+    /// Estimates the strata and their weights. Of the study arms whose node losses can be predicted, it uses the one
+    /// that loses the most in a pilot sample.
+    /// </summary>
     private static (OrderingScreening, LostNodes?) Screen(Scenario scenario)
     {
         Candidate[] arms = [.. scenario.Sets.Select((set, i) => CandidateOf(scenario, i))];
@@ -87,7 +96,7 @@ internal static class OrderingStrata
     private static int Schedules(LostNodes prediction) =>
         (int)Math.Min(MostSchedules, MostStarts / prediction.Starts.MeanCount);
 
-    /// <summary>A histogram of lost nodes over the first schedules.</summary>
+    /// <summary>A histogram of the predicted number of diverged or stuck nodes, over this many seeds.</summary>
     private static int[] Counts(LostNodes prediction, int schedules)
     {
         int[] counts = new int[prediction.Starts.Nodes + 1];
@@ -95,8 +104,10 @@ internal static class OrderingStrata
         return counts;
     }
 
-    /// <summary>Assigns the file's seeds to their strata, and fills strata below the minimum with candidates derived
-    /// from the first of those seeds.</summary>
+    /// <summary>
+    /// Assigns the file's seeds to their strata. Strata below the minimum size are filled with seeds derived from the
+    /// file's first ones.
+    /// </summary>
     private static IEnumerable<(ulong, NodeRange)> Allocated(
         IReadOnlyList<ulong> written, int least, OrderingScreening screening, LostNodes? prediction)
     {
@@ -113,7 +124,7 @@ internal static class OrderingStrata
         }
     }
 
-    /// <summary>For each stratum, the first candidate of the given seed that falls into it.</summary>
+    /// <summary>For each stratum, the first seed in the sequence seed, seed + stride, … that falls into it.</summary>
     private static ulong[] FirstOfEach(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
         ulong?[] found = new ulong?[screening.Strata.Count];
@@ -135,6 +146,6 @@ internal static class OrderingStrata
         return stratum;
     }
 
-    /// <summary>An arm with either its prediction or the reason why it has none.</summary>
+    /// <summary>A study arm with its predictor of lost nodes, or the reason why it has none.</summary>
     private sealed record Candidate(string Name, NoGain? Reason, LostNodes? Prediction);
 }

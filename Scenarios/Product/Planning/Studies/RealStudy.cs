@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A variant of an upgrade study in real time, as its assumptions and notes describe it.</summary>
+/// <summary>One parameter set of an upgrade study in real (uncompressed) time, for describing it to the user.</summary>
 /// <param name="Variant">The variant, in simulated time.</param>
 /// <param name="Simulated">The schedule of the study's runs.</param>
 /// <param name="Clock">Converts between simulated and real time.</param>

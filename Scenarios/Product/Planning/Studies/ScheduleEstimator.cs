@@ -17,7 +17,9 @@ internal sealed class ScheduleEstimator
     /// <summary>Sampling stops at this relative standard error or this number of node starts.</summary>
     private const double Precision = 0.01, MostStarts = 5e5;
 
-    /// <summary>Larger than any run's seed, so the estimate is independent of the runs.</summary>
+    /// <summary>
+    /// The first sampled seed. It is larger than any run's seed, so the estimate is independent of the runs.
+    /// </summary>
     private const ulong FirstSeed = 1UL << 62;
 
     private readonly string set;
@@ -35,7 +37,7 @@ internal sealed class ScheduleEstimator
         starts = new ExpectedStarts(run, isForEstimate: true);
         Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
         double affected = upgrade.Images[1].Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion) / 1e9;
-        // Every block has a system chunk. Offline leaders make the height lag behind the view.
+        // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
         double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
             / starts.Activation.TotalSeconds;
         hazard = -DeterministicMath.Log(Math.Max(1 - affected, 1e-9)) * (blocks + Collections(run.Spec.Pipeline!));
@@ -50,23 +52,27 @@ internal sealed class ScheduleEstimator
             Procedure: { Early: null, Outdated: null },
         } study
         && study.Change.Costs == ReleaseCosts.None
-        // The window would miss restores that diverge.
+        // Exclude backups so old that the observation window would miss their restores.
         && (variant.Real.Study.RestoreRate?.OldestBackup is not { } age
             || StudyClock.FollowedAge(age, variant.Real.Waves.Length) == age)
         && !(study.RestartsEvery < ShortestInterval(variant.World))
         && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.World));
 
-    /// <summary>The shortest mean time between restarts or restores for which the estimate is valid. Schedules ignore
-    /// that an offline node misses events.</summary>
+    /// <summary>
+    /// The shortest mean time between restarts or restores for which the estimate is valid. The estimate ignores that
+    /// an offline node misses events.
+    /// </summary>
     public static SimDuration ShortestInterval(StudyWorld world) =>
         (world.Downtime + world.LoadState).Times(StudyClock.Separation);
 
-    /// <summary>Under <c>hcu</c>, whether an execution node diverges in an ordering if every chunk is affected. A test
-    /// compares this with the simulated orderings, which would take seconds here.</summary>
+    /// <summary>
+    /// Whether an execution node diverges under <c>hcu</c> in this ordering of events if every chunk is affected. A
+    /// test checks this shortcut against simulation, which takes seconds.
+    /// </summary>
     public static bool IsUnsafe(Ordering ordering) =>
         ordering is { Event: not OrderingEvent.None, IsImageNew: true, State: not UpgradePeriod.AfterActivation };
 
-    /// <summary>The estimate of an arm; null where it does not apply.</summary>
+    /// <summary>The divergence estimate for a study arm; null where it does not apply.</summary>
     /// <param name="arm">The index of the arm's set.</param>
     /// <param name="schedules">The sample size; null to sample until the precision is reached.</param>
     public static ScheduleEstimate? Of(Scenario scenario, int arm, int? schedules = null)
@@ -121,7 +127,7 @@ internal sealed class ScheduleEstimator
         double Error() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
     }
 
-    /// <summary>The expected number of diverged nodes in a schedule; also accumulates it by cause.</summary>
+    /// <summary>The expected number of diverged nodes for a seed. Also adds it to the totals by cause.</summary>
     private double Diverged(ulong seed, double[] byCause)
     {
         exposed.Clear();

@@ -16,19 +16,24 @@ internal static class SeedScreening
 {
     public const ulong Stride = 100_000_000;
 
-    /// <summary>The budget of random draws, a few seconds. Every command and shard repeats the screening; workers do
-    /// not.</summary>
+    /// <summary>
+    /// The number of random draws that screening may use, a few seconds of work. Every command and shard repeats it;
+    /// workers do not.
+    /// </summary>
     private const double MostDraws = 2e8;
 
-    /// <summary>Keeps the chosen seeds below 2^53, so that readers of JSON and CSV get them exactly.</summary>
+    /// <summary>
+    /// The lowest event probability that can be screened. It keeps seeds below 2^53, which JSON and CSV readers parse
+    /// exactly.
+    /// </summary>
     private const double LeastProbability = 2.5e-7;
 
-    /// <summary>At this probability or more, unscreened seeds encounter the cause often enough.</summary>
+    /// <summary>An event with at least this probability is common enough to need no screening.</summary>
     private const double Common = 0.2;
 
     private const double MostProbability = 0.99;
 
-    /// <summary>Whether a seed looks like a screened candidate of a seed below one million.</summary>
+    /// <summary>Whether screening could have derived this seed from a seed below one million.</summary>
     public static bool IsCandidate(ulong seed) => seed >= Stride && seed % Stride < 1_000_000;
 
     /// <summary>Returns the scenario with screened seeds, or unchanged if it has no rare cause.</summary>
@@ -64,7 +69,7 @@ internal static class SeedScreening
         foreach ((int i, ulong seed) in written.Index())
         {
             seeds.Add((First(screen, seed, isDue: true), Stratum.WithCause));
-            // Alternating, so that the first few seeds have both strata.
+            // Interleave the two strata, so that the first few seeds cover both.
             if (i < without) seeds.Add((First(screen, seed, isDue: false), Stratum.WithoutCause));
         }
 
@@ -112,7 +117,7 @@ internal static class SeedScreening
             + Invariant($"Screened seeds: {with} with it, {strata.BySeed.Count - with} without.");
     }
 
-    /// <summary>Null if the set does not have the event.</summary>
+    /// <summary>The test for whether a seed schedules the rare event; null if the set has no such event.</summary>
     private static EventScreen? ScreenOf(Scenario scenario, ParameterSet set, WrittenRareCause cause)
     {
         RunSpec spec = Plan.BySeed(scenario, set, isWatched: false)(scenario.Seeds[0]).Spec;

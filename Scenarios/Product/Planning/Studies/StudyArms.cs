@@ -6,13 +6,15 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An arm of an upgrade study with its variant and strategy.</summary>
+/// <summary>An arm of an upgrade study: one parameter set under one strategy.</summary>
 internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm Arm);
 
 /// <summary>Enumerates and names the arms of an upgrade study.</summary>
 internal static class StudyArms
 {
-    /// <summary>Whether the study expands into a grid, to keep the cell names of release 0.2.0.</summary>
+    /// <summary>
+    /// Whether the study expands into a grid instead of sets, to keep the result names of release 0.2.0.
+    /// </summary>
     /// <remarks>Those names include the share of chunks, which a condition may override.</remarks>
     public static bool IsGrid(WrittenScenario text) =>
         text.Sets is [{ Study: null, Levels: [] }] && !text.StudyOverrides.Any();
@@ -45,7 +47,9 @@ internal static class StudyArms
     public static string SetOf(WrittenSet set) =>
         set.Levels.Count == 0 ? set.Name : set.Name[..Math.Max(0, set.Name.Length - CellOf(set).Length - 1)];
 
-    /// <summary>Copies the study's evaluation keys to the expanded scenario, resolving arm labels to set names.
+    /// <summary>
+    /// Copies the study's metrics, limits, expectations and model variants to the expanded scenario. Arm labels become
+    /// set names.
     /// </summary>
     /// <exception cref="ScenarioException">A key names an unknown arm or needs more arms.</exception>
     public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)

@@ -15,11 +15,15 @@ namespace FlowSim.Scenarios.Planning;
 /// factor that any of them allows.</remarks>
 internal sealed class StudyClock
 {
-    /// <summary>The minimum ratio of a compressed interval to detection time and downtime, derived from
-    /// Library/Studies/time-compression.yaml.</summary>
+    /// <summary>
+    /// How many times longer than detection time and downtime a compressed interval must stay. Derived from
+    /// Library/Studies/time-compression.yaml.
+    /// </summary>
     public const int Separation = 10;
 
-    /// <summary>Shorter rollouts are cheap to simulate and are not treated as real-world durations.</summary>
+    /// <summary>
+    /// The shortest rollout that counts as a real-world duration. Shorter ones are cheap to simulate uncompressed.
+    /// </summary>
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
     private static readonly SimDuration Second = SimDuration.FromSeconds(1);
@@ -32,7 +36,7 @@ internal sealed class StudyClock
     private readonly (int Factor, Place At)? written;
     private readonly Limit limit;
 
-    /// <summary>The longest rollout.</summary>
+    /// <summary>The length of the study's longest rollout.</summary>
     private readonly SimDuration rollout;
 
     /// <param name="variants">The study in each set, in real time.</param>
@@ -40,7 +44,7 @@ internal sealed class StudyClock
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         (this.variants, written) = (variants, text.Study!.Compression);
-        // With a runbook, never compress downtimes or swap delays: they are part of outage lengths, which are real
+        // With a recovery runbook, downtimes and swap delays stay uncompressed, because outages are measured in real
         // time.
         if (variants.Any(one => one.Study.Runbook is not null))
             leastDowntime = leastSwapDelay = SimDuration.FromSeconds(366 * 86_400);
@@ -63,12 +67,16 @@ internal sealed class StudyClock
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; }
 
-    /// <summary>Whether the rollout is long enough to count as a real-world duration. If so, runs include the history
-    /// that backups need, the window covers their restores, and DKG phases approach their real length.</summary>
+    /// <summary>
+    /// Whether the rollout is long enough to count as a real-world duration. If so, runs include the history that
+    /// backups need, the observation window covers their restores, and DKG phases approach their real length.
+    /// </summary>
     public bool HasRealDurations { get; }
 
-    /// <summary>Whether to plan as release 0.2.0 did: the short-study schedule at any length, a window in time instead
-    /// of blocks, chunks affected by block id, and a specified height under <c>rolling</c>.</summary>
+    /// <summary>
+    /// Whether to plan as FlowSim 0.2.0 did. It used the short-study schedule at any length, measured the observation
+    /// window in time, drew affected chunks by block id, and specified a height under <c>rolling</c>.
+    /// </summary>
     public bool IsOfRelease020 { get; }
 
     /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
@@ -76,7 +84,7 @@ internal sealed class StudyClock
     public SimDuration? CompressibleRollout =>
         !IsOfRelease020 && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
-    /// <summary>Null at factor 1.</summary>
+    /// <summary>The time compression; null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
     {
         ShortensDowntimes = variants.Select(one => OperatorsOf(one.Study)).Any(operators =>
@@ -120,14 +128,17 @@ internal sealed class StudyClock
         }
     }
 
-    /// <summary>How long after activation the window waits for restores of backups from before it, in real time.
+    /// <summary>
+    /// How long the observation window stays open after activation to include restores of older backups, in real time.
     /// </summary>
     public SimDuration RestoreTail { get; }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
 
-    /// <summary>Like <see cref="Simulated"/>, but to the nanosecond, for times that reports convert back.</summary>
+    /// <summary>
+    /// The simulated length of a real duration, exact to the nanosecond so that reports can convert it back.
+    /// </summary>
     public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
 
     /// <summary>The real length of a simulated duration.</summary>
@@ -138,8 +149,10 @@ internal sealed class StudyClock
     public SimDuration DkgPhase(SimDuration ofProfile) =>
         HasRealDurations ? SimDuration.Min(ofProfile, rollout.Times(1, 24)) : SimDuration.Zero;
 
-    /// <summary>The study in simulated time. Fractions of affected chunks are unchanged; the <c>compressed</c> key
-    /// scales them.</summary>
+    /// <summary>
+    /// Converts the study's durations to simulated time. Shares of affected chunks are scaled later, by the
+    /// <c>compressed</c> key.
+    /// </summary>
     /// <exception cref="ScenarioException">A compressed interval would be too short.</exception>
     public WrittenStudy Compressed(StudyVariant variant)
     {
@@ -152,7 +165,7 @@ internal sealed class StudyClock
         SimDuration over = Simulated(waves.Length);
         SimDuration least = (StudyWorld.Long(OperatorFormat.Section.Read(shortened).Spec.Downtime)
             + variant.World.StartUp).Times(waves.Batches * study.Rollout.Due.Count);
-        // Rounding alone can make a rollout without slack a little too short.
+        // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
         return study with
@@ -175,7 +188,7 @@ internal sealed class StudyClock
         };
     }
 
-    /// <summary>How long after activation the window covers restores of backups of this age, in real time.</summary>
+    /// <summary>How long after activation restores of backups of this age are still observed, in real time.</summary>
     public static SimDuration FollowedAge(SimDuration age, SimDuration rollout) =>
         SimDuration.Min(age, rollout >= ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail);
 
@@ -192,13 +205,14 @@ internal sealed class StudyClock
         _ => node,
     };
 
-    /// <summary>Rounded down to whole milliseconds.</summary>
     public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
 
     private static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
-    /// <summary>Whether sets differ in an operator delay that cannot be fully compressed in all of them.</summary>
+    /// <summary>
+    /// Whether the sets differ in an operator delay, and the shortest would be compressed below its minimum.
+    /// </summary>
     private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration least) =>
         Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
             is { Length: > 1 } times && Simulated(times.Min()) < least;
@@ -206,12 +220,13 @@ internal sealed class StudyClock
     private static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
-    /// <summary>The lower limit of a compressed operator delay: its distribution scaled to the minimum median.
+    /// <summary>
+    /// The shortest that an operator delay may become: scaled so that its distribution has the minimum median.
     /// </summary>
     private static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
 
-    /// <summary>The largest factor that each interval allows.</summary>
+    /// <summary>The largest compression factor that each of the study's intervals allows.</summary>
     private IEnumerable<Limit> Limits(StudyVariant variant)
     {
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (variant.Study, variant.World, variant.Waves);
@@ -231,9 +246,10 @@ internal sealed class StudyClock
             ("the oldest backup's age", study.RestoreRate?.OldestBackup),
             ("the staging time", study.Rollout.Staged), ("the soak time", study.Rollout.Canary?.Soak),
         ];
-        // Compressed, each chunk in the verifiers' restart period would represent several.
+        // No compression: each simulated chunk in the verifiers' restart period would stand for several real ones.
         if (study.SwapsVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
-        // Compressed, early nodes would execute most affected chunks during catch-up, where divergence causes no fork.
+        // No compression: with it, early-upgraded nodes would execute most affected chunks during catch-up, where
+        // divergence causes no fork.
         if (study.HasEarlyNodes) yield return new Limit(1, "whether 'early' nodes cause a fork depends on real time");
         foreach ((string name, SimDuration? length) in intervals)
         {
@@ -243,7 +259,7 @@ internal sealed class StudyClock
                 Invariant($"{Separation} times as long as {slowest} ({StudyText.Span(Milliseconds(time))})"));
         }
 
-        // As long as downtimes shrink with the wave, its restarts fit as they do in real time.
+        // A wave must also fit its restart batches. That is a limit only once downtimes stop shrinking with the factor.
         if (downtime == SimDuration.Zero) yield break;
         long inStep = startUp > SimDuration.Zero ? 1
             : Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;

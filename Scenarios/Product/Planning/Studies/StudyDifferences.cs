@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>How the sets and the sweep of an upgrade study differ from its baseline, in sentences.</summary>
 internal static class StudyDifferences
 {
-    /// <summary>Nothing for a study with one set and no sweep.</summary>
+    /// <summary>Describes the differences; empty for a study with one set and no sweep.</summary>
     public static IEnumerable<string> Of(WrittenScenario text)
     {
         if (text.Sets.Count == 1) yield break;

@@ -11,7 +11,9 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 internal sealed class StudyEstimates
 {
-    /// <summary>Limits that keep a large sweep fast.</summary>
+    /// <summary>
+    /// The maximum numbers of study arms that get an estimate and a sensitivity ranking, to keep large sweeps fast.
+    /// </summary>
     private const int MostArms = 24, MostRanked = 4;
 
     private static readonly ConditionalWeakTable<Scenario, StudyEstimates> Known = [];
@@ -26,20 +28,23 @@ internal sealed class StudyEstimates
             .OfType<ScheduleEstimate>()];
     }
 
-    /// <summary>One for each arm to which the estimate applies.</summary>
+    /// <summary>The divergence estimate of each study arm that supports one.</summary>
     public IReadOnlyList<ScheduleEstimate> All { get; }
 
     public static StudyEstimates Of(Scenario scenario) => Known.GetValue(scenario, one => new StudyEstimates(one));
 
-    /// <summary>A sentence for each of these sets in which a schedule can make a node diverge.</summary>
+    /// <summary>States the estimate for each of these sets in which a node can diverge.</summary>
     public IEnumerable<string> Lines(IEnumerable<string> sets) => All
         .Where(one => one.Causes.Count > 0 && sets.Contains(one.Set, StringComparer.Ordinal))
         .Select(one => EstimateText.Line(one, scenario.Arms[ArmOf(one.Set)].Label));
 
-    /// <summary>All estimates, the first few with the effects of their inputs.</summary>
+    /// <summary>All divergence estimates; the first few include their sensitivity to the study's inputs.</summary>
     public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
 
-    /// <summary>All estimates; the first of the given sets that can diverge also gets its input effects.</summary>
+    /// <summary>
+    /// All divergence estimates. Only one includes its sensitivity to the inputs: that of the first listed set in which
+    /// a node can diverge.
+    /// </summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {
         ScheduleEstimate? first =
@@ -50,8 +55,10 @@ internal sealed class StudyEstimates
     private ScheduleEstimate Ranked(ScheduleEstimate estimate) => scenario.StudySource is not { } source ? estimate
         : estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
 
-    /// <summary>Varies the arm's effective inputs, including its set's overrides. Variants use common random numbers,
-    /// so an irrelevant input shows exactly no effect.</summary>
+    /// <summary>
+    /// Measures how each study input changes an estimate, starting from its set's values. Common random numbers give an
+    /// irrelevant input exactly no effect.
+    /// </summary>
     private InputEffect[] EffectsOn(ScheduleEstimate estimate, StudySource source)
     {
         (int arm, Closure files) = (ArmOf(estimate.Set), Closure.Unpack(source.Files));

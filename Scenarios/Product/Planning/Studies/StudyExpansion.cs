@@ -8,7 +8,9 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Expands an <c>upgrade-study</c> into the keys of an ordinary scenario with sets, or with a grid.</summary>
 internal static class StudyExpansion
 {
-    /// <summary>The evaluation keys. In a study they may refer to arm labels; a grid rejects them.</summary>
+    /// <summary>
+    /// The keys that say how results are evaluated. In a study they may name arms; a grid rejects them.
+    /// </summary>
     private static readonly string[] Question = ["decides", "limits", "expect", "conditions", "challenge"];
 
     /// <summary>Expands a study into an ordinary scenario.</summary>
@@ -29,7 +31,7 @@ internal static class StudyExpansion
         PlannedArm[] planned = StudyArms.Of(text, own);
         StudyArm[] arms = [.. planned.Select(one => one.Arm)];
 
-        // A grid would name its cells after the varied share of chunks.
+        // Use no grid when an input is varied: its cell names contain the share of affected chunks, which may change.
         bool isGrid = StudyArms.IsGrid(text) && !worlds.Any(other => other.IsInput);
         bool isOfRules = real.TrueForAll(one => one.Study.Change is { Rules: not null, ChunksAffected: 0, Bug: null });
         YamlMapping expanded = Over(text, variants[0], planned, isGrid);
@@ -59,8 +61,10 @@ internal static class StudyExpansion
         };
     }
 
-    /// <summary>Rewrites the evaluation keys for an ordinary scenario: resolves arm labels and adds the default primary
-    /// metrics.</summary>
+    /// <summary>
+    /// Rewrites <c>expect</c>, <c>limits</c> and <c>decides</c> for an ordinary scenario: resolves arm labels and adds
+    /// the default primary metrics.
+    /// </summary>
     private static YamlMapping Asked(YamlMapping scenario, StudyArm[] arms, bool isOfRules) => scenario
         .Reworded((path, word) => path.Split('/') is [_, "expect" or "expect[]", "set"]
             or [_, "limits" or "limits[]", "than"]
@@ -117,8 +121,9 @@ internal static class StudyExpansion
         }
     }
 
-    /// <summary>The keys that can be written once for all sets: those with equal values, and scalars that every set can
-    /// override.</summary>
+    /// <summary>
+    /// The keys that can be written once for all sets: those with equal values, and scalars that every set has.
+    /// </summary>
     private static YamlMapping Shared(YamlMapping[] all) => all[0] with
     {
         Entries = [.. all[0].Entries.Where(entry => all.All(other =>

@@ -5,9 +5,11 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The inputs of an upgrade study as assumptions, each with a lower and a higher value.</summary>
-/// <remarks>Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Unlike variants
-/// under <c>assumed</c>, each gets its own schedule, so the base case's runs are unchanged.</remarks>
+/// <summary>Generates a lower and a higher value of each upgrade study input, for sensitivity analysis.</summary>
+/// <remarks>
+/// Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Unlike variants under
+/// <c>assumed</c>, each gets its own schedule, so the base case's runs are unchanged.
+/// </remarks>
 internal sealed class StudyInputs
 {
     private const int Wide = 10, Narrow = 3;
@@ -21,14 +23,14 @@ internal sealed class StudyInputs
     private readonly WrittenScenario text;
     private readonly WrittenStudy study;
 
-    /// <summary>Gives the nodes and the length of the rollout.</summary>
     private readonly StudyVariant variant;
 
     private StudyInputs(WrittenScenario text, WrittenStudy study, StudyVariant variant) =>
         (this.text, this.study, this.variant) = (text, study, variant);
 
-    /// <summary>The inputs not already varied under <c>assumed</c>. Inputs that the study does not use have no
-    /// variants.</summary>
+    /// <summary>
+    /// The study inputs to vary, except those listed under <c>assumed</c>. An unused input has no alternative values.
+    /// </summary>
     /// <param name="files">The files that the scenario references.</param>
     /// <param name="set">The set whose values are varied; null for the scenario's values.</param>
     public static IReadOnlyList<Assumption> Of(
@@ -109,7 +111,9 @@ internal sealed class StudyInputs
             ExecutionNodes());
     }
 
-    /// <summary>Null if a variant under <c>assumed</c> overrides the same key.</summary>
+    /// <summary>
+    /// One study input with its alternative values; null if <c>assumed</c> already varies the same key.
+    /// </summary>
     /// <param name="key">Null if the levels replace the whole section.</param>
     private Assumption? Input(string name, string called, string section, string? key, IEnumerable<Level> levels)
     {
@@ -149,7 +153,9 @@ internal sealed class StudyInputs
         where time != every
         select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
 
-    /// <summary>Younger and older backups; the older are capped at the age that the window covers.</summary>
+    /// <summary>
+    /// A younger and an older range of backup ages. The older is capped at what the observation window covers.
+    /// </summary>
     private IEnumerable<Level> Ages()
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
@@ -171,7 +177,9 @@ internal sealed class StudyInputs
         where (before, after) != study.Procedure.Restarts
         select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
-    /// <summary>No joiners, and twice the fraction of execution nodes that join in the base case.</summary>
+    /// <summary>
+    /// Two alternative shares of joining nodes: none, and twice the base case's share of execution nodes.
+    /// </summary>
     private IEnumerable<Level> Joiners()
     {
         if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;
@@ -191,7 +199,7 @@ internal sealed class StudyInputs
             .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));
     }
 
-    /// <summary>A constant or a distribution, scaled down and up and named after its median.</summary>
+    /// <summary>A shorter and a longer version of a duration or distribution, each named after its median.</summary>
     private static IEnumerable<Level> Times(YamlNode written)
     {
         SimDuration median = Median(Distributions.OfLongDurations.Read(written));

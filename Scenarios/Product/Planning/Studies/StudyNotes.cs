@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Warnings about upgrade-study settings whose effect the schedule cannot show.</summary>
+/// <summary>Warnings about upgrade study settings that bias its results or have no effect.</summary>
 internal static class StudyNotes
 {
     /// <summary>The notes on a study, deduplicated across its variants.</summary>
@@ -91,14 +91,16 @@ internal static class StudyNotes
                 + "the change; check 'upgrades-passed' before comparing its rates");
     }
 
-    /// <summary>Warns if affected chunks, without which no node diverges, are too rare.</summary>
+    /// <summary>Warns if too few chunks are affected for any node to be likely to diverge.</summary>
     /// <remarks>A rule change matters during the rollout, a bug until the window ends.</remarks>
     private static IEnumerable<Note> FewAffectedChunks(RealStudy real)
     {
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
-        // With real durations a small risk is a valid result, unless it is undetectable with typical seed counts.
+        // Warn below this expected number of affected chunks. It is lower for real-world durations, where a small risk
+        // is a valid result.
         double enough = real.Clock.HasRealDurations ? 0.05 : 1;
-        // An upper bound: every view has a block with its system chunk, and every transaction its own collection.
+        // An upper bound on chunks per second: every view has a block with its system chunk, and every transaction its
+        // own collection.
         double perSecond = (1 / world.TargetView.TotalSeconds)
             + (world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
         (long Share, SimDuration Time, string Key, string Span, string Effect)[] causes =

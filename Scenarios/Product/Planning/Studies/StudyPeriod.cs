@@ -49,22 +49,28 @@ internal sealed class StudyPeriod
     /// <summary>Whether the scenario sets <c>divergence-window</c> explicitly.</summary>
     public bool IsWritten { get; }
 
-    /// <summary>Whether the window contains the schedule's default window.</summary>
+    /// <summary>Whether the observation window includes the whole default window.</summary>
     public bool CoversUpgrade { get; }
 
-    /// <summary>The last block that the release's bug can affect; null for no limit. Later blocks only let nodes
-    /// finish, and their real time depends on the compression. A shorter explicit window does not lower it, so runs are
-    /// unchanged.</summary>
+    /// <summary>
+    /// The last height that the release's bug can affect; null for no limit. Later blocks only let nodes finish, and
+    /// their real time depends on the compression. A shorter explicit <c>divergence-window</c> does not lower it, so it
+    /// leaves the runs unchanged.
+    /// </summary>
     public ulong? LastBugHeight { get; }
 
-    /// <summary>The value of <c>duration</c>. With a window in blocks it must be a time, because only timed runs wait
-    /// for those blocks.</summary>
+    /// <summary>
+    /// The expanded scenario's <c>duration</c>. It is a time if the window has a last height, because only timed runs
+    /// wait for that height.
+    /// </summary>
     public YamlNode Duration { get; }
 
     public IReadOnlyList<string> Notes => notes;
 
-    /// <summary>In release 0.2.0 the window has no last block and includes the follow-up, so the run ends with the
-    /// window.</summary>
+    /// <summary>
+    /// The observation window and duration as in FlowSim 0.2.0: the window has no last height, and the run ends with
+    /// it.
+    /// </summary>
     private static (DivergenceWindow, YamlNode) OfRelease020(
         WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
     {

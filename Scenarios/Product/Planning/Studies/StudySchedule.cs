@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The times that may differ between the variants of a study.</summary>
+/// <summary>The schedule times that may differ between the parameter sets of an upgrade study.</summary>
 /// <param name="WavesFrom">When the first wave after any canaries begins.</param>
 /// <param name="StagedAt">When the new image is staged on all disks; null without staging.</param>
 /// <param name="FirstEpochViews">Views in epoch 0; 0 if it has the normal length and ends after the window.</param>
@@ -13,17 +13,18 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed record StudyTimes(
     SimDuration WavesFrom, SimDuration? StagedAt, long FirstEpochViews, long StakingViews, long EpochViews);
 
-/// <summary>The timeline of an upgrade study, in simulated time at the target view time. It is shared by all arms and
-/// independent of the scenario's <c>duration</c>.</summary>
+/// <summary>
+/// The timeline of an upgrade study, in simulated time at the target view time. It is shared by all arms and
+/// independent of the scenario's <c>duration</c>.
+/// </summary>
 /// <remarks>
-/// In order: the history that backups and staged images need; the setup phase of epoch 0, in which the early joiners
-/// arrive; the waves, with the first switchover before or among them; activation; the setup phase of epoch 1, in which
-/// the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch transition that the
-/// study does not need lies after the window. The window of a short study ends after the last of these steps, that of a
-/// longer one half a rollout after activation, or once all backups are newer than the activation.
-/// <para>Each step gets the time that the most demanding arm needs. All rollouts end together, and all arms have their
-/// first two DKGs at the same views; only the first switchover differs, as it halves each rollout that crosses it.
-/// </para>
+/// The steps, in order: the history that backups and staged images need; the setup phase of epoch 0, in which the early
+/// joiners arrive; the waves, with the first switchover before or among them; activation; the setup phase of epoch 1,
+/// in which the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch transition
+/// that the study does not need lies after the window. A short study's observation window ends after the last step. A
+/// longer study's ends half a rollout after activation, or once all backups are newer than the activation. Each step
+/// gets the time that the most demanding arm needs. All rollouts end together, and all arms have their first two DKGs
+/// at the same views; only the first switchover differs, as it halves each rollout that crosses it.
 /// </remarks>
 internal sealed class StudySchedule
 {
@@ -45,7 +46,7 @@ internal sealed class StudySchedule
     /// <summary>The minimum time from the start of an epoch's setup phase to the epoch's end.</summary>
     private readonly SimDuration transition;
 
-    /// <summary>From the first canaries or wave of any arm until the longest rollout begins.</summary>
+    /// <summary>The time from the earliest canary or wave of any set to the start of the longest rollout.</summary>
     private readonly SimDuration canaryLead;
 
     private readonly Lead lead;
@@ -62,7 +63,7 @@ internal sealed class StudySchedule
     {
         (this.variants, this.clock, view) = (variants, clock, variants[0].World.TargetView);
         seal = Scaled(20);
-        // The first phase also has to cover the seal of the setup event and the joiners' bootstrap.
+        // A DKG phase must be long enough to seal the epoch setup event and bootstrap the joining nodes.
         DkgPhaseViews = ViewsIn(
             SimDuration.Max(Scaled(32), clock.Simulated(clock.DkgPhase(variants[0].World.DkgPhase))));
         transition = TimeOf(3 * DkgPhaseViews) + seal + seal + TimeOf(SafetyThreshold);
@@ -90,8 +91,8 @@ internal sealed class StudySchedule
             if (variants.Any(one => one.Study.SwapsVerifiers)) WindowUntil = SimDuration.Max(WindowUntil, settled);
         }
 
-        // Delay the next transition: during an outage it would trigger epoch fallback mode only because these epochs
-        // are short.
+        // With a recovery runbook, postpone the next epoch transition. In these short epochs, an outage would otherwise
+        // trigger epoch fallback mode.
         SimDuration extension =
             variants.Any(one => one.Study.Runbook is not null) ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
         bool hasLateJoiners = Joiners > 1;
@@ -100,7 +101,8 @@ internal sealed class StudySchedule
             : SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp + seal + seal + extension;
         if (SimDuration.Max(secondSetup + transition + swap, WindowUntil) > clock.Simulated(Longest) + extension)
             throw variants[0].Study.At.Error("this study would last longer than a year; write shorter times");
-        // Late joiners on the old image are swapped; under hcu a verification node only once it is assigned a chunk.
+        // Leave time to upgrade late joiners with the old image. Under hcu, a verification node stops only once it is
+        // assigned a chunk.
         if (hasLateJoiners && rollout is null)
             last = SimDuration.Max(last, seal + detour + SimDuration.Max(settled + swap, variants.Max(one =>
                 TimeOf(TimesOf(one).FirstEpochViews + TimesOf(one).EpochViews) + one.World.SwapDelay)));
@@ -127,7 +129,9 @@ internal sealed class StudySchedule
 
     public SimDuration WindowUntil { get; }
 
-    /// <summary>The earliest end of a run, which continues until the window's blocks are executed.</summary>
+    /// <summary>
+    /// The earliest end of a run. A run continues until all blocks in the observation window are executed.
+    /// </summary>
     public SimDuration End { get; }
 
     public StudyTimes TimesOf(StudyVariant variant)
@@ -152,15 +156,15 @@ internal sealed class StudySchedule
     /// <summary>The height that is planned for some time before the activation.</summary>
     public long HeightBefore(SimDuration time) => long.Max(1, Activation - ViewsIn(time));
 
-    /// <summary>Rounded up to whole seconds.</summary>
+    /// <summary>Rounds a duration up to whole seconds.</summary>
     public static SimDuration Seconds(SimDuration time) => SimDuration.FromSeconds(
         (time.Nanoseconds + SimDuration.NanosecondsPerSecond - 1) / SimDuration.NanosecondsPerSecond);
 
-    /// <summary>The lead-in before the waves of a short study: the minimum that the protocol needs.</summary>
+    /// <summary>The schedule before the first wave of a short study: the minimum that the protocol needs.</summary>
     private Lead ShortestLead()
     {
         SimDuration dkg = TimeOf(3 * DkgPhaseViews);
-        // Only in release 0.2.0 can a study with real durations have this lead.
+        // Leave time for backups to age. This is nonzero only when planning as FlowSim 0.2.0 did.
         SimDuration backups = clock.HasRealDurations ? clock.Simulated(clock.RestoreTail) : SimDuration.Zero;
         SimDuration history = Seconds(backups + SimDuration.Max(SimDuration.Zero,
             SimDuration.Max(variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero, Reach)
@@ -178,7 +182,9 @@ internal sealed class StudySchedule
         return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
     }
 
-    /// <summary>The lead-in in fractions of the rollout, which leave the protocol enough time at every allowed factor.
+    /// <summary>
+    /// The schedule before the first wave, in fractions of the rollout. They leave the protocol enough time at every
+    /// allowed compression factor.
     /// </summary>
     /// <param name="rollout">The rollout's real length.</param>
     private Lead ProportionalLead(SimDuration rollout)
@@ -208,7 +214,7 @@ internal sealed class StudySchedule
 
     private bool HasSwitchover => Joiners > 0 || variants.Any(one => one.Study.Rollout.CrossesSwitchover);
 
-    /// <summary>The length of the longest rollout that crosses a switchover; its midpoint is the earliest.</summary>
+    /// <summary>The length of the longest rollout that spans an epoch switchover; null if none does.</summary>
     private SimDuration? Crossing(Func<StudyVariant, SimDuration?> length) =>
         variants.Where(one => one.Study.Rollout.CrossesSwitchover).Max(length);
 
@@ -218,14 +224,16 @@ internal sealed class StudySchedule
 
     private static SimDuration Swap(StudyVariant variant) => variant.World.SwapDelay + variant.World.LoadState;
 
-    /// <summary>Under a maximum version, a step can take two more swaps: to the old image, and back.</summary>
+    /// <summary>The extra time that a maximum version can cost: two image swaps, to the old image and back.</summary>
     private static SimDuration Detour(StudyVariant variant) => Swap(variant).Times(variant.Study.IsCapped ? 2 : 0);
 
     private SimDuration Activated(StudyVariant variant) => ActivationTime + HeightLag(variant) + ReadinessLag(variant);
 
-    /// <summary>When the nodes that stop at activation are back online. Under hcu two swaps occur in sequence, because
-    /// verification nodes reach the height only after execution nodes are back. Catch-up adds 25%. Manual restarts of
-    /// verification nodes may take longer.</summary>
+    /// <summary>
+    /// When the nodes that stop at activation are back online. Under hcu two swaps occur in sequence, because
+    /// verification nodes reach the height only after execution nodes are back. Catch-up adds 25% to the first. Manual
+    /// restarts of verification nodes may take longer.
+    /// </summary>
     private SimDuration Settled(StudyVariant variant) => Activated(variant) + seal + seal
         + SimDuration.Max(Swap(variant).Times(5, 4) + variant.World.SwapDelay, variant.Overrun);
 
@@ -235,14 +243,19 @@ internal sealed class StudySchedule
         variant.Study.Restores is null ? SimDuration.Zero
         : Activated(variant) + variant.World.Downtime + variant.World.LoadState + clock.Simulated(clock.RestoreTail));
 
-    /// <summary>How long after the rollout <c>when-ready</c> may activate. A node signals only as a leader, and 90% of
-    /// n nodes have led after about 2.3 n views; 3 n + 60 views cover the tail. The safety threshold follows.</summary>
+    /// <summary>
+    /// How long after the rollout <c>when-ready</c> may activate. A node signals only as a leader, and 90% of n nodes
+    /// have led after about 2.3 n views; 3 n + 60 views cover the tail. The safety threshold is then added.
+    /// </summary>
     private SimDuration ReadinessLag(StudyVariant variant) => variant.Study.Strategies.Contains(StrategySetup.WhenReady)
         ? TimeOf(3 * variant.World.Nodes.Count(node => node.Role == Role.Consensus) + 60 + SafetyThreshold + 1)
         : SimDuration.Zero;
 
-    /// <summary>The expected delay of a height behind the view of the same number. An offline leader costs two blocks,
-    /// and more during catch-up; each consensus node is offline for its wave and for every restart.</summary>
+    /// <summary>
+    /// How much later the chain is expected to reach the activation height than the view of the same number. An offline
+    /// leader costs two blocks, and more during catch-up. Each consensus node is offline once for its wave and once per
+    /// restart.
+    /// </summary>
     private SimDuration HeightLag(StudyVariant variant)
     {
         (_, WrittenStudy study, StudyWorld world) = variant;
@@ -258,7 +271,10 @@ internal sealed class StudySchedule
 
     private long ViewsIn(SimDuration time) => (time.Nanoseconds + view.Nanoseconds - 1) / view.Nanoseconds;
 
-    /// <summary>Rounds views up so that an epoch lasts whole seconds, unless that needs steps above 20 views.</summary>
+    /// <summary>
+    /// Rounds a view count up so that the epoch lasts whole seconds. Leaves it unchanged if that needs a multiple of
+    /// more than 20 views.
+    /// </summary>
     private long Whole(long views)
     {
         const long LargestStep = 20;

@@ -16,7 +16,7 @@ internal static class StudyText
         ? FormattableString.Invariant($"{time.TotalSeconds:0.###} s")
         : CompressionText.Time(SimTime.Zero + time);
 
-    /// <summary>In the largest unit that needs no fraction.</summary>
+    /// <summary>Formats a duration in the largest unit that needs no fraction.</summary>
     public static string Interval(SimDuration time) => time.TotalSeconds switch
     {
         > 86_400 and var seconds when seconds % 86_400 == 0 => FormattableString.Invariant($"{seconds / 86_400} d"),
@@ -25,7 +25,7 @@ internal static class StudyText
         _ => Span(time),
     };
 
-    /// <summary>The assumptions of the baseline, and how the other variants differ from it.</summary>
+    /// <summary>Describes the assumptions of the study's first set, and how the other sets differ.</summary>
     public static IReadOnlyList<string> Assumptions(WrittenScenario text, RealStudy real) =>
         [
             string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. StudyDifferences.Of(text),
@@ -153,8 +153,10 @@ internal static class StudyText
         return sentences.Count == 0 ? [] : [string.Join(' ', sentences)];
     }
 
-    /// <summary>States the node counts. Rates depend on them, because verifiers per chunk and the two receipts per seal
-    /// do not scale.</summary>
+    /// <summary>
+    /// States the numbers of execution and verification nodes. Divergence rates depend on them, because the verifiers
+    /// per chunk and receipts per seal are fixed.
+    /// </summary>
     private static string Counts(StudyWorld world)
     {
         Role[] roles = [Role.Execution, Role.Verification];

@@ -30,13 +30,15 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     public SimDuration Overrun =>
         Study.SwapsVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
 
-    /// <summary>Null without joiners.</summary>
+    /// <summary>The requested and actual share of joining execution nodes; null without joiners.</summary>
     public Analysis.Result.JoinerShare? JoinerShare => Study.Joiners is not { Share: var written } ? null : new(
         (double)written / StudyFormat.Everything, World.Joiners.Count(node => node.Role == Role.Execution),
         World.Nodes.Count(node => node.Role == Role.Execution));
 
-    /// <summary>The variants that share a scenario's schedule, in real time: its sets in the base case, then under
-    /// each override of the study.</summary>
+    /// <summary>
+    /// All versions of a study that share one schedule, in real time. First come its parameter sets, then each set
+    /// under each condition or assumption that overrides the study.
+    /// </summary>
     /// <param name="files">The files that the scenario references.</param>
     /// <param name="wanted">The overrides of the model variant that is being planned.</param>
     /// <exception cref="ScenarioException">A variant contradicts itself or the scenario's other keys.</exception>

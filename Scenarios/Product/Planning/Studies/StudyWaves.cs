@@ -43,7 +43,7 @@ internal sealed class StudyWaves
     /// <summary>The time for one wave.</summary>
     public SimDuration Slot { get; }
 
-    /// <summary>The pause after the canaries' slot.</summary>
+    /// <summary>The pause between the canary wave and the first regular wave.</summary>
     public SimDuration Soak => rollout.Canary?.Soak ?? Slot;
 
     /// <summary>How long before the first wave the canaries' slot begins; zero without canaries.</summary>
@@ -64,7 +64,9 @@ internal sealed class StudyWaves
         }
     }
 
-    /// <summary>A rollout for each role that is upgraded before activation, then those that only stage the image.
+    /// <summary>
+    /// The rollouts of a strategy: one per role that is upgraded before activation, then any that only stage the image
+    /// on disk.
     /// </summary>
     public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule) =>
     [
@@ -74,15 +76,15 @@ internal sealed class StudyWaves
             .Select(role => new PlannedRollout("new", FoundersOf(role.Role), schedule.StagedAt!.Value, Window: null)),
     ];
 
-    /// <summary>A wave that adds no node of the role is left out, and its slot becomes a pause.</summary>
+    /// <summary>Builds one role's rollout. A wave without nodes of the role becomes a pause.</summary>
     private PlannedRollout RolloutOf(Role role, SimDuration from)
     {
         (IReadOnlyList<int> used, int batches, long? limit, _, int canaries) = roles[role];
         SimDuration skipped = Slot.Times(used.Count > 0 ? used[0] : 0);
         PlannedRollout waves = new("new", FoundersOf(role), from + skipped,
             Slot - world.Downtime.Times(batches), limit, rollout.Never, WaveTime: used.Count > 1 ? Slot : null,
-            // Keep a single wave when staging: a rollout without waves counts as finished at once, so staging during it
-            // would seem redundant.
+            // With staging, list even a single wave. Validation takes a rollout without waves as instant, and would
+            // reject the staging as redundant.
             Waves: used.Count == 1 && rollout.Staged is null ? null : [.. used.SkipLast(1).Select(Wave)]);
         return canaries == 0 ? waves : waves with
         {
@@ -111,7 +113,8 @@ internal sealed class StudyWaves
         int canaries = rollout.Canary?.Among(nodes.Length) ?? 0;
         int largest = int.Max(sizes.Max(), canaries);
 
-        // The study's limit is a fraction of the initial members' weight; the generated key's total includes joiners.
+        // Convert the offline limit: the study's is a share of the initial members' weight, but a rollout's also counts
+        // joiners.
         long heaviest = nodes.Max(node => (long)node.Weight);
         long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
             / Everything);

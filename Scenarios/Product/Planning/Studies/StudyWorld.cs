@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 /// defaults, which override the profile.</summary>
 internal sealed class StudyWorld
 {
-    /// <summary>A cluster of four keeps its quorum while one member restarts.</summary>
+    /// <summary>The intended collection cluster size: four nodes keep a quorum while one restarts.</summary>
     private const int ClusterSize = 4;
 
     private readonly WrittenScenario text;
@@ -63,7 +63,7 @@ internal sealed class StudyWorld
     /// <summary>The profile's DKG phase length; zero if unspecified.</summary>
     public SimDuration DkgPhase { get; }
 
-    /// <summary>The <c>pipeline</c> section of the expansion.</summary>
+    /// <summary>The <c>pipeline</c> section of the expanded scenario.</summary>
     public YamlNode Pipeline { get; }
 
     public PipelineSpec PipelineSpec { get; }
@@ -71,10 +71,10 @@ internal sealed class StudyWorld
     /// <summary>The new image's start-up time, which the downtime and the swap delay below include.</summary>
     public SimDuration StartUp { get; }
 
-    /// <summary>The downtime that the plan allows for.</summary>
+    /// <summary>The downtime that the schedule allows for: the 99th percentile, plus start-up.</summary>
     public SimDuration Downtime { get; }
 
-    /// <summary>The swap delay that the plan allows for.</summary>
+    /// <summary>The operator's swap delay that the schedule allows for: the 99th percentile, plus start-up.</summary>
     public SimDuration SwapDelay { get; }
 
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
@@ -147,8 +147,10 @@ internal sealed class StudyWorld
             one => Long(ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
     }
 
-    /// <summary>Defaults to a light workload and fast restarts, to keep runs short. A user-supplied profile overrides
-    /// these defaults.</summary>
+    /// <summary>
+    /// The study's <c>pipeline</c> section. It defaults to a light workload and fast restarts, to keep runs short. A
+    /// user-supplied profile overrides these defaults.
+    /// </summary>
     private YamlNode PipelineWith(WrittenStudy study, long clusters) => Layers.Merged(PipelineFormat.Section, text.At,
         Yaml.At(study.At, Yaml.Mapping(("clusters", clusters), ("workload", Yaml.Mapping(("rate", 0.5))),
             ("switches", Yaml.Mapping(("ledger", "service"))))),
