@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The table that accompanies a comparison's answer.</summary>
 public static partial class AnswerTable
 {
-    /// <summary>The metrics shown for two sets: the primary ones, then the largest differences.</summary>
+    /// <summary>The metrics in the two-set table: the primary ones, then those with the largest differences.</summary>
     public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
         [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];
 }
@@ -41,7 +41,9 @@ public static class StackedTable
         };
     }
 
-    /// <summary>The heading of a column of values. Counts of failures are means, and each says so.</summary>
+    /// <summary>
+    /// The heading of the value column, which names the statistic. Failure counts are means, not medians.
+    /// </summary>
     internal static string Statistic(IReadOnlyList<JudgedMetric> shown) =>
         !shown.Any(metric => metric.Metric.CountsCases) ? "median"
         : shown.All(metric => metric.Metric.CountsCases) ? "per run"

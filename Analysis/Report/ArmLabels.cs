@@ -3,11 +3,13 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Gives the sets of an upgrade study the labels of their arms, before any sentence is built. Files and
-/// commands keep the names of the sets, such as <c>hcu+all+0.01</c>.</summary>
+/// <summary>
+/// Replaces the set names in an upgrade study's result with readable arm labels, for report text. Files and commands
+/// keep the set names, such as <c>hcu+all+0.01</c>.
+/// </summary>
 internal sealed class ArmLabels
 {
-    /// <summary>Follows the name of a set whose rule, strategy or safeguard flow-go lacks.</summary>
+    /// <summary>The suffix for a set whose rule, strategy or safeguard flow-go lacks.</summary>
     public const string NotInFlowGo = " (not in flow-go)";
 
     private readonly ScenarioResult result;
@@ -24,8 +26,10 @@ internal sealed class ArmLabels
             .ToDictionary(one => one.Set, one => one.Label, StringComparer.Ordinal);
     }
 
-    /// <summary><see cref="Labelled"/>, with <see cref="NotInFlowGo"/> appended where it applies; null if it applies to
-    /// no set, or if the answer compares no sets.</summary>
+    /// <summary>
+    /// The labelled result with <see cref="NotInFlowGo"/> after each set that flow-go lacks. Null if there is no such
+    /// set, or the answer compares no sets.
+    /// </summary>
     public ScenarioResult? Marked() =>
         result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, Committees: null }
             && !result.Sets.All(result.IsInFlowGo)
@@ -93,7 +97,7 @@ internal sealed class ArmLabels
 
     private string[] Of(IEnumerable<string> sets) => [.. sets.Select(Of)];
 
-    /// <summary>Relabels sets inside the two free-text fields of a result.</summary>
+    /// <summary>Replaces set names with their labels in free text.</summary>
     private string InProse(string text) =>
         labels.Aggregate(text, (said, arm) => said.Replace(arm.Key, arm.Value, StringComparison.Ordinal));
 

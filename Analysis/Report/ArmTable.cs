@@ -16,7 +16,7 @@ internal static class ArmTable
         (WindowMetrics.Paused.Name, "paused"), (WindowMetrics.Operators.Name, "operator"),
     ];
 
-    /// <param name="isExplained">Whether a table follows whose notes explain the mark of lower bounds.</param>
+    /// <param name="isExplained">Whether a later table's notes explain the asterisk on lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
         string[] shown = [.. result.PrimaryMetrics.Union(Usual.Select(one => one.Metric), StringComparer.Ordinal)
@@ -63,11 +63,13 @@ internal static class ArmTable
                 ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 
-    /// <summary>The asterisk after a window metric that halts make a lower bound.</summary>
+    /// <summary>An asterisk if halts make an observation-window metric a lower bound; otherwise empty.</summary>
     public static string Mark(MetricEstimate? one) =>
         one?.Estimate?.Censoring is Bound.AtLeast && MetricCatalogue.Named(one.Metric).IsOfWindow ? "*" : "";
 
-    /// <summary>A mean with its censoring; a share of nodes or runs has its counts too.</summary>
+    /// <summary>
+    /// Formats an arm's estimate as a cell, marked if censored. A share of nodes or runs includes its counts.
+    /// </summary>
     /// <param name="set">The arm.</param>
     /// <param name="condition">The condition; null for the base case.</param>
     /// <param name="isStarred">Whether a note explains <see cref="Mark"/>.</param>
@@ -93,7 +95,7 @@ internal static class ArmTable
         return isStarred && Mark(one) is { Length: > 0 } mark ? value + mark : Digits.Censored(value, mean.Censoring);
     }
 
-    /// <summary>For instance <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>
+    /// <summary>Formats a difference, as in <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>
     public static string Difference(Contrast? contrast) =>
         contrast?.Difference is not { } difference ? ""
         : Gap(contrast) + (difference is { Low: { } low, High: { } high }
@@ -128,7 +130,8 @@ internal static class ArmTable
         return result.Divergence?.Arms.FirstOrDefault(arm => (arm.Scenario, arm.Set) == (scenario, set));
     }
 
-    /// <summary>An end of an interval. A share has whole percentage points, or a decimal where they would be 0.
+    /// <summary>
+    /// Formats one end of a CI with its sign. Shares are in percentage points, with a decimal below 1.
     /// </summary>
     private static string Signed(string metric, double value) => MetricCatalogue.Named(metric).Unit is "share"
         ? (100 * value).ToString(Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0",

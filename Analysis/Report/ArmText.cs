@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of an upgrade study: which arm is best, by how much, and its drawbacks.</summary>
+/// <summary>The summary of an upgrade study: which arm is best, by how much, and its drawbacks.</summary>
 internal sealed class ArmText(ScenarioResult result)
 {
     private readonly DivergenceResult divergence = result.Divergence!;
@@ -18,7 +18,7 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
-    /// <summary>Whether the divergence rates serve as the answer while there is no verdict.</summary>
+    /// <summary>Whether to report the divergence rates as the answer when there is no verdict.</summary>
     private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
 
     public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
@@ -82,15 +82,17 @@ internal sealed class ArmText(ScenarioResult result)
         if (HasRowsByCondition(isShort)) yield return ArmTable.Of(result, isExplained);
     }
 
-    /// <summary>With condition probabilities, short output omits these rows unless they add a primary metric or
-    /// condition.</summary>
+    /// <summary>
+    /// Whether to show rows per condition. Short output omits them if the weighted downtime table covers every primary
+    /// metric and condition.
+    /// </summary>
     private bool HasRowsByCondition(bool isShort) =>
         !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric))
         || downtime.LeftOut().Any();
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 
-    /// <summary>A mean for a sentence or a cell: whole percent for a share.</summary>
+    /// <summary>Formats a metric's mean for a sentence or cell; shares are in percent.</summary>
     public static string Value(string metric, double value) => MetricCatalogue.Named(metric) switch
     {
         { IsOfWindow: false } => new Digits(metric, [value]).Text(value),
@@ -113,18 +115,20 @@ internal sealed class ArmText(ScenarioResult result)
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
-    /// <summary>A window metric's drawback is reported only if significant; additional halts and incorrect seals always
-    /// are.</summary>
+    /// <summary>
+    /// Whether to report a drawback. For observation-window metrics the CI must be above 0, except for halts and
+    /// incorrect seals.
+    /// </summary>
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
 
-    /// <summary>Whether no arm leads, so that the ordinary comparison wording applies.</summary>
+    /// <summary>Whether no arm leads, so that the wording of an ordinary comparison applies.</summary>
     private static bool IsRankedAsUsual(Decision decision) =>
         decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
         || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0;
 
-    /// <summary>The answer; null if no difference is significant.</summary>
+    /// <summary>The sentence that states the decision; null if no difference is significant.</summary>
     private string? Verdict(Decision decision)
     {
         if (IsRankedAsUsual(decision)) return DecisionText.Answer(result, decision);
@@ -202,14 +206,15 @@ internal sealed class ArmText(ScenarioResult result)
         ? Invariant($"About {needed} seeds should show a difference; 'flowsim compare --until-decided N' adds them.")
         : "Rare differences need more seeds to show.");
 
-    /// <summary>Why a difference from the baseline has no verdict, although its interval excludes 0.</summary>
+    /// <summary>Explains why a difference from the baseline has no verdict although its CI excludes 0.</summary>
     private IEnumerable<string> Unconfirmed() =>
         from contrast in result.Contrasts.Where(one => Same(one.Reference, result.Sets[0]) && one.IsOpenOffZero)
             .OrderByDescending(one => one.Size).Take(1)
         select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
-    /// <summary>For instance <c>20 seeds do not separate a from b</c>; null if the first set beats all others.
+    /// <summary>
+    /// Names the sets that the leader does not beat, as in <c>20 seeds do not separate a from b</c>; null for none.
     /// </summary>
     private string? Tied(Decision decision) => decision.Ranking.Skip(1)
         .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set))

@@ -9,7 +9,7 @@ public static class ArmsCsv
 {
     public const string File = "arms.csv";
 
-    /// <summary>The columns before those of a sweep's factors.</summary>
+    /// <summary>The fixed columns; one column per sweep factor follows them.</summary>
     public static readonly IReadOnlyList<Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>> Columns =
     [
         new("scenario", "The scenario.", row => row.Study.Scenario),

@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a scenario that varies the committee size: which sizes meet the limits.</summary>
+/// <summary>The summary of a scenario that varies the committee size: which sizes meet the limits.</summary>
 internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
 {
     /// <summary>Groups of sets that differ only in committee size, each in ascending order.</summary>
@@ -18,10 +18,11 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
 
     private bool HasLimits => committees[0].MeetsLimits is not null;
 
-    /// <summary>One or two limits by name; otherwise <c>the limits</c>.</summary>
+    /// <summary>The limits in prose: by name if there are one or two, otherwise <c>the limits</c>.</summary>
     private string Limits => committees[0].Limits is { Count: 1 or 2 } few ? Joined(few, "and") : "the limits";
 
-    /// <summary>The primary metrics (default: finality latency), then those whose limits some run breaks. At least two.
+    /// <summary>
+    /// The metrics to show, at least two: the primary ones (default: finality latency), then broken limits' metrics.
     /// </summary>
     private string[] Metrics
     {
@@ -105,7 +106,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             : [$"{some}; {others}", some];
     }
 
-    /// <summary>For instance <c> (too few seeds)</c>; empty unless one of the sets is not confirmed.</summary>
+    /// <summary>Why a limit is unconfirmed, such as <c> (too few seeds)</c>; empty if none is.</summary>
     private string WhyUnconfirmed(IEnumerable<CommitteeResult> sets)
     {
         LimitResult[] open = [.. sets.Where(one => one.Exclusion is SetPlace.LimitUnconfirmed)
@@ -141,7 +142,9 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                 + Invariant($"{limits}; the largest has {met.Max(one => one.ConsensusNodes)} consensus nodes.");
     }
 
-    /// <summary>The answer without limits: any halt, otherwise the first metric by committee size.</summary>
+    /// <summary>
+    /// The answer if the scenario has no limits: any halts, otherwise the first metric by committee size.
+    /// </summary>
     private string Trend()
     {
         if (committees.Where(one => one.Exclusion is SetPlace.Halts).ToArray() is [_, ..] halted)

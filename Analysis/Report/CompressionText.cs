@@ -8,16 +8,16 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Formats a long study's real times and the caveats of time compression.</summary>
 public static class CompressionText
 {
-    /// <summary>Follows a value that compression may bias.</summary>
+    /// <summary>The mark after a value that time compression may bias.</summary>
     public const string Mark = "†";
 
     /// <summary>The threshold for printing times in hours.</summary>
     public static readonly SimDuration HoursFrom = SimDuration.FromSeconds(7_200);
 
-    /// <summary>For instance <c>716 s</c> or <c>26.5 h</c>.</summary>
+    /// <summary>Formats a time, such as <c>716 s</c> or <c>26.5 h</c>.</summary>
     public static string Time(SimTime at) => Range(at, at);
 
-    /// <summary>For instance <c>46 to 716 s</c> or <c>23.9 to 96.5 h</c>.</summary>
+    /// <summary>Formats a range, such as <c>46 to 716 s</c> or <c>23.9 to 96.5 h</c>.</summary>
     public static string Range(SimTime from, SimTime until)
     {
         bool inHours = until - SimTime.Zero >= HoursFrom;
@@ -35,14 +35,14 @@ public static class CompressionText
     internal static string MarkOf(DivergenceResult result, TimedFigure figure) =>
         result.Compression?.Marked.Contains(figure) == true ? $" {Mark}" : "";
 
-    /// <summary>The suffix for metrics that are simulated durations; empty for others.</summary>
+    /// <summary>The suffix <c> (simulated)</c> for durations in compressed time; empty for other metrics.</summary>
     internal static string ClockOf(ScenarioResult result, string metric) =>
         result.TimeCompression is not null && MetricCatalogue.Named(metric) is { Unit: "s" } time
         && !(time.IsOfWindow && result.Divergence?.Arms.Any(arm => arm.Recovery is not null) is true)
             ? " (simulated)"
             : "";
 
-    /// <summary>Table notes on marked and withheld values.</summary>
+    /// <summary>Table notes on the values that time compression biases or makes unusable.</summary>
     internal static IEnumerable<string> Notes(TimeCompression compression, bool hasRunbook = false)
     {
         yield return $"{Mark} Possibly biased, as the protocol's own times are not compressed. " + (hasRunbook

@@ -25,23 +25,25 @@ internal static class ContrastText
 
     public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
 
-    /// <summary>For instance <c>0.36 s (12%) higher</c>.</summary>
+    /// <summary>A difference as a phrase, such as <c>0.36 s (12%) higher</c>.</summary>
     public static string Change(Contrast contrast) =>
         $"{Amount(contrast)} {(IsHigher(contrast) ? "higher" : "lower")}{OnAverage(contrast)}";
 
-    /// <summary>For instance <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
+    /// <summary>A difference as a verb phrase, such as <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
     public static string Effect(Contrast contrast, bool hasAmount = true) =>
         $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
         + (hasAmount ? $" by {Amount(contrast)}{OnAverage(contrast)}" : "");
 
-    /// <summary>For instance <c>in 9 of 10 paired runs</c>.</summary>
+    /// <summary>The pairs that agree, as in <c>in 9 of 10 paired runs</c>.</summary>
     public static string InPairs(Contrast contrast) =>
         Invariant($"in {(IsHigher(contrast) ? contrast.Higher : contrast.Lower)} of {contrast.Pairs} paired runs");
 
-    /// <summary>Qualifies a verdict from too few pairs to compare means.</summary>
+    /// <summary>
+    /// The suffix <c> in typical runs</c> if there are too few pairs to compare means; otherwise empty.
+    /// </summary>
     public static string InTypicalRuns(Contrast contrast) => contrast.IsOfMostRuns ? " in typical runs" : "";
 
-    /// <summary>For instance <c>1.83 s vs 0.59 s</c>.</summary>
+    /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
     public static string Values(Contrast contrast) =>
         contrast.Compared is ({ } set, { } reference) && new Digits(contrast) is var amounts
             ? $"{Digits.InWords(amounts.Text(set.Value), set.Censoring)} vs "
@@ -65,7 +67,9 @@ internal static class ContrastText
     public static string Word(Contrast contrast) => Verdict(contrast.Verdict, contrast.Difference?.Value,
         contrast.MeanDifference ?? 0, count: "");
 
-    /// <summary>How many pairs contradict a verdict, with an upper bound; otherwise what the seeds can miss.</summary>
+    /// <summary>
+    /// Says how many pairs contradict a verdict, with an upper bound. If none do, says what so few seeds can miss.
+    /// </summary>
     /// <param name="contrast">The comparison behind the answer; null for none.</param>
     public static string Evidence(Contrast? contrast, int seeds)
     {
@@ -127,7 +131,7 @@ internal static class ContrastText
 /// <summary>The drawbacks of a result as sentences.</summary>
 internal static class DrawbackText
 {
-    /// <summary>Short output gives this many drawbacks per set a sentence each; the rest share one.</summary>
+    /// <summary>The drawbacks per set that get their own sentence in short output; the rest share one.</summary>
     private const int MostTold = 2;
 
     /// <summary>The most sets whose drawbacks short output lists.</summary>
@@ -140,7 +144,7 @@ internal static class DrawbackText
         foreach (var set in drawbacks.Where(one => !untold.Contains(one.Contrast.Set, StringComparer.Ordinal))
             .GroupBy(one => (one.Contrast.Set, one.Contrast.Reference)))
         {
-            // Medians hide rare harm, so it always gets a sentence.
+            // Rare harm in a primary metric always gets a sentence, since medians hide it.
             Drawback[] told = [.. set.Where((one, i) => !isShort
                 || (i < MostTold && one.Kind is not DrawbackKind.LargeChange)
                 || (one.Kind is DrawbackKind.RareHarm

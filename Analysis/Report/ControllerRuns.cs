@@ -5,10 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The individual runs in the controller chart, both in HTML and as a plot.</summary>
+/// <summary>The runs shown in the cruise control chart, both in HTML and as a plot.</summary>
 public sealed class ControllerRuns
 {
-    /// <summary>The initial view count, which a few hundred pixels can resolve.</summary>
+    /// <summary>The number of views that the chart shows initially; a few hundred pixels can resolve them.</summary>
     internal const int ViewsAtFirst = 300;
 
     /// <summary>The quantities of the chart: view time, schedule error, and the P, I and D terms.</summary>
@@ -27,7 +27,7 @@ public sealed class ControllerRuns
             .ThenBy(seed => seed.Key).Select(seed => seed.Key)];
     }
 
-    /// <summary>The chosen seed, then those with a halt, then the others.</summary>
+    /// <summary>The seeds in display order: the chosen one, those with a halt, then the others.</summary>
     internal IReadOnlyList<ulong> Seeds { get; }
 
     /// <summary>The runs of a scenario; null if none has views.</summary>
@@ -40,8 +40,10 @@ public sealed class ControllerRuns
     /// <summary>Each set's run with this seed.</summary>
     internal ControllerRun[] With(ulong seed) => [.. bySeed[seed]];
 
-    /// <summary>The chart's initial view range: before the first halt, else around the first fault that begins during
-    /// the run, else the start.</summary>
+    /// <summary>
+    /// The chart's initial view range. It shows the first halt if any, else the first fault that begins during the run,
+    /// else the start.
+    /// </summary>
     internal (ulong From, ulong Until) WindowOf(ulong seed)
     {
         ControllerRun[] runs = With(seed);
@@ -71,7 +73,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
 
     public ulong Last => Rows[^1].View;
 
-    /// <summary>Null if the run stayed live.</summary>
+    /// <summary>Where the run stopped making progress; null if it stayed live.</summary>
     public HaltMark? Halt => SinceOf(run) is var (seconds, what)
         ? new HaltMark(ViewAt(seconds), Invariant($"{what} after {seconds:0} s"))
         : null;
@@ -79,7 +81,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     /// <summary>The scenario's faults, and the times in which outages or an upgrade kept nodes offline.</summary>
     public IReadOnlyList<FaultSpan> Faults => field ??= [.. Injected().Distinct().Concat(Outages())];
 
-    /// <summary>For instance <c>KP 2, KI 0.6, KD 3</c>.</summary>
+    /// <summary>The controller's gains as text, such as <c>KP 2, KI 0.6, KD 3</c>.</summary>
     public string Gains => run.Views.Settings
         .Select(one => !one.IsEnabled ? "cruise control disabled"
             : one.IsOwnRule ? "own controller, no PID terms"

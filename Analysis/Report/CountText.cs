@@ -5,7 +5,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Counts of failures as text: the mean per run has no interval, the share of runs with any has one.</summary>
+/// <summary>
+/// Formats failure counts: the mean per run (without a CI) and the share of affected runs (with one).
+/// </summary>
 internal static class CountText
 {
     public const string Note = "counts of failures: the mean per run, without an interval, and the runs with a count "
@@ -13,33 +15,34 @@ internal static class CountText
 
     public const string NotDetected = "not detected by the end of the run";
 
-    /// <summary>For instance <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
+    /// <summary>Formats a failure count: <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
     public static string Long(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
         Invariant($"{Mean(figure, metric)}; runs with any: {AtLeast(any)}{any.Affected} of {any.Runs} ")
         + $"(95% CI {Range(any.Share)})";
 
-    /// <summary>For a narrow column, for instance <c>mean 0.25; 3/20 runs</c>.</summary>
+    /// <summary>Formats a failure count for a narrow column: <c>mean 0.25; 3/20 runs</c>.</summary>
     public static string Short(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
         Invariant($"{Mean(figure, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
 
-    /// <summary>A suffix that says how the run's end censored a count; usually empty.</summary>
+    /// <summary>A suffix that says how the end of a run censored a failure count; usually empty.</summary>
     public static string Censoring(SetFigure figure, MetricDefinition metric) =>
         (figure.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
         + (IsUndetected(figure, metric) ? $"; {NotDetected}{Followed(figure.FollowUp)}" : "");
 
-    /// <summary>Table notes for undetected failures, where cells lack the room.</summary>
+    /// <summary>Table notes on failures that were still undetected when the run ended.</summary>
     public static IEnumerable<string> UndetectedNotes(IEnumerable<JudgedMetric> metrics) =>
         from metric in metrics
         from figure in metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
         where IsUndetected(figure, metric.Metric)
         select $"{metric.Metric.Name} in {figure.Set}: {NotDetected}{Followed(figure.FollowUp)}";
 
-    /// <summary>For instance <c>mean +0.25</c>.</summary>
+    /// <summary>Formats a difference in failure counts: <c>mean +0.25</c>.</summary>
     public static string Difference(Estimate difference, MetricDefinition metric) => difference.Bound == Bound.InPart
         ? "unknown"
         : $"mean {difference.ToValueText(metric.Decimals, isDifference: true)}";
 
-    /// <summary>A share of starts, for instance <c>34 of 1430 (2.4%; 95% CI 1.6 to 3.3%)</c>; a dash for none.
+    /// <summary>
+    /// Formats a share of node starts, as in <c>34 of 1430 (2.4%; 95% CI 1.6 to 3.3%)</c>; a dash for none.
     /// </summary>
     public static string OfStarts(Estimate? share, int starts) => share is null ? "-"
         : Invariant($"{Successes(share, starts)} of {starts} ({Percent(share.Value)}%")
@@ -48,7 +51,7 @@ internal static class CountText
     /// <summary>The numerator of a share.</summary>
     public static int Successes(Estimate? share, int trials) => (int)Math.Round((share?.Value ?? 0) * trials);
 
-    /// <summary>For instance <c> (followed for 20 to 30 s)</c>; empty if that is unknown.</summary>
+    /// <summary>The follow-up time, as in <c> (followed for 20 to 30 s)</c>; empty if unknown.</summary>
     public static string Followed(FollowUp? followUp)
     {
         if (followUp is not { } time) return "";
@@ -66,8 +69,7 @@ internal static class CountText
 
     private static string Range(Estimate share) => $"{Percent(share.Low)} to {Percent(share.High)}%";
 
-    /// <summary>A percentage with two significant digits of its distance from 0 or 100, so rounding yields neither.
-    /// </summary>
+    /// <summary>Formats a percentage with enough decimals to show two digits of its distance from 0 or 100.</summary>
     private static string Percent(double share)
     {
         double distance = 100 * Math.Min(share, 1 - share);

@@ -15,27 +15,27 @@ public class CsvFiles
     /// <summary>The writers of the current format.</summary>
     public static readonly CsvFiles Today = new();
 
-    /// <summary><c>runs.csv</c></summary>
+    /// <summary>Writes <c>runs.csv</c>.</summary>
     public virtual void Runs(TextWriter text, IReadOnlyList<Measurement> runs) => RunsCsv.Write(text, runs);
 
-    /// <summary><c>views.csv</c></summary>
+    /// <summary>Writes <c>views.csv</c>.</summary>
     public virtual void Views(TextWriter text, IReadOnlyList<Measurement> runs) => ViewsCsv.Write(text, runs);
 
-    /// <summary><c>divergence.csv</c></summary>
+    /// <summary>Writes <c>divergence.csv</c>.</summary>
     public virtual void Divergence(TextWriter text, IReadOnlyList<Measurement> runs) =>
         DivergenceCsv.Write(text, runs);
 
-    /// <summary><c>compare.csv</c></summary>
+    /// <summary>Writes <c>compare.csv</c>.</summary>
     public virtual void Compare(TextWriter text, JudgedStudy judged, IReadOnlyList<Measurement> runs) =>
         CompareCsv.Write(text, judged);
 
-    /// <summary><c>map.csv</c></summary>
+    /// <summary>Writes <c>map.csv</c>.</summary>
     public virtual void Map(TextWriter text, MapStudy map) => MapTable.WriteCsv(text, map);
 
-    /// <summary><c>grid.csv</c></summary>
+    /// <summary>Writes <c>grid.csv</c>.</summary>
     public virtual void Cells(TextWriter text, GridStudy grid) => GridCsv.WriteCells(text, grid);
 
-    /// <summary><c>scoreboard.csv</c></summary>
+    /// <summary>Writes <c>scoreboard.csv</c>.</summary>
     public virtual void Scores(TextWriter text, GridStudy grid) => GridCsv.WriteScores(text, grid);
 }
 
@@ -49,7 +49,7 @@ public static class CsvFormat
 
     /// <summary>Writes a table that gained columns after a release, keeping the released columns' positions.</summary>
     /// <param name="beforeOrigin">How many columns precede <c>file</c> and <c>program</c>.</param>
-    /// <param name="beforeClock">How many precede <c>time-compression</c>: those that 0.2.0 had.</param>
+    /// <param name="beforeClock">How many columns precede <c>time-compression</c>: those of 0.2.0.</param>
     internal static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, int beforeOrigin,
         int beforeClock, IEnumerable<TRow> rows) =>
         WriteBare(text,
@@ -60,7 +60,7 @@ public static class CsvFormat
             ], rows);
 
     /// <summary>Writes a table of estimates, followed by their qualifier columns.</summary>
-    /// <param name="released">How many columns precede <c>file</c>, and how many <c>time-compression</c>.</param>
+    /// <param name="released">The number of columns before <c>file</c>, and before <c>time-compression</c>.</param>
     /// <param name="about">Identifies a row's estimate.</param>
     /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
     internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
@@ -91,7 +91,7 @@ public static class CsvFormat
         static string Names(Qualifier[] all) => string.Join(' ', all.Select(DivergenceText.NameOf));
     }
 
-    /// <summary>Writes these columns and no others.</summary>
+    /// <summary>Writes only the given columns, without the provenance columns.</summary>
     public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)
     {
         CsvConfiguration dialect = new(CultureInfo.InvariantCulture) { NewLine = "\n" };
@@ -133,10 +133,10 @@ public static class CsvFormat
 /// <param name="Metric">Null for a rate.</param>
 internal readonly record struct Estimated(string Set, string? Condition, Bound? Censoring, MetricDefinition? Metric)
 {
-    /// <summary>Set only in a file with several scenarios.</summary>
+    /// <summary>The row's scenario; null unless the file has several.</summary>
     public string? Scenario { get; init; }
 
-    /// <summary>For a rate, whether it depends on the protocol's own times.</summary>
+    /// <summary>Whether a rate depends on protocol timing, which time compression does not scale.</summary>
     public bool IsTimed { get; init; }
 
     public bool IsBiased(TimeCompression compression) =>
@@ -161,7 +161,7 @@ public sealed class Column<TRow>
         : this(name, meaning, row => whole(row).ToString(CultureInfo.InvariantCulture)) =>
         Whole = row => (long)whole(row);
 
-    /// <remarks>1 for yes, 0 for no.</remarks>
+    /// <remarks>The cell is 1 for true and 0 for false.</remarks>
     public Column(string name, string meaning, Func<TRow, bool> isSo)
         : this(name, meaning, row => isSo(row) ? 1L : 0L)
     {
@@ -214,11 +214,11 @@ public sealed class ReportText(Stream stream, string file, string program)
     internal IReadOnlyList<Column<TRow>> Origin<TRow>() =>
         [new("file", "", _ => file), new("program", "", _ => program)];
 
-    /// <summary>The column that only the tables of a compressed scenario have.</summary>
+    /// <summary>The <c>time-compression</c> column; none without compression.</summary>
     internal IReadOnlyList<Column<TRow>> Clock<TRow>() =>
         Compression is { Factor: var factor } ? [new("time-compression", "", _ => (long)factor)] : [];
 
-    /// <summary>The column that only tables of incompletely stored runs have.</summary>
+    /// <summary>The <c>not-stored</c> column; none if the runs were stored completely.</summary>
     internal IReadOnlyList<Column<TRow>> Gaps<TRow>() =>
         NotStoredText.Cell(NotStored) is { Length: > 0 } gaps ? [new("not-stored", "", _ => gaps)] : [];
 }

@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a comparison of parameter sets.</summary>
+/// <summary>The summary of a comparison of parameter sets.</summary>
 internal static class DecisionText
 {
     public static Statement Of(ScenarioResult result, bool isShort)
@@ -42,14 +42,16 @@ internal static class DecisionText
     public static string Answer(ScenarioResult result, Decision decision) =>
         OutageText.LeavingRoom(result, VersusBaseline(result, decision) ?? WithBaseline(result, decision));
 
-    /// <summary>The ranking of the other sets, where the answer is about the baseline instead.</summary>
+    /// <summary>A second sentence that ranks the sets, when the answer only compares with the baseline.</summary>
     public static IEnumerable<string> Second(ScenarioResult result, Decision decision) =>
         decision.Winners.Count > 1 || VersusBaseline(result, decision) is null ? []
         : decision.Outcome is DecisionOutcome.Inconclusive
             ? [$"Which set is best is still open: {InconclusiveText.Reasons(result, decision)[0]}."]
         : [Ranking(result, decision)[0]];
 
-    /// <summary>The sets that tie for first place or may yet, and how to separate them.</summary>
+    /// <summary>
+    /// Sentences on the sets that tie for first place or are not ruled out, and how to separate them.
+    /// </summary>
     public static IEnumerable<string> Contention(ScenarioResult result, Decision decision)
     {
         if (decision.Best.Count > 1)
@@ -63,7 +65,7 @@ internal static class DecisionText
                 + $"'flowsim compare --until-decided N' adds seeds until they are separated from {first}.");
     }
 
-    /// <summary>The largest gain over the baseline of the best eligible set that beats it; null if none does.</summary>
+    /// <summary>The largest gain of the best eligible set that beats the baseline; null if none beats it.</summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
             ? result.Contrasts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
@@ -77,8 +79,9 @@ internal static class DecisionText
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
-    /// <summary>Wordings of the comparison with the baseline; null if the ranking already makes it, or none is
-    /// possible.</summary>
+    /// <summary>
+    /// Alternative sentences that compare with the baseline; null if the ranking does so, or no comparison exists.
+    /// </summary>
     private static string[]? VersusBaseline(ScenarioResult result, Decision decision)
     {
         string baseline = result.Sets[0];
@@ -114,7 +117,8 @@ internal static class DecisionText
         ];
     }
 
-    /// <summary>Wordings for a baseline that is neither shown to meet the limits nor beaten by an eligible set.
+    /// <summary>
+    /// Alternative sentences for a baseline that breaks or may break a limit, when no eligible set beats it.
     /// </summary>
     private static string[]? VersusIneligible(ScenarioResult result, Decision decision)
     {
@@ -134,7 +138,9 @@ internal static class DecisionText
     private static bool IsAbout(Decision decision, string set) =>
         Same(decision.Leader, set) || Same(decision.Reference, set);
 
-    /// <summary>The wordings of the ranking, with the reason if it leaves out the baseline.</summary>
+    /// <summary>
+    /// Alternative sentences for the ranking. If they omit the baseline, adds that it halts or breaks a limit.
+    /// </summary>
     private static string[] WithBaseline(ScenarioResult result, Decision decision)
     {
         string[] wordings = Ranking(result, decision);
@@ -163,8 +169,10 @@ internal static class DecisionText
         var outcome => throw new InvalidOperationException($"{outcome} has no text"),
     };
 
-    /// <summary>Wordings of a verdict with its evidence. If outages are rare and seeds too few to compare means, they
-    /// give the effect but call no set better.</summary>
+    /// <summary>
+    /// Alternative sentences for a verdict and its evidence. If outages are rare and seeds too few to compare means,
+    /// they state the effect without calling a set better.
+    /// </summary>
     private static string[] Compared(
         ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
     {
@@ -207,7 +215,7 @@ internal static class DecisionText
                 + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
 
-    /// <summary>Whether the answer gives the winner's value in the base case, and no comparison.</summary>
+    /// <summary>Whether the answer states the winner's base-case value instead of a difference.</summary>
     public static bool GivesValue(Decision decision) => decision.Winners.Count == 1
         && (Rivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0 || decision.Gains.Count == 0);
 
@@ -254,7 +262,7 @@ internal static class DecisionText
         return Compared(result, $"{gain.Set} is {(isKept ? "worse" : "better")} than {gain.Reference}", "it", gain);
     }
 
-    /// <summary>For instance <c> (median finality latency 1.97 s vs 2.75 s with today)</c>.</summary>
+    /// <summary>A set's primary metric, as in <c> (median finality latency 1.97 s vs 2.75 s with today)</c>.</summary>
     private static string ValueOf(ScenarioResult result, string set, bool hasBaseline = false) =>
         result.PrimaryMetrics is [var metric] && result.Find(metric, set)?.Estimate is { } estimate
             && new Digits(metric, [estimate.Value]) is var amounts
@@ -353,7 +361,7 @@ internal static class DecisionText
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 
-    /// <summary>Whether the model's assumptions were tested.</summary>
+    /// <summary>A note on whether the model's assumptions were tested.</summary>
     public static IEnumerable<string> Model(ScenarioResult result) =>
         result.Challenges.Count > 0 && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed)
             ? [$"No verdict was reversed with {Joined(result.Challenges, "or")}."]

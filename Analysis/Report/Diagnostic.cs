@@ -2,10 +2,10 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What a detector found in one scope.</summary>
+/// <summary>One occurrence of a finding, in the runs of one set and condition.</summary>
 internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 {
-    /// <summary>The set's display name; null for the name in the scope.</summary>
+    /// <summary>The set's display name; null to use the name in <c>Scope</c>.</summary>
     public string? Name { get; init; }
 
     public ResultStatus Status { get; init; }
@@ -18,7 +18,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 }
 
 /// <summary>All findings of one code, as every format prints them.</summary>
-/// <param name="Code">The code; empty for a line that a caller wrote.</param>
+/// <param name="Code">The finding's code; empty for free text from the caller.</param>
 /// <param name="Severity">Determines where the finding is printed.</param>
 /// <param name="Text">One plain sentence, or a few.</param>
 internal sealed record Diagnostic(string Code, FindingSeverity Severity, string Text)
@@ -41,7 +41,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
         _ => "Warning",
     };
 
-    /// <summary>For instance <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
+    /// <summary>The printed line, such as <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
     public string Line => Code.Length == 0 ? Text : $"{Kind}: {Text} [{Code}]";
 
     public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) => new(
@@ -72,7 +72,9 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
 /// <param name="Rest">Counted in the summary, and listed with the details.</param>
 internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diagnostic[] Rest)
 {
-    /// <summary>Equals the number of critical codes, so no critical finding is hidden.</summary>
+    /// <summary>
+    /// The maximum number of warnings shown after the answer; enough for every critical finding code.
+    /// </summary>
     public const int MostWarnings = 3;
 
     public int MoreWarnings => Rest.Count(one => one.Severity is not FindingSeverity.Note);

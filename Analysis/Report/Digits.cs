@@ -7,8 +7,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Values of one metric as text, with the same number of decimals: three significant digits of the values,
-/// or two of their difference.</summary>
+/// <summary>
+/// Formats values of one metric with a common number of decimals: enough for three significant digits of the values and
+/// two of their difference.
+/// </summary>
 internal sealed class Digits
 {
     private static readonly HashSet<string> Prepositions =
@@ -64,7 +66,7 @@ internal sealed class Digits
 
     private bool IsInName => Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal);
 
-    /// <summary>Operators count downtime in minutes.</summary>
+    /// <summary>The displayed unit. Downtime is in minutes, as operators count it.</summary>
     private string ShownUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
 
     public double Scale => IsShare ? 100 : ShownUnit is "min" ? 1 / 60d : 1;
@@ -100,13 +102,14 @@ internal sealed class Digits
     /// <summary>The size of a difference, for a sentence.</summary>
     public string Step(double difference) => Number(Math.Abs(difference)) + (IsShare ? " pp" : Unit);
 
-    /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
+    /// <summary>Formats an estimate as a cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
     public string Cell(IntervalEstimate? estimate, bool isSigned = false) => estimate is null ? "-"
         : estimate.Censoring is Bound.InPart && isSigned ? "unknown"
         : (estimate.Statistic is Statistic.Mean ? "mean " : "")
             + Censored(Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit), estimate.Censoring);
 
-    /// <summary>One value minus another as both are printed, so that the three add up. For instance <c>+0.41 s</c>.
+    /// <summary>
+    /// Formats the difference of two values after rounding them, so the printed numbers add up: <c>+0.41 s</c>.
     /// </summary>
     /// <remarks>The median of paired differences can differ, and is always labelled as paired.</remarks>
     public string Gap(IntervalEstimate? value, IntervalEstimate? reference) => value is null || reference is null ? "-"
@@ -120,7 +123,7 @@ internal sealed class Digits
     /// <summary>The number that <see cref="Number"/> prints for a value.</summary>
     public double Printed(double value) => Bounded.Printed(value * Scale, decimals);
 
-    /// <summary>A paired difference without its unit, with its interval, beside a <c>Gap</c>.</summary>
+    /// <summary>Formats a paired difference and its CI, without the unit.</summary>
     public string Paired(IntervalEstimate? difference) => difference is null ? "-"
         : difference.Censoring is Bound.InPart ? "unknown"
         : Censored(Number(difference.Value, isSigned: true), difference.Censoring)
@@ -130,11 +133,11 @@ internal sealed class Digits
     public static string Censored(string value, Bound censoring) =>
         Bounded.Sign(censoring) + value + (censoring is Bound.InPart ? " until halt" : "");
 
-    /// <summary>A cell with its confidence interval; the heading gives the level.</summary>
+    /// <summary>A cell with its confidence interval; the column heading states the level.</summary>
     public string CellWithInterval(IntervalEstimate? estimate, bool isSigned = false) => Cell(estimate, isSigned)
         + (estimate is { Censoring: Bound.None } && Range(estimate) is { } range ? $" ({range})" : "");
 
-    /// <summary>For instance <c>90% CI 0.31 to 0.43</c>; null without an interval.</summary>
+    /// <summary>Formats a CI, such as <c>90% CI 0.31 to 0.43</c>; null without one.</summary>
     public string? Interval(IntervalEstimate estimate) => estimate.Censoring is Bound.None
         && Range(estimate) is { } range ? Invariant($"{100 * estimate.Level:0}% CI {range}") : null;
 

@@ -2,22 +2,21 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A divergence result as a statement: size, failures, answer, table, drawbacks, limits.</summary>
+/// <summary>Summarizes a divergence result: study size, failures, answer, table, drawbacks and caveats.</summary>
 public static class DivergenceAnswer
 {
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static Statement Of(DivergenceResult result, bool isShort) =>
         Of(result) with { Diagnostics = DiagnosticsOf(result, isShort) };
 
-    /// <summary>The findings of a divergence result without its scenario, except those that the answer reports.
-    /// </summary>
+    /// <summary>The findings of a standalone divergence result, except those that the answer already reports.</summary>
     internal static Diagnostic[] DiagnosticsOf(DivergenceResult result, bool isShort) =>
     [
         .. FindingCatalogue.Of(ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result },
             isShort).Where(one => !one.IsInAnswer),
     ];
 
-    /// <summary>The statement without findings.</summary>
+    /// <summary>Builds the summary without errors and warnings.</summary>
     internal static Statement Of(DivergenceResult result) =>
         new(RecoveryText.Answer(result) ?? DivergenceText.Answer(result))
         {

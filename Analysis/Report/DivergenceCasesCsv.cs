@@ -5,7 +5,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary><c>divergence-cases.csv</c>: a row per case, from which every rate can be recounted.</summary>
+/// <summary>
+/// <c>divergence-cases.csv</c>: a row per case (such as one node's restart), from which every rate follows.
+/// </summary>
 public static class DivergenceCasesCsv
 {
     /// <summary>The number of columns in 0.2.0.</summary>
@@ -73,7 +75,8 @@ public static class DivergenceCasesCsv
 /// <summary><c>divergence-rates.csv</c>: a row per rate of a divergence result.</summary>
 public static class DivergenceRatesCsv
 {
-    /// <summary>The rates by image and state. They have a file of their own, so that no script counts them twice.
+    /// <summary>
+    /// The file of divergence rates by image and state. It is separate, so that no script counts them twice.
     /// </summary>
     public const string GroupsFile = "divergence-groups.csv";
 
@@ -153,7 +156,7 @@ public static class DivergenceRatesCsv
     public sealed record RateRow(DivergenceResult Result, DivergenceArm Arm, string Measure, Frequency Frequency,
         Role? Role = null, KindRate? Kind = null)
     {
-        /// <summary>The role's rates, for the rows of its cases and diverged nodes.</summary>
+        /// <summary>The role's rates if this row counts cases or diverged nodes; otherwise null.</summary>
         internal RoleDivergence? OfNodes => Measure is "cases" or "nodes" ? Arm.Of(Role!.Value) : null;
     }
 }

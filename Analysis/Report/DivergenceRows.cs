@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A row of case rates, as tables, charts and plots show it.</summary>
+/// <summary>A table or chart row with the divergence rate of some kinds of case, such as restarts.</summary>
 /// <param name="Kinds">The case kinds; several only if none has a divergence or a stuck node.</param>
 /// <param name="Groups">The groups covered within a single kind; empty for all cases.</param>
 internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
@@ -13,7 +13,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
 
     public string KindLabel => string.Join(", ", Kinds.Select(DivergenceTable.Label));
 
-    /// <summary>Null for a row of all groups.</summary>
+    /// <summary>The label of the row's image and state group; null if the row covers all groups.</summary>
     public string? GroupLabel => Groups switch
     {
         [] => null,
@@ -21,10 +21,10 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
         _ => "others",
     };
 
-    /// <summary>For instance <c>restore: new image, old state</c>.</summary>
+    /// <summary>The row label, such as <c>restore: new image, old state</c>.</summary>
     public string Label => GroupLabel is { } group ? KindLabel + PlainTable.GroupMark + group : KindLabel;
 
-    /// <summary>The rates that this row pools in an arm.</summary>
+    /// <summary>The per-kind or per-group rates that this row pools, for one arm.</summary>
     public KindRate[] PartsIn(DivergenceArm arm) =>
     [
         .. Kinds.Select(arm.Of(Role)!.Of).OfType<KindRate>().SelectMany(rate => Groups.Length == 0 ? [rate]
@@ -44,7 +44,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     };
 }
 
-/// <summary>Selects the rows of case rates, and labels their groups and structural zeros.</summary>
+/// <summary>Selects the rows of the divergence table, and labels their groups and structural zeros.</summary>
 internal static class DivergenceRows
 {
     public const string ByConstruction = "by construction";
@@ -52,8 +52,10 @@ internal static class DivergenceRows
     /// <summary>The cell text for old-version cases that the upgrade row also counts.</summary>
     public const string SeeUpgrade = "see upgrade";
 
-    /// <summary>The roles and their rows, the main role first. The answer has other roles only where a node diverged or
-    /// is stuck.</summary>
+    /// <summary>
+    /// The table's rows by role, the main role first. Unless <paramref name="isWhole"/>, another role appears only if
+    /// one of its nodes diverged or is stuck.
+    /// </summary>
     public static IEnumerable<(Role Role, CaseRow[] Rows)> Of(
         DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole) =>
         from role in arms[0].Roles.Select(one => one.Role).OrderBy(role => role != result.MainRole)
@@ -65,11 +67,11 @@ internal static class DivergenceRows
             : role == result.MainRole ? [.. Shared(kinds, arms).SelectMany(row => Split(row, arms, isWhole))]
             : [.. kinds.Where(row => arms.Any(arm => row.In(arm)?.Diverged.Events > 0))]);
 
-    /// <summary>For instance <c>new image, old state</c>.</summary>
+    /// <summary>A group's label, such as <c>new image, old state</c>.</summary>
     public static string Label(CaseGroup group) => $"{(group.IsImageNew ? "new" : "old")} image"
         + (group.IsStateOld is { } isOld ? $", {(isOld ? "old" : "new")} state" : "");
 
-    /// <summary>Why the zeros in some rows hold by construction, in a sentence for each reason.</summary>
+    /// <summary>Explains the rates that are zero by construction, one sentence per reason.</summary>
     public static IEnumerable<string> Reasons(
         IReadOnlyList<CaseRow> rows, IReadOnlyList<DivergenceArm> arms, bool namesArms) =>
         from one in arms.SelectMany(arm => rows
@@ -98,7 +100,7 @@ internal static class DivergenceRows
     public static bool IsNotable(CaseRow row, IReadOnlyList<DivergenceArm> arms) =>
         arms.Any(arm => row.In(arm) is { Diverged.Events: > 0 } or { Stuck: > 0 });
 
-    /// <remarks>Measured zeros never share a row with those that hold by construction.</remarks>
+    /// <remarks>Merges rows without events, but never a measured zero with a zero by construction.</remarks>
     private static IEnumerable<CaseRow> Shared(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
         .GroupBy(row => IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion] ? row.KindLabel
             : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')),

@@ -12,10 +12,10 @@ public static class DivergenceTable
     internal const string Censored =
         "Values with * are lower bounds: a halt, or the end of the run or window, cut the observation short.";
 
-    /// <summary>Above this many arms, each gets a row instead of a column.</summary>
+    /// <summary>Above this many arms (compared strategies or sets), each gets a row instead of a column.</summary>
     private const int MostColumns = 6;
 
-    /// <summary>With fewer runs, confidence intervals are too wide to be useful.</summary>
+    /// <summary>The fewest runs for which rates are printed; with fewer, the CIs are too wide to be useful.</summary>
     private const int FewestRuns = 3;
 
     private const string None = "-";
@@ -25,13 +25,13 @@ public static class DivergenceTable
 
     private const string OldState = " A node with old state has yet to process blocks from before activation.";
 
-    /// <summary>The table of the answer: the main role in full, and other roles where they diverged.</summary>
+    /// <summary>The summary table: all rows of the main node role, and other roles only if they diverged.</summary>
     public static SummaryTable Of(DivergenceResult result) =>
         IsByArm(result) ? ByArm(result) : ByKind(result, result.Arms, isWhole: false);
 
     internal static bool IsByArm(DivergenceResult result) => result.Arms.Count > MostColumns;
 
-    /// <summary>Every role and kind of case, for a few arms at a time.</summary>
+    /// <summary>The detailed tables, with every role and kind of case; each covers a few arms.</summary>
     public static IReadOnlyList<SummaryTable> Details(DivergenceResult result) =>
     [
         .. result.Arms.Chunk(MostColumns).Select(arms => ByKind(result, arms, isWhole: true) with
@@ -41,14 +41,14 @@ public static class DivergenceTable
         }),
     ];
 
-    /// <summary>A table of process starts, with a title that keeps it from being read as divergence rates.</summary>
+    /// <summary>Retitles a table of process starts, so that nobody reads it as divergence rates.</summary>
     public static SummaryTable OfStarts(SummaryTable table) =>
         table with { Title = $"Process starts, not divergence rates. {table.Title}" };
 
     /// <summary>Whether there are enough runs to print rates beside the counts.</summary>
     internal static bool HasRates(DivergenceResult result) => result.Arms.Max(arm => arm.Runs) >= FewestRuns;
 
-    /// <summary>A kind as a row's label.</summary>
+    /// <summary>The row label for a kind of case, such as <c>old version</c>.</summary>
     internal static string Label(CaseKind kind) => DivergenceText.NameOf(kind).Replace('-', ' ');
 
     private static string Title(DivergenceResult result) => HasRates(result)
@@ -156,7 +156,7 @@ public static class DivergenceTable
             ? Structural(role.Exposed)
             : Cell(result, role.Exposed);
 
-    /// <remarks>A split row shows its stuck cases in its per-group rows.</remarks>
+    /// <remarks>If per-group rows follow, they show the stuck cases instead of this row.</remarks>
     private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
     {
         if (rate is null) return None;
@@ -181,7 +181,7 @@ public static class DivergenceTable
 
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");
 
-    /// <summary>Whole percent; values within one point of 0 or 100 get decimals.</summary>
+    /// <summary>Formats a share in whole percent, with decimals within one point of 0 or 100.</summary>
     internal static string Percent(double share) =>
         (100 * share).ToString(Invariant($"F{DecimalsOf(share)}"), CultureInfo.InvariantCulture);
 
@@ -212,7 +212,9 @@ public static class DivergenceTable
     private static LayerStalls? StallsOf(DivergenceArm arm, string layer) =>
         arm.Stalls.FirstOrDefault(stalls => string.Equals(stalls.Name, layer, StringComparison.Ordinal));
 
-    /// <summary>Finalization has a row only for stalls that are not halts; the other layers always have one.</summary>
+    /// <summary>
+    /// Whether to list the stalls of finality, execution or sealing. Finality stalls that are halts do not count.
+    /// </summary>
     private static bool IsNews(string layer, IReadOnlyList<DivergenceArm> arms) => layer switch
     {
         "finality" => arms.Any(arm => StallsOf(arm, layer) is { } stalls

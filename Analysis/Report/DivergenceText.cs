@@ -9,10 +9,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The sentences of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceText
 {
-    /// <summary>The most arms that a short report names in one statement.</summary>
+    /// <summary>The most arms that a one-line summary names.</summary>
     private const int MostNamed = 4;
 
-    /// <summary>For instance <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
+    /// <summary>The study's size, such as <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
     public static string Size(DivergenceResult result) => Size(result, result.Arms.Count > 1 ? Arms(result) : null);
 
     /// <summary>The study's size with a custom phrase for the arms; null omits them.</summary>
@@ -103,8 +103,10 @@ public static class DivergenceText
                 + $"{Qualified(worst)}, with {Share(Leading(result, worst), isNamed: true)}.";
     }
 
-    /// <summary>Whether the upgrade activated, and whether the joiners on the old version stopped, or else all nodes on
-    /// it. Null if it activated in no run.</summary>
+    /// <summary>
+    /// Says whether the upgrade activated, and whether joining or other nodes on the old version stopped. Null if it
+    /// activated in no run.
+    /// </summary>
     private static string? Course(DivergenceArm arm)
     {
         if (arm.RunsActivated == 0) return null;
@@ -137,7 +139,7 @@ public static class DivergenceText
         .Where(arm => arm.Drawback is not null)
         .Select(arm => arm.Drawback!).Distinct(StringComparer.Ordinal);
 
-    /// <summary>Notes on the measurement window, excluded cases and the scenario's assumptions.</summary>
+    /// <summary>Notes on the observation window, excluded cases and the scenario's assumptions.</summary>
     public static IEnumerable<string> Limits(DivergenceResult result) => Limits(result, hasKinds: true);
 
     /// <param name="hasKinds">Whether the rates by kind of case are shown.</param>
@@ -190,7 +192,9 @@ public static class DivergenceText
         foreach (string assumption in result.Assumptions) yield return assumption;
     }
 
-    /// <summary>Whether the restores were all too early to re-execute old blocks under new rules.</summary>
+    /// <summary>
+    /// Whether all restores came before the activation, too early to re-execute old blocks under new rules.
+    /// </summary>
     internal static bool LacksLateRestores(DivergenceResult result)
     {
         WindowedCase[] restores = [.. result.Arms.SelectMany(arm => arm.Cases)
@@ -224,15 +228,19 @@ public static class DivergenceText
 
     internal static string Seconds(SimTime at) => Invariant($"{at.TotalSeconds:0}");
 
-    /// <summary>For instance <c>61 upgrades and 17 restores under rolling</c>; null if all cases count.</summary>
+    /// <summary>
+    /// Lists the uncounted cases, as in <c>61 upgrades and 17 restores under rolling</c>; null for none.
+    /// </summary>
     private static string? Uncounted(DivergenceResult result, DivergenceArm arm) =>
         arm.Of(result.MainRole)?.Kinds.Where(kind => kind.Uncounted > 0).ToArray() is [_, ..] kinds
             ? Joined(kinds.Select(kind => Count(kind.Uncounted, NounOf(kind.Kind))), "and")
                 + (result.Arms.Count > 1 ? $" under {arm.Name}" : "")
             : null;
 
-    /// <summary>For instance <c>Under hcu, 17 of 160 execution nodes diverged (all restores); under rolling, 94 of 160
-    /// (mostly upgrades).</c></summary>
+    /// <summary>
+    /// One clause per arm: <c>Under hcu, 17 of 160 execution nodes diverged (all restores); under rolling, 94 of 160
+    /// (mostly upgrades).</c>
+    /// </summary>
     private static string Clauses(DivergenceResult result, DivergenceArm[] arms, bool hasCauses)
     {
         RoleDivergence[] roles = [.. arms.Select(arm => Leading(result, arm))];
@@ -248,11 +256,13 @@ public static class DivergenceText
         (role.Nodes.Censored > 0 ? "at least " : "") + Invariant($"{role.Nodes.Events} of {role.Nodes.Total}")
         + (isNamed ? $" {NodesOf(role.Role)}" : "");
 
-    /// <summary>An arm's name, which says if flow-go lacks its strategy or safeguard.</summary>
+    /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
     internal static string Qualified(DivergenceArm arm) =>
         arm.Name + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo);
 
-    /// <summary>Names the case kind behind more than half of a role's divergences, if any.</summary>
+    /// <summary>
+    /// Names the kind of event, such as restores, behind more than half of a role's divergences, if any.
+    /// </summary>
     private static string Cause(RoleDivergence role)
     {
         KindRate? most = role.Kinds.MaxBy(kind => kind.Diverged.Events);
@@ -267,7 +277,9 @@ public static class DivergenceText
         } + ")";
     }
 
-    /// <summary>The main role if any of its nodes diverged, otherwise the role with the most.</summary>
+    /// <summary>
+    /// The role to report: the main role if it diverged, otherwise the role with the most diverged nodes.
+    /// </summary>
     internal static RoleDivergence Leading(DivergenceResult result, DivergenceArm arm) =>
         arm.Of(result.MainRole) is { Nodes.Events: > 0 } main ? main : arm.Roles.MaxBy(role => role.Nodes.Events)!;
 

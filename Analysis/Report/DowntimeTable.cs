@@ -59,7 +59,7 @@ internal static class DowntimeTable
     private static string Where(ConditionChance one) =>
         one.Condition is JudgedThere.Calm ? "as planned" : $"if {one.Condition}";
 
-    /// <summary>A halt that never ended is an outage too.</summary>
+    /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
     private static string Outages(DivergenceArm? arm) => arm is null ? "-"
         : Invariant($"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}")
             + (arm.Recovery?.MeanOutage is { } mean ? $", {RecoveryText.Length(mean)}" : "");

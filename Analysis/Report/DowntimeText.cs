@@ -20,12 +20,14 @@ internal sealed class DowntimeText(ScenarioResult result)
 
     public static string Percent(double chance) => Invariant($"{100 * chance:0.####}%");
 
-    /// <summary>The answer of a single-arm study; null without condition probabilities.</summary>
+    /// <summary>The expected-downtime sentence of a single-arm study; null without condition probabilities.</summary>
     public string? OfOneArm() => result.Downtime is null ? null
         : $"The expected downtime is {Value(result.Sets[0])} per upgrade.";
 
-    /// <summary>The answer about the arms that flow-go has; null unless downtime alone decides between these and
-    /// others.</summary>
+    /// <summary>
+    /// The sentence on the best arm that flow-go supports. Null unless downtime is the only primary metric and some
+    /// arms need changes to flow-go.
+    /// </summary>
     public string? Today()
     {
         string[] present = [.. result.Sets.Where(result.IsInFlowGo)];
@@ -44,7 +46,9 @@ internal sealed class DowntimeText(ScenarioResult result)
             : $"With today's flow-go, {Best} {(beaten.Length == others.Length ? "is best" : "leads")}: {values}";
     }
 
-    /// <summary>Details after <see cref="Today"/>: the arms not ruled out, and the best change to flow-go.</summary>
+    /// <summary>
+    /// Sentences that follow <see cref="Today"/>: the arms not ruled out, and the best change to flow-go.
+    /// </summary>
     public IEnumerable<string> Changes()
     {
         string[] open = [.. InFlowGo.Ranking.Skip(1).Where(one => one.IsEligible && result.IsInFlowGo(one.Set)
@@ -77,7 +81,9 @@ internal sealed class DowntimeText(ScenarioResult result)
             yield return $"The expected downtime leaves out {Joined(names, "and")}; write a 'chance' to include it.";
     }
 
-    /// <summary>Names the arms barred from leading by more frequent failures that cause no downtime.</summary>
+    /// <summary>
+    /// Names the arms that cannot win because they more often cancel the upgrade or seal an incorrect result.
+    /// </summary>
     public IEnumerable<string> Failures() =>
         from failure in result.Decision!.FailsMore.GroupBy(one => one.Metric, one => one.Set, StringComparer.Ordinal)
         let today = result.BestInFlowGo is not { } present ? [] : failure.Where(set =>

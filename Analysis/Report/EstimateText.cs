@@ -4,10 +4,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Sentences for divergence estimates computed from the schedule.</summary>
+/// <summary>Sentences for divergence estimates computed from operator schedules.</summary>
 public static class EstimateText
 {
-    /// <summary>The estimate of an arm with its causes.</summary>
+    /// <summary>The sentence with an arm's estimated divergence and its causes.</summary>
     /// <param name="arm">The arm's display name.</param>
     public static string Line(ScheduleEstimate estimate, string arm) =>
         $"Estimate for {arm}, from the schedule and without halts: {Percent(estimate.Share)} of execution nodes diverge"
@@ -35,8 +35,10 @@ public static class EstimateText
                 : "")
             + " 'flowsim sensitivity --estimate' ranks its inputs.";
 
-    /// <summary>Names the input with the widest range among those that contribute to the estimate, and a wider one that
-    /// could only raise it. Null if no input moves the estimate by more than its sampling error.</summary>
+    /// <summary>
+    /// Names the input that affects the estimate most, among those that can lower it. Adds an input with a wider range
+    /// that only raises it. Null if no input moves the estimate beyond its sampling error.
+    /// </summary>
     internal static string? Deciding(ScheduleEstimate estimate)
     {
         (double written, double noise) = (estimate.Share, 3 * estimate.StandardError);
@@ -53,7 +55,7 @@ public static class EstimateText
                 .Select(one => $" The window limits the range of {one.Called}."));
     }
 
-    /// <summary>A row for each input, the widest range first.</summary>
+    /// <summary>A table of the estimate's range per study input, the widest first.</summary>
     internal static SummaryTable Table(ScheduleEstimate estimate) => new(
         $"Diverged execution nodes under {estimate.Set}: estimates from the schedule "
             + $"({Percent(estimate.Share)} as written)",
@@ -66,7 +68,9 @@ public static class EstimateText
                    : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
         ], []);
 
-    /// <summary>At most two digits. The fewest schedules that are drawn resolve no share below 0.01%.</summary>
+    /// <summary>
+    /// Formats a share with at most two digits. The smallest schedule sample cannot resolve less than 0.01%.
+    /// </summary>
     internal static string Percent(double share) => (100 * share) switch
     {
         < 0.01 => "below 0.01%",

@@ -9,8 +9,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Reports the scenario's <c>expect</c> entries. Without a primary metric they form the answer.</summary>
 internal static class ExpectationText
 {
-    /// <summary>The first missed expectation, or as many met ones as fit, in file order. Null if expectations are not
-    /// the answer, or hold only until a halt.</summary>
+    /// <summary>
+    /// A sentence on the first missed expectation, or on as many met ones as fit. Null if the scenario has a primary
+    /// metric, or the expectations hold only until a halt.
+    /// </summary>
     public static string? Answer(ScenarioResult result)
     {
         ExpectationResult[] all = [.. result.Expectations.Where(one => one.Runs > 0)];
@@ -38,7 +40,9 @@ internal static class ExpectationText
         ]);
     }
 
-    /// <summary>Whether the expectations hold; empty if there are none, or the answer covers the only one.</summary>
+    /// <summary>
+    /// A sentence on whether the expectations hold; none without any, or if the answer states the only one.
+    /// </summary>
     public static IEnumerable<string> Tally(ScenarioResult result)
     {
         IReadOnlyList<ExpectationResult> all = result.Expectations;
@@ -69,7 +73,7 @@ internal static class ExpectationText
         return $"{(isCount ? $"the number of {metric.Called} is" : subject)} "
             + Joined(same.Select(one => Bounds(one) + With(one)), "and");
 
-        // A plain range would read as the measured one.
+        // Write "within a..b", since a plain range would read as the measured one.
         string Bounds(ExpectationResult one) => LimitText.Range(metric, one.Min, one.Max, !isCount, isSpan: true);
 
         string With(ExpectationResult one) => one.Set is null || result.Sets.Count == 1 ? "" : $" with {one.Set}";

@@ -23,7 +23,7 @@ public sealed record FindingRule
     /// <summary>Builds one sentence for all occurrences.</summary>
     internal Func<FindingText, string> Say { get; }
 
-    /// <summary>Ranks the scenario in its file's overview.</summary>
+    /// <summary>The finding's category, which ranks its scenario in the file's overview.</summary>
     internal Concern Concern { get; init; } = Concern.Other;
 }
 

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds the sentence for the occurrences of one code.</summary>
+/// <summary>Builds the sentence for all occurrences of one kind of finding.</summary>
 /// <param name="all">The occurrences; at least one.</param>
 /// <param name="isShort">Whether only the first few are named.</param>
 internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrence> all, bool isShort)
@@ -18,7 +18,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     /// <summary>A builder for a subset of the occurrences.</summary>
     public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
 
-    /// <summary>For instance <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
+    /// <summary>
+    /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
     /// </summary>
     public string InRuns(string lead, string? advice = null) =>
         $"{lead} {Places()}{(advice is null ? "" : $"; {advice}")}.";
@@ -47,7 +48,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
             : Invariant($"{sentences[0]} The report has {sentences.Length - 1} more like this.");
     }
 
-    /// <summary>For instance <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
+    /// <summary>The affected runs, as in <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
     public static string Runs(ScenarioResult result, Occurrence one) =>
         Invariant($"in {one.Evidence.Runs} of {Count(one.Evidence.OfRuns ?? 0, "run")}")
         + (NameOf(result, one) is { } set ? $" of {set}" : "") + Where(result, one.Scope);
@@ -56,7 +57,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public static string? NameOf(ScenarioResult result, Occurrence one) =>
         result.Sets.Count > 1 ? one.Name ?? one.Scope.Set : null;
 
-    /// <summary>The condition and the stratum of a scope.</summary>
+    /// <summary>The phrase that names a finding's condition and stratum.</summary>
     public static string Where(ScenarioResult result, FindingScope scope) =>
         Digits.Under(scope.Condition ?? result.Conditions[0], result) + (result.RareCause is not { } cause ? ""
             : scope.LostNodes is not { } lost ? $" {RareCauseText.Where(cause, scope.Stratum)}"

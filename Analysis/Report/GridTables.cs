@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A grid as tables: a row per case, a column per strategy.</summary>
+/// <summary>The tables of a grid study: a row per operational case, a column per upgrade strategy.</summary>
 public static partial class GridTables
 {
     private const string None = "-";

@@ -12,8 +12,7 @@ internal static class HaltFindings
 
     private const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
 
-    /// <remarks>Halts come from the divergence result where it has them, since it has more detail than the problem
-    /// list.</remarks>
+    /// <remarks>Prefers the divergence result's halts, which have more detail than the problem list.</remarks>
     public static IEnumerable<Occurrence> Halts(ScenarioResult result) =>
     [
         .. from problem in result.Problems
@@ -31,7 +30,7 @@ internal static class HaltFindings
            select Of(result, arm.Place, [.. halts], arm.Arm.Recovery),
     ];
 
-    /// <summary>One sentence for all sets and causes.</summary>
+    /// <summary>One sentence on the halts of all sets and causes.</summary>
     public static string SayHalts(FindingText text)
     {
         string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct(StringComparer.Ordinal)];
@@ -47,7 +46,7 @@ internal static class HaltFindings
         })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
     }
 
-    /// <summary>The longest outage of each scope, per stalled layer.</summary>
+    /// <summary>The longest finalization and sealing outages of each set and condition.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
         let outages = sample.Runs.Select(RunFindings.OutagesOf).ToArray()
@@ -71,7 +70,7 @@ internal static class HaltFindings
             isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places()
             + (layer.Key is Open ? ", until the run ended" : ", and then resumed"))) + ".";
 
-    /// <summary>For instance <c>finalization stalled for up to 10 min</c>.</summary>
+    /// <summary>Describes the longest stall, as in <c>finalization stalled for up to 10 min</c>.</summary>
     public static string Stalled(ScenarioResult result, IEnumerable<Occurrence> ofOneLayer) =>
         (ofOneLayer.First().Evidence.Cause is Open ? $"{Finalization} stalled for at least "
             : $"{ofOneLayer.First().Evidence.Cause} stalled for "

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A release's performance impact, as sentences and a table for terminal, Markdown and HTML.</summary>
 internal static class ImpactText
 {
-    /// <summary>A divergence statement with the impact of the rollout, if the result has one.</summary>
+    /// <summary>Adds the rollout's performance impact, if measured, to a divergence summary.</summary>
     public static Statement WithImpact(this Statement statement, DivergenceResult result)
     {
         DivergenceArm[] arms = [.. result.Arms.Where(arm => arm.Impact is not null)];
@@ -27,11 +27,15 @@ internal static class ImpactText
         };
     }
 
-    /// <summary>Whether the impact is the answer: it was measured, and no run diverged or halted.</summary>
+    /// <summary>
+    /// Whether the report leads with the performance impact: it was measured, and no run diverged or halted.
+    /// </summary>
     public static bool Leads(DivergenceResult result) => ImpactCsv.HasRows(result)
         && result.Arms.All(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow + arm.Halts.Count == 0);
 
-    /// <summary>The first arm with the least divergence, since divergence distorts the impact measures.</summary>
+    /// <summary>
+    /// The arm whose impact is reported: the one with the least divergence, which distorts the measures.
+    /// </summary>
     public static DivergenceArm? Shown(IEnumerable<DivergenceArm> arms) =>
         arms.Where(arm => arm.Impact?.Measures.Count > 0)
             .MinBy(arm => (double)arm.Impact!.DivergedRuns / arm.Impact.Measures[0].Before.N);

@@ -36,8 +36,10 @@ internal static class InconclusiveText
         ];
     }
 
-    /// <summary>For instance <c>margin 0.10 s; about 68 seeds should decide</c>. Null unless the contrast is
-    /// inconclusive although its interval excludes 0.</summary>
+    /// <summary>
+    /// Advice such as <c>margin 0.10 s; about 68 seeds should decide</c>. Null unless the contrast is inconclusive
+    /// although its interval excludes 0.
+    /// </summary>
     public static string? Hint(Contrast? contrast) => contrast is { IsOpenOffZero: true }
         ? Hint(contrast.Metric, contrast.Margin, contrast.SeedsNeeded, contrast.Pairs)
         : null;
@@ -45,7 +47,7 @@ internal static class InconclusiveText
     public static string Hint(string metric, double? margin, int? needed, int pairs) =>
         $"margin {MarginOf(metric, margin)}; {Seeds(needed, pairs)}";
 
-    /// <summary>One note on all rows of a table that have a <see cref="Hint(Contrast?)"/>.</summary>
+    /// <summary>A table note on the rows that are inconclusive although their CI excludes 0.</summary>
     public static IEnumerable<string> Note(IEnumerable<Contrast?> rows, Func<Contrast, string> label) =>
         rows.Where(one => one is { IsOpenOffZero: true }).Select(one => $"{label(one!)} ({Hint(one)})").ToArray()
             is [_, ..] open
@@ -61,7 +63,7 @@ internal static class InconclusiveText
         ? Invariant($"about {Math.Max(all, now + 1)} seeds should decide")
         : Invariant($"{SeedsNeeded.Most} seeds may not decide");
 
-    /// <summary>Any reason other than that the difference is too small or too noisy; null for none.</summary>
+    /// <summary>A reason for an inconclusive decision other than a small or noisy difference; null for none.</summary>
     private static string? Obstacle(ScenarioResult result, Decision decision)
     {
         if (decision.At(SetPlace.MissingRuns) is [var partial, ..])

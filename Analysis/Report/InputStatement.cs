@@ -6,7 +6,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What <c>flowsim sensitivity</c> says of an upgrade study's own inputs.</summary>
 internal static class InputStatement
 {
-    /// <summary>The statement from estimates alone, without runs. Its answer is empty if no estimate applies.</summary>
+    /// <summary>
+    /// The summary from schedule-based estimates, without runs. Its answer is empty if no estimate applies.
+    /// </summary>
     public static Statement Of(ScenarioResult result, VariedInputs inputs)
     {
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];
@@ -25,12 +27,12 @@ internal static class InputStatement
         };
     }
 
-    /// <summary>Merges the statement on simulated variants with that on estimated inputs.</summary>
+    /// <summary>Merges the summary of simulated variants with that of estimated inputs.</summary>
     /// <param name="isUrgent">Whether the simulated answer reports a halt or a reversal, and so stays first.</param>
     public static Statement Added(Statement simulated, ScenarioResult result, VariedInputs inputs, bool isUrgent)
     {
         Statement estimated = Of(result, inputs);
-        // The simulated answer does not cover inputs that were only estimated.
+        // Lead with the estimates, since the simulated answer does not cover the estimated inputs.
         return isUrgent || inputs.Estimated.Count == 0 || estimated.Answer.Length == 0 ? simulated.Then(estimated)
             : (estimated with { Size = simulated.Size })
                 .Then(simulated with { Answer = $"Among the simulated variants: {simulated.Answer}" });

@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reports where the simulated share of joiners differs from the configured one.</summary>
+/// <summary>Reports where the simulated share of joining nodes differs from the configured one.</summary>
 public static class JoinerText
 {
     /// <summary>A sentence for each share that is off by half a percentage point or more.</summary>
@@ -14,7 +14,7 @@ public static class JoinerText
             + Invariant($"every run: a simulated share of {100 * share.Simulated:0.#}%, not the written ")
             + Invariant($"{100 * share.Written:0.####}%.");
 
-    /// <summary>Whether the two shares differ by more than a factor of two.</summary>
+    /// <summary>Whether the simulated and configured shares differ by more than a factor of two.</summary>
     internal static bool IsFarOff(JoinerShare share) =>
         share.Simulated > 2 * share.Written || share.Written > 2 * share.Simulated;
 }

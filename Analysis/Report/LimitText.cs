@@ -12,7 +12,7 @@ internal static class LimitText
 {
     private const int MostNamed = 3;
 
-    /// <summary>How the limits of a result were judged.</summary>
+    /// <summary>The note that explains when a limit counts as met or broken.</summary>
     public static string Rule(ScenarioResult result) =>
         "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
         + (result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
@@ -38,7 +38,7 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>One line with the sets that break a limit (unless all do) and the leader's remaining rivals.</summary>
+    /// <summary>One line naming the sets that break a limit (unless all do), and those not yet ruled out.</summary>
     public static IEnumerable<string> OthersOf(ScenarioResult result, bool namesRivals)
     {
         string?[] parts = result.Decision is not { } decision ? [] :
@@ -57,7 +57,7 @@ internal static class LimitText
             + ".";
     }
 
-    /// <summary>Why sets are not eligible.</summary>
+    /// <summary>Sentences on the sets that break or may break a limit.</summary>
     public static IEnumerable<string> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
     {
         foreach ((SetPlace place, string label) in ((SetPlace, string)[])
@@ -76,11 +76,11 @@ internal static class LimitText
     public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Of(result, set)
         .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
 
-    /// <summary>For instance <c>epoch end error is within 1 s</c>.</summary>
+    /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
     public static string Outcome(string metric, double? least, double? most) =>
         $"{Digits.SubjectOf(MetricCatalogue.Named(metric))} {Range(MetricCatalogue.Named(metric), least, most)}";
 
-    /// <summary>For instance <c>within 1 s</c>.</summary>
+    /// <summary>A pair of bounds as text, such as <c>within 1 s</c>.</summary>
     public static string Range(
         MetricDefinition metric, double? least, double? most, bool hasUnit = true, bool isSpan = false)
     {
@@ -106,7 +106,8 @@ internal static class LimitText
     public static IEnumerable<LimitResult> Of(ScenarioResult result, string set) =>
         result.Limits.Where(limit => limit.Set.Equals(set, StringComparison.Ordinal));
 
-    /// <summary>For instance <c>400ms breaks |epoch-end-error| ≤ 1 s under slow: 3.2 s (90% CI 2.9 to 3.5).</c>
+    /// <summary>
+    /// Describes a limit breach: <c>400ms breaks |epoch-end-error| ≤ 1 s under slow: 3.2 s (90% CI 2.9 to 3.5).</c>
     /// </summary>
     public static string Sentence(ScenarioResult result, LimitResult limit)
     {

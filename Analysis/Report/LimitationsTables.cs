@@ -52,7 +52,7 @@ internal static class LimitationsTables
         ];
     }
 
-    /// <summary>The orderings whose outcome matches the predicate under some mechanism.</summary>
+    /// <summary>A row for each event ordering whose outcome matches the predicate under some mechanism.</summary>
     public static IReadOnlyList<MechanismRow> Orderings(
         LimitationsResult result, Func<OrderingOutcome, bool> isWanted) =>
     [
@@ -74,7 +74,9 @@ internal static class LimitationsTables
 
     public static string Words(Enum value) => Ordering.NameOf(value).Replace('-', ' ');
 
-    /// <summary>For instance <c>restore after activation, state from before activation, new image</c>.</summary>
+    /// <summary>
+    /// An ordering in words: <c>restore after activation, state from before activation, new image</c>.
+    /// </summary>
     public static string Described(Ordering one) =>
         one.Event == OrderingEvent.None ? $"no event, {(one.IsImageNew ? "new image staged" : "old image")}"
         : $"{Words(one.Event)} {Words(one.Time)}" + (one.State == one.Time ? "" : $", state from {Words(one.State)}")

@@ -32,7 +32,7 @@ internal static class LimitationsText
         };
     }
 
-    /// <summary>Explains the answer where the table is not shown.</summary>
+    /// <summary>Lists the remaining limitations and their repair, for output without the table.</summary>
     public static IEnumerable<string> Legend(LimitationsResult result)
     {
         string[] left = [.. result.Current.Limitations.Where(one => one.IsMet is false)
@@ -75,7 +75,7 @@ internal static class LimitationsText
             .Select(one => Invariant($"{one.Number}")).Intersect(left, StringComparer.Ordinal)];
     }
 
-    /// <summary>The other mechanisms that remove every limitation.</summary>
+    /// <summary>The mechanisms, other than the report's subject, that remove every limitation.</summary>
     private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
         .Where(one => !ReferenceEquals(one, result.Current) && one.Limitations.All(of => of.IsMet is true));
 

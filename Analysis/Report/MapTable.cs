@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A map as a table and as a file: a line per cell.</summary>
+/// <summary>A two-factor map as a table and as CSV, with a line per cell.</summary>
 public static class MapTable
 {
     public static readonly IReadOnlyList<Column<(MapStudy Map, MapCell Cell)>> Columns =

@@ -3,10 +3,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a map: up to which factor level the outcome holds.</summary>
+/// <summary>The summary of a two-factor map: up to which factor level the outcome holds.</summary>
 internal static class MapText
 {
-    /// <summary>A cell holds if at least this share of its runs meets the outcome.</summary>
+    /// <summary>The share of a cell's runs that must meet the outcome for it to hold there.</summary>
     public const double Holds = 0.9;
 
     private const int MostDetails = 3;

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Reports data that is missing from another build's stored runs.</summary>
 public static class NotStoredText
 {
-    /// <summary>The gaps that affect a report file.</summary>
+    /// <summary>The kinds of missing data that affect a given report file.</summary>
     public static NotStored[] In(IEnumerable<NotStored> gaps, string file) =>
     [
         .. gaps.Where(gap => gap switch
@@ -19,7 +19,7 @@ public static class NotStoredText
         }),
     ];
 
-    /// <summary>One line for each gap.</summary>
+    /// <summary>One sentence for each kind of missing data.</summary>
     public static string[] Lines(IEnumerable<NotStored> gaps) => [.. gaps.Select(gap => "Not stored: " + gap switch
     {
         NotStored.ScenarioFile => "the scenario file. No file was found that plans exactly these runs, so conditions, "
@@ -41,7 +41,7 @@ public static class NotStoredText
         _ => throw new ArgumentOutOfRangeException(nameof(gaps)),
     })];
 
-    /// <summary>The <c>not-stored</c> cell: the gaps' JSON names, separated by spaces.</summary>
+    /// <summary>The <c>not-stored</c> cell: the JSON names of the missing data, separated by spaces.</summary>
     internal static string Cell(IEnumerable<NotStored> gaps) =>
         string.Join(' ', gaps.Select(gap => JsonNamingPolicy.KebabCaseLower.ConvertName(gap.ToString())));
 }

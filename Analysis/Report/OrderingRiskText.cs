@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The risks of a study that is stratified by unsafe orderings. The total always precedes its parts.</summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
-    /// <summary>With more strategies, short output shows one strategy's strata and the totals of all.</summary>
+    /// <summary>Above this many strategies, short output shows only the first one's strata, plus all totals.</summary>
     private const int MostTables = 3;
 
     private readonly OrderingScreening screening = result.Screening!;
@@ -59,15 +59,18 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public StratumRisk[] Parts(string strategy, RiskOutcome outcome) =>
         [.. result.Risks.Where(risk => (risk.Strategy, risk.Outcome) == (strategy, outcome))];
 
-    /// <summary>Whether the strata without an event may add more risk than was observed, so that only an upper bound
-    /// may be reported.</summary>
+    /// <summary>
+    /// Whether to report only an upper bound, because strata without an event may hide more risk than was observed.
+    /// </summary>
     public bool IsOnlyBounded(StratumRisk total) => Rest(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
 
-    /// <summary>For instance <c>below 5.1%</c>, or <c>12%</c>.</summary>
+    /// <summary>A total risk as text, such as <c>12%</c> or <c>below 5.1%</c>.</summary>
     public string SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : Amount(total.Risk.Value);
 
-    /// <summary>Names the strata with the outcome, such as <c>5 or more execution nodes</c>; null if they include
-    /// upgrades that lose no node.</summary>
+    /// <summary>
+    /// The predicted node loss in the strata that had the outcome, such as <c>5 or more execution nodes</c>. Null if
+    /// they include upgrades that lose no node.
+    /// </summary>
     public string? Losing(StratumRisk total) =>
         Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost
         && total.Strategy.Equals(screening.Strategy, StringComparison.Ordinal)
@@ -76,7 +79,9 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     public static string Below(StratumRisk risk) => $"below {Amount(risk.Risk.High!.Value, Math.Ceiling)}";
 
-    /// <summary>For instance <c>0.022%</c>. Totals and their parts share one unit, for comparison.</summary>
+    /// <summary>
+    /// Formats a risk, such as <c>0.022%</c>. Totals and their parts share this unit, for comparison.
+    /// </summary>
     public static string Amount(double share, Func<double, double>? round = null) =>
         $"{TwoDigits(100 * share, round ?? Math.Round)}%";
 
@@ -84,12 +89,14 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         ? Invariant($"{Math.Floor(1e4 * share) / 100}%")
         : Amount(share);
 
-    /// <summary>For instance <c>0.022% (0.01 to 0.038)</c>; only the upper bound if no event occurred.</summary>
+    /// <summary>
+    /// A risk with its CI, such as <c>0.022% (0.01 to 0.038)</c>; only the upper bound if no event occurred.
+    /// </summary>
     public static string WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk)
         : $"{Amount(risk.Risk.Value)} ({TwoDigits(100 * risk.Risk.Low!.Value, Math.Floor)} to "
             + $"{TwoDigits(100 * risk.Risk.High!.Value, Math.Ceiling)})";
 
-    /// <summary>The interval of a total.</summary>
+    /// <summary>The CI of a total risk, as text.</summary>
     public static string Ends(StratumRisk total) =>
         $"{(total.Events == 0 ? "0" : Amount(total.Risk.Low!.Value, Math.Floor))} to "
         + Amount(total.Risk.High!.Value, Math.Ceiling);
@@ -125,7 +132,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
             [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, $"an incorrect seal{SealMark}")])
         {
-            // Without any event, the total already is the upper bound.
+            // Without any event, the total is already stated as an upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
             if (Rest(strategy, outcome) is not { } rest)
             {

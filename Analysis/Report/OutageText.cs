@@ -10,11 +10,11 @@ internal static class OutageText
     public static bool AreRare(ScenarioResult result) =>
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
 
-    /// <summary>The first wording of an answer that still fits with the outage count appended.</summary>
+    /// <summary>Picks the first wording that stays within the word limit once the outage count is appended.</summary>
     public static string LeavingRoom(ScenarioResult result, string[] wordings) =>
         wordings.FirstOrDefault(text => Statement.Fits(Extended(result, text))) ?? Statement.Fitting(wordings);
 
-    /// <summary>Adds the outage count to a statement's answer, or right after it.</summary>
+    /// <summary>Appends the number of runs with outages to the answer, or adds it as the next sentence.</summary>
     public static Statement WithOutages(this Statement statement, ScenarioResult result)
     {
         if (result is not { SeedsWithOutage: not null, Runs: > 0 }) return statement;

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Detectors of the findings that are also listed under <see cref="ScenarioResult.Problems"/>.</summary>
 internal static class ProblemFindings
 {
-    /// <summary>The detector of a kind of problem whose detail needs no rewording.</summary>
+    /// <summary>Returns a detector that reports each problem of one kind as a finding.</summary>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Of(ProblemKind kind) =>
         result => Where(result, kind).Select(Of);
 

@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The CSV files of a study with a rare cause.</summary>
+/// <summary>The CSV files of a study that is stratified on a rare cause of divergence.</summary>
 public static class RareCauseCsv
 {
     public const string RisksFile = "rare-cause.csv";
@@ -82,10 +82,10 @@ public static class RareCauseCsv
     private static ScreenedStratum? ScreenedOf(RareCauseResult result, StratumRisk risk) =>
         risk.LostNodes is { } lost ? result.Screening!.Of(lost) : null;
 
-    /// <summary>Fixed decimals would round a small risk away.</summary>
+    /// <summary>Formats ten significant digits, since fixed decimals would round a small risk to 0.</summary>
     private static string? Exact(double? value) => value?.ToString("G10", CultureInfo.InvariantCulture);
 
-    /// <summary>A run with its share of all upgrades.</summary>
+    /// <summary>A run, weighted by the share of all upgrades that it represents.</summary>
     public sealed record WeightedRun(RunKey Run, Stratum? Stratum, double Weight, bool HasDiverged, bool IsAttributed)
     {
         internal NodeRange? LostNodes { get; init; }

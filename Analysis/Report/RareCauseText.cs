@@ -6,13 +6,15 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a rare-cause study. Every count names its stratum.</summary>
+/// <summary>The summary of a study that is stratified on a rare event. Every count names its stratum.</summary>
 public static class RareCauseText
 {
-    /// <summary>From this many events, the ends of a 95% CI are within about a factor of two.</summary>
+    /// <summary>The number of events that puts the ends of a 95% CI within about a factor of two.</summary>
     private const int PreciseEvents = 35;
 
-    /// <summary>For instance <c>an execution node is restored during 1 in 6,700 upgrades</c>.</summary>
+    /// <summary>
+    /// Says how often the cause occurs: <c>an execution node is restored during 1 in 6,700 upgrades</c>.
+    /// </summary>
     public static string Occurrence(CaseKind kind, Role role, double probability) =>
         $"{Happens(kind, role)} during {Chance(probability)}{(probability >= 0.01 ? " of" : "")} upgrades";
 
@@ -73,8 +75,7 @@ public static class RareCauseText
         $"{(role is Role.Execution or Role.Access ? "an" : "a")} {NameOf(role)} node "
         + (kind == CaseKind.Restore ? "is restored" : "restarts");
 
-    /// <remarks>If nodes also diverge without the cause, a small joint risk must not suggest that the strategy is safe.
-    /// </remarks>
+    /// <remarks>Mentions divergence without the rare cause, so that a small risk does not read as safety.</remarks>
     private static string Answer(RareCauseResult result, string[] strategies)
     {
         StratumRisk[] risks = [.. result.Risks.Where(risk =>
@@ -204,7 +205,7 @@ public static class RareCauseText
         foreach (string note in CommonNotes(result)) yield return note;
     }
 
-    /// <summary>The notes that do not depend on the cause.</summary>
+    /// <summary>The notes that all rare-cause studies share.</summary>
     internal static IEnumerable<string> CommonNotes(RareCauseResult result)
     {
         if (result.Samples.Any(sample => ImpactCsv.HasRows(sample.Result)))

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Divergence rates of process starts, by set and rejoin class.</summary>
+/// <summary>Divergence rates of process starts, by set and by how the node rejoined.</summary>
 public static class RatesTable
 {
     /// <summary>The caveat of every rate whose denominator is process starts.</summary>
@@ -78,7 +78,7 @@ public static class RatesTable
 /// <summary>Formats the range of an event's times over several runs.</summary>
 public static class TimeRange
 {
-    /// <summary>For instance <c>40 to 45 s</c>, or <c>40 s</c> if it was the same second in all.</summary>
+    /// <summary>Formats a range such as <c>40 to 45 s</c>, or <c>40 s</c> if all times are within a second.</summary>
     public static string Text(IReadOnlyCollection<SimTime> times)
     {
         (double first, double last) = (times.Min().TotalSeconds, times.Max().TotalSeconds);

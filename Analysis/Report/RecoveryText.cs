@@ -6,12 +6,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The recoveries of an upgrade's arms, as table rows and as a clause.</summary>
+/// <summary>Formats the outages and recoveries of an upgrade study, as table rows and sentences.</summary>
 internal static class RecoveryText
 {
     private const string Repaired = "nodes repaired", Downtime = "mean downtime";
 
-    /// <summary>The recovery rows that apply to any arm; none without a runbook.</summary>
+    /// <summary>The table rows on recoveries; none if the study has no recovery runbook.</summary>
     public static IEnumerable<(string Label, Func<DivergenceArm, string> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
         Figures(arms).Select(figure => ($"runs: {figure.Heading}",
             new Func<DivergenceArm, string>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
@@ -26,7 +26,7 @@ internal static class RecoveryText
     /// <summary>Seconds as minutes, with a decimal below ten.</summary>
     public static double Minutes(double seconds) => Bounded.Printed(seconds / 60, Math.Abs(seconds) < 597 ? 1 : 0);
 
-    /// <summary>The answer of a study with one arm; null without a runbook.</summary>
+    /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook.</summary>
     public static string? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only }]
         ? $"Sealing was down for {Length(only.MeanDowntime)} per upgrade on average. "
             + Invariant($"{only.Outages.Count} of {DivergenceText.Count(only.Downtime.Count, "run")} had an outage ")
@@ -36,13 +36,13 @@ internal static class RecoveryText
     private static bool Decides(ScenarioResult result) =>
         result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal);
 
-    /// <summary>Defines outage and downtime; empty without a runbook.</summary>
+    /// <summary>The table note that defines outage and downtime; empty without a recovery runbook.</summary>
     public static string[] Legend(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.Recovery is not null)
         ? ["Outage: a run's stalls of sealing that needed a recovery; the assumed diagnosis is most of their length. "
             + "Downtime: all its stalls of sealing, each less the first 10 s."]
         : [];
 
-    /// <summary>For instance <c>down for 52 min on average</c>; null without an outage.</summary>
+    /// <summary>The mean outage, as in <c>down for 52 min on average</c>; null without an outage.</summary>
     public static string? Outages(ArmRecovery? recovery) => recovery?.MeanOutage is { } mean
         ? $"down for {Length(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}"
         : null;

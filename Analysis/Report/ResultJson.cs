@@ -22,7 +22,7 @@ public static partial class ResultJson
         },
     };
 
-    /// <summary>The document, which ends with a line break.</summary>
+    /// <summary>Serializes a result, with a trailing line break.</summary>
     public static string Of(FileResult result) => JsonSerializer.Serialize(
         result with { Scenarios = [.. result.Scenarios.Select(ResultText.WithAnswer)] },
         (JsonTypeInfo<FileResult>)Options.GetTypeInfo(typeof(FileResult))) + "\n";
@@ -39,7 +39,7 @@ public static partial class ResultJson
             writer.WriteStringValue(JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()));
     }
 
-    /// <summary>The generated converter of a nullable enumeration cannot wrap <see cref="Names"/>.</summary>
+    /// <summary>Writes a nullable enum, as the generated converter cannot wrap <see cref="Names"/>.</summary>
     private sealed class Optional<T> : JsonConverter<T?>
         where T : struct, Enum
     {

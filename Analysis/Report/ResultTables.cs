@@ -60,7 +60,7 @@ internal static class ResultTables
             Tones = [.. shown.Select(one => ContrastText.ToneOf(one.VersusBaseline?.Verdict ?? Claim.Undecided))],
         };
 
-        // Without a primary metric, the default one shows what the conditions change.
+        // Without a primary metric, use finality latency to show what the conditions change.
         bool IsPrimary(MetricEstimate one) => result is { PrimaryMetrics.Count: 0, Conditions.Count: > 1 }
             ? Same(one.Metric, ArrivalObserver.FinalP50.Name)
             : result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal);
@@ -156,11 +156,11 @@ internal static class ResultTables
         }
     }
 
-    /// <summary>Replaces the signed estimate with the one that sets are compared by.</summary>
+    /// <summary>Replaces a signed estimate with its absolute version, where sets are compared by that.</summary>
     public static MetricEstimate? AsCompared(MetricEstimate? one) => one is null || one.Compared == one.Estimate ? one
         : one with { Estimate = one.Compared, SkewedMean = null };
 
-    /// <summary>Only the leader and the sets that are equivalent to it are called best.</summary>
+    /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best.</summary>
     public static string PlaceText(ScenarioResult result, string set) => result.Decision! switch
     {
         var decision when decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",

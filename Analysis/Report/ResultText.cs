@@ -15,7 +15,7 @@ public static class ResultText
         ScenarioResult labelled = labels.Labelled();
         Diagnostic[] diagnostics = FindingCatalogue.Of(labelled, isShort);
         Statement statement = Body(labelled, isShort);
-        // The answer may be quoted alone, so each set name in it carries its qualifier.
+        // The answer may be quoted alone, so mark each set in it that flow-go lacks.
         if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
         statement = statement.WithOutages(labelled).WithRules(labelled);
         return statement with
@@ -51,11 +51,14 @@ public static class ResultText
             ? ByArm(divergence)
             : Of(result).Answer);
 
-    /// <summary>The sort key in a file's summary, lowest first: failures, halts, divergence, exposure, the rest.
+    /// <summary>
+    /// A scenario's sort key, lowest first: failures, halts, divergence, use of wrong rules, the rest.
     /// </summary>
     public static int Rank(ScenarioResult result) => Triage.Of(result).Rank;
 
-    /// <summary>Without a primary metric, divergence is the question of a scenario with an upgrade.</summary>
+    /// <summary>
+    /// Whether the report leads with divergence: in an upgrade study, or an upgrade without a primary metric.
+    /// </summary>
     internal static bool AsksForDivergence(ScenarioResult result) =>
         result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
             and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
@@ -73,7 +76,9 @@ public static class ResultText
         Sets = sets,
     };
 
-    /// <summary>Appends to an answer the caveats on all its values, and a single set's longest outage.</summary>
+    /// <summary>
+    /// Appends caveats to an answer: a single set's longest outage, absence from flow-go, and compression bias.
+    /// </summary>
     private static string Qualified(ScenarioResult result, string answer, Diagnostic[] diagnostics)
     {
         if (answer.Length == 0 || result.Runs == 0) return answer;

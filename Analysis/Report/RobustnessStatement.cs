@@ -5,7 +5,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of <c>flowsim robustness</c>.</summary>
+/// <summary>The summary that <c>flowsim robustness</c> prints.</summary>
 internal static class RobustnessStatement
 {
     public static Statement Of(ScenarioResult result, RobustnessResult robustness, bool isShort) =>
@@ -75,7 +75,7 @@ internal static class RobustnessStatement
         return Statement.Fitting($"No winner: {names} {unbeaten}", $"No winner: {many} {unbeaten}");
     }
 
-    /// <summary>For instance <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
+    /// <summary>Describes a set's losses: <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
     public static string Losses(RobustnessResult robustness, string set)
     {
         (RobustnessCase Case, SetLoss Loss)[] all = [.. robustness.LossesOf(set)];
@@ -84,7 +84,9 @@ internal static class RobustnessStatement
                 : $" ({ContrastText.Called(gain)} {ContrastText.Values(gain.Reversed)})");
     }
 
-    /// <summary>A table for each primary metric: every set in the base case and in its worst case.</summary>
+    /// <summary>
+    /// A table per primary metric: each set in the base case, and under its worst condition and variant.
+    /// </summary>
     public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
         from metric in robustness.WorstCases.GroupBy(worst => worst.Metric, StringComparer.Ordinal)
         let amounts = new Digits(metric.Key, metric.Select(worst => worst.Estimate?.Value))
@@ -103,7 +105,7 @@ internal static class RobustnessStatement
                 ]),
             ], []);
 
-    /// <summary>A row per case, a column per metric and set.</summary>
+    /// <summary>A table with a row per condition and model variant, and a column per metric and set.</summary>
     public static SummaryTable Cases(RobustnessResult robustness)
     {
         IReadOnlyList<MetricEstimate> columns = robustness.Cases[0].Estimates;
@@ -122,7 +124,7 @@ internal static class RobustnessStatement
             ], []);
     }
 
-    /// <summary>The worst case of a single set.</summary>
+    /// <summary>The sentence on the worst condition and variant, for a scenario with one set.</summary>
     private static string Worst(RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";

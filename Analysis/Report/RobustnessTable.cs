@@ -42,7 +42,7 @@ public static partial class RobustnessTable
 /// <summary>The sentences of a robustness study.</summary>
 public static partial class RobustnessText
 {
-    /// <summary>How many cases a set loses, and why it loses the first. Requires at least one loss.</summary>
+    /// <summary>Says in how many conditions and variants a set loses, and why in the first. Requires a loss.</summary>
     public static string Losses(RobustnessResult result, string set) => RobustnessStatement.Losses(result, set);
 
     internal static RobustnessResult ResultOf(RobustnessStudy study, string? set) => set is null

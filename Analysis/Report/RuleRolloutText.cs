@@ -12,8 +12,10 @@ internal static class RuleRolloutText
     private const string UnknownMessage = "Here old nodes relay and ignore QC messages. flow-go rejects an unknown "
         + "message and reports its sender, so all nodes must know this one first.";
 
-    /// <summary>Adds the rollout verdict to a statement. It becomes the answer unless the scenario asks for a metric,
-    /// or compares sets whose rules may differ.</summary>
+    /// <summary>
+    /// Adds the verdict on a consensus-rule rollout to a summary. It becomes the answer, unless the scenario asks about
+    /// a metric or compares several rollouts.
+    /// </summary>
     public static Statement WithRules(this Statement statement, ScenarioResult result)
     {
         if (result.RuleRollouts is not { } all || result.Runs == 0) return statement;

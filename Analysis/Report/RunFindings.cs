@@ -8,10 +8,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The findings that a single run shows without its scenario.</summary>
 public static class RunFindings
 {
-    /// <summary>The code of an outage that ended.</summary>
+    /// <summary>The finding code for an outage that ended.</summary>
     public const string Outage = "outage";
 
-    /// <summary>The code of seals without the required approvals.</summary>
+    /// <summary>The finding code for seals without the required approvals.</summary>
     public const string UnapprovedSeals = "unapproved-seals";
 
     public static IReadOnlyList<ResultFinding> Of(Measurement run) => ResultText.FindingsOf(
@@ -19,8 +19,10 @@ public static class RunFindings
 
     internal static int UnapprovedSealsOf(Measurement run) => (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 
-    /// <summary>The durations in seconds of a run's longest ended outages, and of a finalization stall that lasted to
-    /// the end but is no halt, such as one within a fault's grace period.</summary>
+    /// <summary>
+    /// A run's longest finalization and sealing outages that ended, in seconds. <c>Open</c> is a finalization stall
+    /// that lasted to the end without counting as a halt, as within a fault's grace period.
+    /// </summary>
     internal static (double? Finalization, double? Sealing, double? Open) OutagesOf(Measurement run)
     {
         // An outage that needed a recovery is reported as a halt.
@@ -35,8 +37,11 @@ public static class RunFindings
 
     private static double? AsOutage(double seconds) => seconds < EndedOutages.Shortest.TotalSeconds ? null : seconds;
 
-    /// <summary>Records before 0.4.0 store stalls only with an upgrade, otherwise just the longest finalization gap.
-    /// Sealing stalls whenever finalization does, so it counts only if longer by a whole outage.</summary>
+    /// <summary>
+    /// The longest finalization and sealing stalls in a record before 0.4.0. Without an upgrade, such a record has only
+    /// the longest finalization gap. Sealing stalls whenever finalization does, so it counts only if it is longer by
+    /// the minimum outage length.
+    /// </summary>
     private static (double, double) OfOlderRecord(Measurement run)
     {
         if (run.Upgrade is null)

@@ -37,7 +37,7 @@ public static class RunsCsv
     private static readonly int Released = 1 + Columns.ToList().FindIndex(column =>
         column.Name.StartsWith("finality-lag-max ", StringComparison.Ordinal));
 
-    /// <summary>The number of columns in 0.2.0. A table's extra columns go between these and newer metrics.</summary>
+    /// <summary>The number of columns in 0.2.0. Any extra columns follow them, before the newer metrics.</summary>
     public static readonly int ColumnsOf020 = 1 + Columns.ToList().FindIndex(column =>
         column.Name.Equals(SkippedActions.Count.Heading, StringComparison.Ordinal));
 
@@ -94,7 +94,7 @@ public static class ValuesCsv
 /// <summary>A CSV file with a row per run and sampled view; the stride is the number of views per row.</summary>
 public static class ViewsCsv
 {
-    /// <summary>How many of the columns 0.2.0 had. The others follow <c>file</c> and <c>program</c>.</summary>
+    /// <summary>The number of columns in 0.2.0. Newer ones follow <c>file</c> and <c>program</c>.</summary>
     private const int ColumnsOf020 = 14;
 
     public static readonly IReadOnlyList<Column<(Measurement Run, ViewRow View)>> Columns =
@@ -137,7 +137,7 @@ public static class ViewsCsv
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
         CsvFormat.Write(text, Columns, ColumnsOf020, ColumnsOf020, Rows(runs));
 
-    /// <summary>Writes the file with the columns of 0.2.0 replaced.</summary>
+    /// <summary>Writes the file, letting <paramref name="replace"/> substitute the columns of 0.2.0.</summary>
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs,
         Func<IReadOnlyList<Column<(Measurement Run, ViewRow View)>>,
             IReadOnlyList<Column<(Measurement Run, ViewRow View)>>> replace)
@@ -147,7 +147,9 @@ public static class ViewsCsv
     }
 }
 
-/// <summary>A CSV file with a row per run and process start; first starts only if exposed or diverged.</summary>
+/// <summary>
+/// A CSV file with a row per process start. A node's first start is listed only if it ran the wrong rules or diverged.
+/// </summary>
 public static class DivergenceCsv
 {
     public static readonly IReadOnlyList<Column<(RunKey Run, ProcessStart Start)>> Columns =
@@ -183,14 +185,14 @@ public static class DivergenceCsv
         new("repaired-at [s]", "When its state was correct again.", row => row.Start.RepairedAtSeconds),
     ];
 
-    /// <summary>The runs' notable process starts.</summary>
+    /// <summary>The process starts that get a row, with their runs.</summary>
     internal static IEnumerable<(RunKey Run, ProcessStart Start)> Rows(IEnumerable<Measurement> runs) =>
         runs.SelectMany(run => run.Starts.Where(start => start.IsNotable).Select(start => (run.Key, start)));
 
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
         CsvFormat.Write(text, Columns, Rows(runs));
 
-    /// <summary>A detector's name; empty if undetected.</summary>
+    /// <summary>The CSV name of the check that detected a divergence; empty if none did.</summary>
     public static string NameOf(Detector by) => by switch
     {
         Detector.Checker => "checker",

@@ -24,7 +24,7 @@ public static partial class SensitivityText
     }
 }
 
-/// <summary>A CSV file with a row per answer and model variant.</summary>
+/// <summary>A CSV file with a row per metric, set and model variant.</summary>
 public static class SensitivityCsv
 {
     public static readonly IReadOnlyList<Column<(string Scenario, VariedQuestion Asked, AnswerThere There)>> Columns =

@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of <c>flowsim sensitivity</c>.</summary>
+/// <summary>The summary that <c>flowsim sensitivity</c> prints.</summary>
 internal static class SensitivityStatement
 {
     private const int MostNamed = 3;
@@ -48,13 +48,13 @@ internal static class SensitivityStatement
         };
     }
 
-    /// <summary>The answers in report order: reversed verdicts first.</summary>
+    /// <summary>The per-metric results in report order: reversed verdicts first.</summary>
     public static SensitivityAnswer[] InOrder(SensitivityResult sensitivity) => [.. sensitivity.Answers
         .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
         .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
         .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
 
-    /// <summary>Reports any halt, which outweighs all shifts but has no measurable shift itself.</summary>
+    /// <summary>The sentence on a halt, which outranks any shift in a metric; null without a halt.</summary>
     private static string? Halted(ScenarioResult result)
     {
         if (result.Problems.Where(problem => problem.IsHalt).MinBy(problem => problem.Condition is null ? 0 : 1)
@@ -68,7 +68,7 @@ internal static class SensitivityStatement
     public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) => assumptions.Count == 0 ? []
         : [$"Not varied, because the scenario sets or does not use them: {string.Join(", ", assumptions)}."];
 
-    /// <summary>One answer in at most 25 words.</summary>
+    /// <summary>The sensitivity of one metric and set, in at most 25 words.</summary>
     public static string Answer(SensitivityAnswer answer, bool isSeveral)
     {
         string metric = Called(answer);
@@ -109,7 +109,7 @@ internal static class SensitivityStatement
             [$"{start}. The difference {influence}.", $"{start}."])]);
     }
 
-    /// <summary>The variants that reverse a verdict or may; null for none.</summary>
+    /// <summary>Names the variants that reverse, or may reverse, a verdict; null for none.</summary>
     public static string? Reversal(SensitivityAnswer answer)
     {
         VariantEffect[] reversed = [.. answer.Variants.Where(one => one.Reverses)];
@@ -178,7 +178,7 @@ internal static class SensitivityStatement
     public static Digits AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
         answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
 
-    /// <summary>The lowest and highest estimate with one assumption varied, or with any.</summary>
+    /// <summary>The range of estimates over one assumption's variants; over all variants if it is null.</summary>
     public static string Range(SensitivityAnswer answer, string? assumption)
     {
         IntervalEstimate[] values = [.. answer.Variants.Where(one =>

@@ -21,11 +21,13 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>The characters that PowerShell treats as single quotes.</summary>
     private const string Apostrophes = @"'\u2018-\u201b";
 
-    /// <summary>zsh expands a leading <c>=</c>.</summary>
+    /// <summary>Unquoted words in POSIX shells. Excludes a leading <c>=</c>, which zsh expands.</summary>
     private static readonly WordForm PosixBare = new($"^{End}|^=|[^A-Za-z0-9/._+,=:@-]", "");
 
-    /// <summary>PowerShell also interprets commas, a leading <c>@</c>, <c>--</c>, <c>-x.y</c>, <c>-x:y</c>, and numbers
-    /// such as <c>1kb</c> or <c>007</c>.</summary>
+    /// <summary>
+    /// Unquoted words that also suit PowerShell, which interprets commas, a leading <c>@</c>, <c>--</c>, <c>-x.y</c>,
+    /// <c>-x:y</c>, and numbers such as <c>1kb</c> or <c>007</c>.
+    /// </summary>
     private static readonly WordForm Bare = new(
         $"{PosixBare.Unfit}|,|^@|^--$|^-.*[.:]|^(?!(0|[1-9][0-9]*)$)[+-]?[.]?[0-9]", "");
 
@@ -46,8 +48,10 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>PowerShell 7.3 and later on Windows.</summary>
     public static ShellQuoting PowerShell { get; } = new([Bare, PowerShellQuoted]);
 
-    /// <summary>Windows PowerShell 5.1. It escapes nothing for the program, so a word that is empty, has a double quote
-    /// or ends in a backslash needs the program's own quotes inside PowerShell's.</summary>
+    /// <summary>
+    /// Windows PowerShell 5.1, which passes arguments on unescaped. A word needs a second, inner level of quotes if it
+    /// is empty, has a double quote or ends in a backslash.
+    /// </summary>
     public static ShellQuoting WindowsPowerShell { get; } = new(
     [
         Bare,

@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a scenario with one parameter set.</summary>
+/// <summary>The summary of a scenario with one parameter set.</summary>
 internal static class SingleSetText
 {
     public static Statement Of(ScenarioResult result)
@@ -21,7 +21,8 @@ internal static class SingleSetText
         };
     }
 
-    /// <summary>A broken limit is always the answer. Without <c>decides</c>, so are met or unconfirmed limits.
+    /// <summary>
+    /// The answer sentence if a limit is broken. Without <c>decides</c>, also for met or unconfirmed limits.
     /// </summary>
     private static string? Limits(ScenarioResult result, LimitResult? unmet) =>
         unmet is { State: LimitState.Broken }
@@ -33,7 +34,9 @@ internal static class SingleSetText
                 + $"runs{Digits.Under(rare.Condition, result)}."
         : $"{result.Sets[0]} meets the limits.";
 
-    /// <summary>A halt in the base case is the answer: the estimates describe only the time before it.</summary>
+    /// <summary>
+    /// The answer sentence if the base case halted, since estimates then cover only the time before; else null.
+    /// </summary>
     private static string? Halted(ScenarioResult result)
     {
         ResultProblem[] halts = [.. result.Problems.Where(problem => problem is { IsHalt: true, Condition: null })];

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A result in words and tables, in the order in which every format shows them.</summary>
+/// <summary>A result's summary in words and tables, in the order in which every format shows them.</summary>
 /// <param name="Answer">The answer in about 25 words; empty if no run has a result.</param>
 public sealed record Statement(string Answer)
 {
@@ -29,7 +29,8 @@ public sealed record Statement(string Answer)
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
-    /// <summary>The details that follow an answer about flow-go's own sets, even in the short form; else null.
+    /// <summary>
+    /// Sentences on what changing flow-go would gain, shown even in short output; null if not applicable.
     /// </summary>
     internal IReadOnlyList<string>? Changes { get; init; }
 
@@ -46,7 +47,7 @@ public sealed record Statement(string Answer)
 
     internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
 
-    /// <summary>Appends a second statement, whose answer becomes a detail.</summary>
+    /// <summary>Appends a second summary, whose answer becomes a detail sentence.</summary>
     internal Statement Then(Statement next) => this with
     {
         Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lays out a statement for a terminal or as Markdown.</summary>
+/// <summary>Lays out a result's summary for a terminal or as Markdown.</summary>
 public static class StatementWriter
 {
     private const int MostColumns = 100;
@@ -111,7 +111,7 @@ internal static class PlainTable
         for (int column = 1; column < table.Header.Count; column++)
             AlignRates(lines.Select(line => line.Cells), column);
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
-        // A narrower gap and wrapped labels are better than a second block.
+        // Narrow the gap and wrap the labels before splitting the table into blocks.
         int room = width - widths.Skip(1).Sum(one => one + Gap - 1);
         int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], LeastLabel) ? Gap : Gap - 1;
         if (gap < Gap && room < widths[0])

@@ -63,7 +63,7 @@ public static class CompareCsv
         row => row.Set?.Difference?.Bound);
 }
 
-/// <summary>A grid as files: a line per cell, and a line per criterion and strategy.</summary>
+/// <summary>A grid study as CSV files: one with a line per cell, one with a line per criterion and strategy.</summary>
 public static class GridCsv
 {
     /// <summary>The columns of cells: shares with their 95 % intervals, seconds lost per run.</summary>

@@ -12,8 +12,10 @@ internal static class StudyFindings
     /// <summary>The fewest seeds with a random outage that count as sufficient evidence.</summary>
     private const int FewestOutages = 5;
 
-    /// <summary>Reports each set's limit once, under its worst condition. The answer may omit it: single runs can break
-    /// a met limit, and a single set's answer may concern something else.</summary>
+    /// <summary>
+    /// Reports each limit that a set breaks in some runs, or that a single set may break, under its worst condition.
+    /// The answer may omit it, as the median may meet the limit or the answer may concern something else.
+    /// </summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Of(result, set))
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
@@ -53,7 +55,9 @@ internal static class StudyFindings
             Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result."))]
         : [];
 
-    /// <remarks>Without the scenario file, even halt times may be in compressed time.</remarks>
+    /// <remarks>
+    /// This is an error because, without the scenario file, even halt times may be in compressed time.
+    /// </remarks>
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
         Gaps(result, gap => gap <= Result.NotStored.TimeCompression);
 
@@ -67,7 +71,8 @@ internal static class StudyFindings
     private static Occurrence Whole(FindingEvidence evidence, string sentence) =>
         new(new FindingScope(), evidence) { Detail = sentence };
 
-    /// <summary>The sets that the answer recommends or says to meet the limits; without any, those not ruled out.
+    /// <summary>
+    /// The sets whose limits get warnings: those that the answer endorses, or else those not ruled out.
     /// </summary>
     private static IEnumerable<string> Concerned(ScenarioResult result) => result switch
     {

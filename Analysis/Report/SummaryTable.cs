@@ -18,7 +18,7 @@ public sealed record SummaryTable(
 {
     private const string NotMeasured = "-";
 
-    /// <summary>By row, the tone of its last cell; rows beyond the list are plain.</summary>
+    /// <summary>The emphasis of each row's last cell; rows beyond the list are plain.</summary>
     [JsonIgnore]
     public IReadOnlyList<Tone> Tones { get; init; } = [];
 
@@ -78,7 +78,7 @@ public sealed record SummaryTable(
         foreach (string note in Notes) text.Write($"- {note}\n");
     }
 
-    /// <summary>A metric that only some scenarios have is listed only if a set measured it.</summary>
+    /// <summary>Whether a metric gets a row. Scenario-specific metrics get one only if a set measured them.</summary>
     public static bool IsListed(MetricComparison comparison) =>
         !comparison.Metric.IsOccasional || comparison.Sets.Any(figure => figure.Estimate is not null);
 
@@ -109,8 +109,10 @@ public sealed record SummaryTable(
             : text;
     }
 
-    /// <summary>The worst run, if its distance from the confidence interval exceeds both the interval's width and the
-    /// margin; otherwise null.</summary>
+    /// <summary>
+    /// The worst run's value if it is an outlier, else null. An outlier lies further from the CI than both the CI's
+    /// width and the equivalence margin.
+    /// </summary>
     internal static Bounded? FarOff(SetFigure figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { HasInterval: true, IsRange: true, Unfinished: 0 } estimate

@@ -16,18 +16,21 @@ internal sealed class SweepText(ScenarioResult result)
 
     private string Called => MetricCatalogue.Named(metric).Called;
 
-    /// <summary>The series with the largest end-to-end difference.</summary>
+    /// <summary>The series whose metric changes most from the first sweep level to the last.</summary>
     private StudyArm[] Steepest =>
         lines.MaxBy(line => Ends(line)?.Difference is { } known ? Math.Abs(known.Value) : -1)!;
 
-    /// <summary>The metrics that a sweep's tables and plots show: halts too, if there are any.</summary>
+    /// <summary>
+    /// The metrics that a sweep's tables and plots show: the primary one, and halts if there are any.
+    /// </summary>
     public static string[] Metrics(ScenarioResult result) =>
     [
         .. ((string[])[ArmText.MainMetric(result), WindowMetrics.Halted.Name]).Distinct(StringComparer.Ordinal).Where(
             (metric, i) => i == 0 || result.Sets.Any(set => result.Find(metric, set)?.Estimate?.Value > 0)),
     ];
 
-    /// <summary>Whether the ends of any line have paired runs. Otherwise the sets are compared like any others.
+    /// <summary>
+    /// Whether any series has paired runs at its first and last level. If not, the sets are compared as usual.
     /// </summary>
     public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null);
 
@@ -80,8 +83,7 @@ internal sealed class SweepText(ScenarioResult result)
         if (flat.Length > 0) yield return $"Under {DivergenceText.Joined(flat, "and")}, it is 0 at every level.";
     }
 
-    /// <summary>A table for each metric: a row for each line, and a column for each level of the first factor.
-    /// </summary>
+    /// <summary>A table per metric, with a row per series and a column per level of the first sweep factor.</summary>
     public IEnumerable<SummaryTable> Tables()
     {
         string[] levels =

@@ -10,7 +10,7 @@ internal enum Concern
     /// <summary>The scenario's status is not ok.</summary>
     Failure,
 
-    /// <summary>A halt or an outage. In a study, map or grid, or under <c>may-halt</c>, it is no failure.</summary>
+    /// <summary>A halt or outage that fails no check, as in a study, map or grid, or under <c>may-halt</c>.</summary>
     Halt,
 
     Divergence,
@@ -34,8 +34,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
     /// <summary>The ascending sort key for scenarios: by most severe concern, then by the next.</summary>
     public int Rank => -Findings.Sum(finding => 1 << (Concern.Other - finding));
 
-    /// <summary>Whether a check failed, or nodes diverged in a scenario that asks about something else. Any other
-    /// finding is part of its answer.</summary>
+    /// <summary>Whether a check failed, or nodes diverged in a scenario that does not study divergence.</summary>
     public bool IsUnexpected { get; init; }
 
     public static Triage Of(ScenarioResult result) =>
@@ -57,7 +56,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
         };
     }
 
-    /// <remarks>Runs of different sets are never pooled, and a share of screened seeds would mislead.</remarks>
+    /// <remarks>Gives run counts only for a single occurrence: pooled sets or screened seeds would mislead.</remarks>
     private static string Label(ScenarioResult result, Diagnostic diagnostic)
     {
         string[] sets = [.. diagnostic.Occurrences.Select(one => FindingText.NameOf(result, one)).OfType<string>()

@@ -8,7 +8,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The statement of a parameter search, led by the parameter values.</summary>
+/// <summary>The summary of a parameter search, led by the parameter values.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
@@ -39,7 +39,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => null,
     };
 
-    /// <summary>For instance <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
+    /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string Changes(ProposedSet set, bool hasToday = true) =>
         set.Changes.Count == 0 || set.HasOtherChanges ? Named(set)
         : !hasToday ? string.Join(", ", set.Changes.Select(one => $"{one.Name} {one.Value}"))
@@ -139,7 +139,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => "is ahead of today's values, but not significantly; add seeds.",
     };
 
-    /// <summary>The metric with the largest gain, in the base case if it gains there too.</summary>
+    /// <summary>The proposal's largest gain, taken from the base case if that metric gains there too.</summary>
     public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
             ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, JudgedThere.Calm), largest)
@@ -148,7 +148,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private Drawback? Harm(string set) => result.Drawbacks.Where(one => one.IsHarm && Same(one.Contrast.Set, set))
         .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
 
-    /// <summary>The drawback for the answer itself: more failures, or epochs that miss their schedule.</summary>
+    /// <summary>
+    /// A drawback serious enough for the answer sentence: more failures, or epochs that miss their schedule.
+    /// </summary>
     private string Warning(ProposedSet set) => Harm(set.Set) switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>

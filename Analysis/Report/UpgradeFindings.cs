@@ -6,7 +6,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detectors of what a divergence rate alone would hide.</summary>
+/// <summary>Detects the problems of an upgrade that a divergence rate alone would hide.</summary>
 internal static class UpgradeFindings
 {
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result) => InArms(result,
@@ -27,7 +27,9 @@ internal static class UpgradeFindings
     public static IEnumerable<Occurrence> Sporks(ScenarioResult result) =>
         InArms(result, arm => arm.Recovery?.Sporks ?? 0);
 
-    /// <summary>Arms whose verifiers stop at the height, unless already marked as not in flow-go.</summary>
+    /// <summary>
+    /// Finds arms whose verifiers stop at the upgrade height, unless already marked as not in flow-go.
+    /// </summary>
     public static IEnumerable<Occurrence> StoppingVerifiers(ScenarioResult result) =>
         result.Divergence?.PlannedActivation is null && result.RareCause is null ? []
             : InArms(result, arm => arm is { HasStoppingVerifiers: true, Drawback: null } ? arm.Runs : 0);
@@ -60,7 +62,7 @@ internal static class UpgradeFindings
             Detail = Count(Unharmed(arm.Arm), "node"),
         };
 
-    /// <summary>Exposed nodes of an arm in which no node diverged, though any of them could have.</summary>
+    /// <summary>Counts the nodes that ran the wrong rules in an arm where, by chance, none diverged.</summary>
     public static int Unharmed(DivergenceArm arm) => arm is { HasHarmfulExposure: true, RunsWithDivergence.Events: 0 }
         ? arm.Roles.Sum(role => role.Exposed.Events)
         : 0;
@@ -72,7 +74,8 @@ internal static class UpgradeFindings
             Detail = Count(arm.SkippedActions, "action"),
         });
 
-    /// <remarks>Names an affected run, because the run at the end of the output may show a different, worse problem.
+    /// <remarks>
+    /// Names an affected run, because the replay command at the end of the output may show another problem.
     /// </remarks>
     public static string SayPlanDeviations(FindingText text)
     {
@@ -90,7 +93,9 @@ internal static class UpgradeFindings
             }]
             : [];
 
-    /// <summary>Every arm of every stratum, with its scope and its number of runs.</summary>
+    /// <summary>
+    /// Every arm of every stratum, with a blank occurrence that holds its set, condition and run count.
+    /// </summary>
     public static IEnumerable<(DivergenceArm Arm, Occurrence Place)> Arms(ScenarioResult result) =>
         from sample in result.Divergence is { } whole ? [new StratumSample(null, whole, [])]
             : result.RareCause?.Samples ?? []
@@ -113,7 +118,7 @@ internal static class UpgradeFindings
         let one = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
         select complete?.Invoke(arm.Arm, one) ?? one;
 
-    /// <summary>One occurrence per arm with matching cases, counting distinct nodes by role.</summary>
+    /// <summary>One occurrence per arm that has matching nodes, with their count by role.</summary>
     private static IEnumerable<Occurrence> OfNodes(
         ScenarioResult result, Func<DivergenceArm, IEnumerable<WindowedCase>> cases,
         Func<WindowedCase, bool>? isLate = null) =>
@@ -133,7 +138,7 @@ internal static class UpgradeFindings
                 + (late > 0 ? Invariant($", {late} after the counted period") : ""),
         };
 
-    /// <summary>The detail text for events after the window, which no rate counts.</summary>
+    /// <summary>The detail text for events after the observation window, which no rate counts.</summary>
     public static string Late(int runs) => $"after the counted period in {Count(runs, "run")}";
 
     private static Occurrence Late(Occurrence one, int runs) =>

@@ -5,14 +5,18 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Finds where the best arm changes as one condition's probability varies. Each arm's expected downtime is
-/// linear in that probability, so these points are the corners of the lower envelope.</summary>
+/// <summary>
+/// Finds the probabilities of one condition at which the best arm of an upgrade study changes. Expected downtime is
+/// linear in that probability, so they are the corners of the arms' lower envelope.
+/// </summary>
 /// <param name="terms">Each arm's mean downtime by condition.</param>
 /// <param name="sets">The runs of each arm.</param>
 /// <param name="condition">The index of the condition whose probability varies.</param>
 internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Contest contest, int condition)
 {
-    /// <summary>An arm that never leads by more than the equivalence margin changes no decision.</summary>
+    /// <summary>
+    /// The equivalence margin of downtime. An arm that never leads by more yields no break-even point.
+    /// </summary>
     public static readonly double Margin = WindowMetrics.Downtime.Criterion.Margin.InUnit(0) ?? 0;
 
     private readonly double written = terms.Chances[condition].Chance;
@@ -43,7 +47,7 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Co
     private double Weighted(Func<int, double> seconds, double chance) => terms.Chances.Select((one, i) =>
         (i == 0 ? most - chance : i == condition ? chance : one.Chance) * seconds(i)).Sum();
 
-    /// <summary>Whether the paired difference's interval favours an arm at a given probability.</summary>
+    /// <summary>Whether an arm has significantly less downtime than another, at a given probability.</summary>
     private bool IsAhead(int arm, int other, double chance)
     {
         double Of(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);

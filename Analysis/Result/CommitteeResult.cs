@@ -2,7 +2,9 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A parameter set in a scenario that varies the committee size. Sizes are not paired, so none wins.</summary>
+/// <summary>
+/// The result of one parameter set in a scenario that varies the committee size. Sizes are not paired, so none wins.
+/// </summary>
 /// <param name="Settings">A label for the set's other overrides; empty for none.</param>
 /// <param name="Exclusion">Why the set is ineligible; null if eligible.</param>
 /// <param name="MeetsLimits">Whether the set is confirmed to meet all limits, without a halt; null without limits.
@@ -15,7 +17,7 @@ public sealed record CommitteeResult(
 
     internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
-    /// <summary>One for each set; null unless the sizes differ.</summary>
+    /// <summary>Returns one result per set; null unless the sets differ in committee size.</summary>
     internal static CommitteeResult[]? Of(JudgedStudy judged)
     {
         if (judged.Committees is not [_, ..] committees) return null;

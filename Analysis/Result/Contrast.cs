@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
 {
-    /// <summary>Whether a difference is shown for most runs only, because there are too few to compare means.</summary>
+    /// <summary>Whether a difference holds only for most runs, as there are too few pairs to compare means.</summary>
     public bool IsOfMostRuns => !IsOfWindow && Judgement.IsOfMost(Verdict, Pairs);
 
     internal bool IsOfWindow { get; init; }
@@ -17,10 +17,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     public double? ReferenceValue { get; init; }
 
-    /// <summary>Set minus reference; of absolute values where 0 is best. Null without pairs.</summary>
+    /// <summary>
+    /// The set's value minus the reference's; null without pairs. Metrics whose ideal is 0 use absolute values.
+    /// </summary>
     public IntervalEstimate? Difference { get; init; }
 
-    /// <summary>The mean of the same differences, on which the test rests.</summary>
+    /// <summary>The mean paired difference, on which the test rests.</summary>
     public double? MeanDifference { get; init; }
 
     /// <summary>Seeds that both sets measured.</summary>
@@ -35,16 +37,18 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>The equivalence margin in the metric's unit; null for a relative margin with a baseline of 0.</summary>
     public double? Margin { get; init; }
 
-    /// <summary>Null if the metric has no preferred direction.</summary>
+    /// <summary>Whether higher values are better; null if the metric has no preferred direction.</summary>
     public bool? IsHigherBetter { get; init; }
 
     /// <summary>The anytime-valid p-value after Holm's adjustment; null if nothing was tested.</summary>
     public double? AdjustedP { get; init; }
 
-    /// <summary>Total seeds that give 80% power if the estimates hold; null if decided, or more than 500.</summary>
+    /// <summary>
+    /// The estimated total of seeds for 80% power; null if the test is decided or needs more than 500.
+    /// </summary>
     public int? SeedsNeeded { get; init; }
 
-    /// <summary>The two estimates that the difference refers to: of absolute values where 0 is best.</summary>
+    /// <summary>The two compared estimates. Metrics whose ideal is 0 use absolute values.</summary>
     internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
 
     internal WorstCaseLead AtWorst { get; init; }
@@ -53,21 +57,28 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// </summary>
     internal bool Prevails => IsGain || AtWorst is { Sign: 1, IsSignificant: true };
 
-    /// <summary>Whether the typical run and the mean differ significantly in opposite directions.</summary>
+    /// <summary>
+    /// Whether the sets differ significantly, but the median and mean differences have opposite signs.
+    /// </summary>
     internal bool IsMixed => Verdict is Claim.Differs && MedianGain * MeanGain < 0;
 
     internal bool IsGain => Verdict is Claim.Better || IsMixed;
 
     internal bool IsCost => Verdict is Claim.Worse || IsMixed;
 
-    /// <remarks>Runs without any event are identical, and say little about how often one occurs.</remarks>
+    /// <remarks>
+    /// Identical runs may just lack a rare event. For observation-window metrics, the CI must also be within the
+    /// margin.
+    /// </remarks>
     internal bool IsEqual => Verdict is Claim.Equivalent
         || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
 
     internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
 
-    /// <summary>Whether the set looks worse without a verdict: by more than the margin, with an unadjusted interval
-    /// that excludes 0. The multiplicity adjustment must not hide harm.</summary>
+    /// <summary>
+    /// Whether the test has no verdict, yet the set is worse by more than the margin and the unadjusted CI excludes 0.
+    /// This keeps the multiplicity adjustment from hiding harm.
+    /// </summary>
     internal bool IsSuspect => Verdict is Claim.Undecided or Claim.Incomplete && -MedianGain > (Margin ?? 0)
         && (IsHigherBetter is true ? Difference!.High < 0 : Difference!.Low > 0);
 
@@ -79,15 +90,14 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal double MeanGain => Sign * (MeanDifference ?? 0);
 
-    /// <summary>The larger of the typical and the mean difference, in margins: it orders effects across metrics.
-    /// </summary>
+    /// <summary>The effect size: the larger of the typical and mean differences, in equivalence margins.</summary>
     internal double Size => Margin is > 0 and { } margin
         ? Math.Max(Math.Abs(Difference?.Value ?? 0), Math.Abs(MeanDifference ?? 0)) / margin
         : 0;
 
     private int Sign => IsHigherBetter switch { null => 0, true => 1, false => -1 };
 
-    /// <summary>The same comparison from the reference's side.</summary>
+    /// <summary>This comparison with set and reference swapped.</summary>
     internal Contrast Reversed => this with
     {
         Set = Reference,

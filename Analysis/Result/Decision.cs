@@ -11,7 +11,7 @@ public enum DecisionOutcome
     /// <summary>The eligible sets are within the equivalence margins of each other, or identical.</summary>
     Equivalent,
 
-    /// <summary>Among the best sets, each gain has a cost in a primary metric.</summary>
+    /// <summary>Among the best sets, one is better than another in one primary metric but worse elsewhere.</summary>
     TradeOff,
 
     /// <summary>The runs show neither a winner nor equivalence.</summary>
@@ -29,7 +29,7 @@ public enum SetPlace
 {
     Winner,
 
-    /// <summary>Eligible, and beaten by no eligible set.</summary>
+    /// <summary>The set is eligible, and no eligible set beats it.</summary>
     Unbeaten,
 
     /// <summary>Some of the set's runs are missing.</summary>
@@ -53,28 +53,29 @@ public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string>
     internal bool IsEligible => Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten;
 }
 
-/// <summary>The recommendation or tie. All commands decide by this one rule.</summary>
+/// <summary>The recommendation or tie among parameter sets. All commands decide by the same rule.</summary>
 /// <param name="Ranking">All sets, the best first.</param>
 public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> Ranking)
 {
     /// <summary>The winners; empty unless the outcome is <see cref="DecisionOutcome.Winner"/>.</summary>
     public IReadOnlyList<string> Winners => At(SetPlace.Winner);
 
-    /// <summary>Whether equivalence was established for all winners or unbeaten sets; the mere lack of a significant
-    /// difference is not enough.</summary>
+    /// <summary>
+    /// Whether all winners or unbeaten sets are shown to be equivalent. A non-significant difference is not enough.
+    /// </summary>
     public bool AreEquivalent { get; init; }
 
     /// <summary>The leader and the winners that are shown to be equivalent to it; empty without a winner.</summary>
     public IReadOnlyList<string> Best { get; init; } = [];
 
-    /// <summary>Unbeaten sets that are shown neither to be worse than the first, nor equivalent to it.</summary>
+    /// <summary>Unbeaten sets shown neither to be worse than the top-ranked set nor equivalent to it.</summary>
     public IReadOnlyList<string> NotRuledOut { get; init; } = [];
 
     /// <summary>Total seeds that would likely separate <see cref="NotRuledOut"/> from the first set, at most 500; null
     /// if more seeds cannot help.</summary>
     public int? SeedsNeeded { get; init; }
 
-    /// <summary>The set that the answer is about; null if no set is eligible.</summary>
+    /// <summary>The leading set, which the report's answer describes; null if no set is eligible.</summary>
     public string? Leader { get; init; }
 
     /// <summary>The set that the leader is compared with; null if there is none.</summary>
@@ -89,25 +90,29 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>Primary metrics without a gain, a loss or equivalence.</summary>
     public IReadOnlyList<Contrast> Open { get; init; } = [];
 
-    /// <summary>Primary metrics that no run measured. With any there is no winner.</summary>
+    /// <summary>Primary metrics that no run measured. If there are any, no set wins.</summary>
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
-    /// <summary>The unbeaten sets, except those that look worse than the first without a verdict: by more than the
-    /// margin, with an interval that excludes 0.</summary>
+    /// <summary>
+    /// The unbeaten sets, except those suspected to be worse than the best one (<see cref="Contrast.IsSuspect"/>).
+    /// </summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 
-    /// <summary>The sets that cannot lead in downtime, each with the failure that it has more often than another.
+    /// <summary>
+    /// Sets that cannot win on downtime because they fail more often than another, with the failure's metric.
     /// </summary>
     internal IReadOnlyList<(string Set, string Metric)> FailsMore { get; init; } = [];
 
-    /// <summary>With fewer seeds no difference can be significant.</summary>
+    /// <summary>The fewest seeds with which a difference can be significant.</summary>
     public int FewestSeeds { get; init; }
 
     /// <summary>Decides between the sets of a study, in its base case and under its conditions.</summary>
     public static Decision Of(JudgedStudy judged) => Of(judged.Worlds, judged.Shortlist);
 
     /// <summary>Decides between sets across some conditions or model variants.</summary>
-    /// <param name="worlds">The verdicts under each; the first has all sets, the baseline first.</param>
+    /// <param name="worlds">
+    /// The verdicts per condition or variant. The first entry has all sets, baseline first.
+    /// </param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
     public static Decision Of(IReadOnlyList<JudgedThere> worlds, Shortlist? limits = null) =>
         new DecisionRule(worlds, limits).Decide();

@@ -4,8 +4,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A set beats another if it is better in one primary metric and worse in none, across the conditions. The
-/// eligible sets that no other beats win, provided that each of them beats one.</summary>
+/// <summary>
+/// Ranks parameter sets. A set beats another if, across the conditions, it is better in one primary metric and worse in
+/// none. The unbeaten eligible sets win, provided that each beats some set.
+/// </summary>
 /// <remarks>A halt never helps a set: censored values count at their worst, both in the ranking and in pairwise
 /// comparisons.</remarks>
 internal sealed class DecisionRule
@@ -121,7 +123,7 @@ internal sealed class DecisionRule
             : DecisionOutcome.Inconclusive;
     }
 
-    /// <summary>The place by which a set is ranked: no better than with its censored values at their worst.</summary>
+    /// <summary>A set's rank class, lowered if its censored values at their worst would rank it lower.</summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
         set.Place is SetPlace.Winner or SetPlace.BreaksLimit or SetPlace.Halts ? set.Place
         : limits?.Sets.Any(one => Same(one.Set, set.Set) && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
@@ -129,8 +131,7 @@ internal sealed class DecisionRule
         : Trails(set.Set, eligible) ? SetPlace.Beaten
         : set.Place;
 
-    /// <summary>Whether a set has runs censored by halts, and trails another set with worst-case values for them.
-    /// </summary>
+    /// <summary>Whether a set has halted runs, and trails another set when those runs count at their worst.</summary>
     private bool Trails(string set, string[] eligible) => worlds.Any(there => IsCutShort(there, set))
         && eligible.Any(other => beats.Contains((other, set))
             || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
@@ -157,7 +158,7 @@ internal sealed class DecisionRule
 
     private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
 
-    /// <summary>Whether one of two unbeaten sets is better in a metric, although it may be worse in another.</summary>
+    /// <summary>Whether one of two unbeaten sets is significantly better in any primary metric.</summary>
     private static bool IsOneSided(Contrast[] aims) => aims.Any(aim => aim.IsGain || aim.IsCost);
 
     private static bool AreEqual(Contrast[] aims) => aims.Length > 0 && aims.All(aim => aim.IsEqual);
@@ -173,7 +174,9 @@ internal sealed class DecisionRule
         return !IsTradeOff(aims) && aims.Any(aim => aim.IsCost) ? (other, set) : (set, other);
     }
 
-    /// <summary>The baseline if the set beats it, otherwise the best set that it beats.</summary>
+    /// <summary>
+    /// The set to compare a leader with: the baseline if the leader beats it, otherwise the best set it beats.
+    /// </summary>
     private string? ReferenceOf(string set, string[] eligible) =>
         eligible.Concat(sets).Prepend(baseline).FirstOrDefault(other => beats.Contains((set, other)))
         ?? sets.Prepend(baseline).FirstOrDefault(other => !Same(other, set));
@@ -185,7 +188,7 @@ internal sealed class DecisionRule
     public SetPlace? Exclusion(string set)
     {
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
-        // This applies even if all sets halt: their metrics cover only the time before the halt.
+        // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
         if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;
         if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set, StringComparer.Ordinal)))
             return SetPlace.BreaksLimit;

@@ -5,19 +5,20 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The terms of the expected downtime, in a study whose conditions have probabilities.</summary>
+/// <summary>
+/// Each condition's contribution to the expected downtime, in a study whose conditions have probabilities.
+/// </summary>
 /// <param name="Chances">The base case first, then the weighted conditions.</param>
 /// <param name="Arms">The arms that have an expected downtime.</param>
-/// <param name="UnseenOutageSeconds">The length of an outage that no run showed, for which the intervals allow.</param>
+/// <param name="UnseenOutageSeconds">The assumed length of an unobserved outage, which the CIs allow for.</param>
 /// <param name="BreakEvens">The probabilities at which the best arm changes.</param>
 public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<ArmDowntime> Arms,
     double UnseenOutageSeconds, IReadOnlyList<BreakEven> BreakEvens)
 {
-    /// <summary>The groups of competing arms. Each sweep point has one for flow-go's arms and one for all arms.
-    /// </summary>
+    /// <summary>The groups of competing arms: per sweep point, the arms that flow-go supports, and all arms.</summary>
     internal IReadOnlyList<Contest> Contests { get; init; } = [];
 
-    /// <summary>Null if no condition has a probability.</summary>
+    /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>
     internal static DowntimeResult? Of(ScenarioResult result, JudgedStudy judged)
     {
         SetOfRuns[] sets = [.. judged.Groups.Select(set =>
@@ -85,13 +86,13 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
 /// <param name="Chance">The break-even value, from the means.</param>
 /// <param name="Below">The arm that leads below it.</param>
 /// <param name="Above">The arm that leads above it.</param>
-/// <param name="IsAmongFlowGo">Whether only the arms that flow-go has compete, although there are others.</param>
+/// <param name="IsAmongFlowGo">Whether arms that flow-go lacks were left out.</param>
 /// <param name="IsConfirmed">Whether the paired 95% intervals favour each arm at its end of the probability range.
 /// </param>
 public sealed record BreakEven(
     string Condition, double Chance, string Below, string Above, bool IsAmongFlowGo, bool IsConfirmed);
 
-/// <summary>Arms that compete for the least expected downtime.</summary>
+/// <summary>Arms of an upgrade study that compete for the least expected downtime.</summary>
 /// <param name="Point">Their point of a sweep; empty without one.</param>
 /// <param name="IsInFlowGo">Whether arms that flow-go lacks are left out.</param>
 /// <param name="Arms">Their positions in <see cref="DowntimeResult.Arms"/>.</param>

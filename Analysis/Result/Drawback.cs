@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How a set is at a disadvantage, in the order of reports.</summary>
+/// <summary>The kinds of disadvantage that a set can have, in report order.</summary>
 public enum DrawbackKind
 {
     /// <summary>A metric is significantly worse.</summary>
@@ -27,7 +27,9 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
     private const double LargeShare = 0.25;
 
-    /// <summary>A non-significant difference above this many margins is reported, whatever its interval.</summary>
+    /// <summary>
+    /// A non-significant loss of more than this many equivalence margins is reported, whatever its CI.
+    /// </summary>
     private const double ManyMargins = 5;
 
     /// <summary>The drawbacks of a set, one for each metric, the gravest first.</summary>
@@ -51,7 +53,9 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 
     internal bool IsOffSchedule => Contrast.Metric is "epoch-end-error";
 
-    /// <summary>Failures and a missed schedule come before slower responses, whatever their size in margins.</summary>
+    /// <summary>
+    /// Whether a metric measures failures or a missed schedule. Such drawbacks rank above higher latencies.
+    /// </summary>
     private static bool IsGrave(MetricDefinition metric) => metric.IsTrouble || metric.Criterion.Good is Good.Zero;
 
     private static DrawbackKind? KindOf(Contrast contrast)

@@ -2,7 +2,9 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A <see cref="RolloutImpact"/> as a part of the typed result.</summary>
+/// <summary>
+/// A release's performance before and after its rollout; the result form of <see cref="RolloutImpact"/>.
+/// </summary>
 /// <param name="BeforeSeconds">Start and end of the period before the rollout, in simulated time.</param>
 /// <param name="AfterSeconds">Start and end of the period after the rollout.</param>
 /// <param name="Measures">Finalization time, sealing lag and block interval, where measured.</param>

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Whether flow-go behaves like an arm.</summary>
+/// <summary>Whether flow-go supports an upgrade mechanism.</summary>
 public enum FlowGoSupport { Yes, Formerly, No }
 
 /// <summary>An example run that demonstrates a result.</summary>
@@ -8,19 +8,21 @@ public enum FlowGoSupport { Yes, Formerly, No }
 /// <param name="Node">The node to look at; null for the whole network.</param>
 public sealed record ShownBy(string Set, ulong Seed, string? Node);
 
-/// <summary>An ordering's gravest outcome over all seeds, under one arm.</summary>
+/// <summary>The worst outcome of one event ordering over all seeds, under one upgrade mechanism.</summary>
 /// <param name="Limitation">The number of the limitation that it demonstrates; null unless the node diverges.</param>
 /// <param name="Run">A run with that outcome.</param>
 public sealed record OrderingResult(Ordering Ordering, OrderingOutcome Outcome, int? Limitation, ShownBy Run);
 
-/// <summary>Whether an arm removes a limitation, or meets a goal.</summary>
+/// <summary>Whether an upgrade mechanism removes a known limitation, or meets a goal.</summary>
 /// <param name="Number">The criterion's number in the working group's list, from 1.</param>
 /// <param name="IsMet">Null if runs are missing and the others show no violation.</param>
 /// <param name="Run">A counterexample, or else a run that tests the criterion; null for none.</param>
 public sealed record CriterionResult(int Number, bool? IsMet, ShownBy? Run);
 
-/// <summary>One upgrade mechanism against the four limitations of height-coordinated upgrades and the three goals that
-/// Flow's Core Protocol Working Group listed in March 2024.</summary>
+/// <summary>
+/// Rates one upgrade mechanism against the four limitations of height-coordinated upgrades and the three goals that
+/// Flow's Core Protocol Working Group listed in March 2024.
+/// </summary>
 public sealed record MechanismResult
 {
     /// <summary>The column heading: the set, the strategy, or both.</summary>
@@ -37,8 +39,9 @@ public sealed record MechanismResult
     /// software.</summary>
     public required IReadOnlyList<CriterionResult> Limitations { get; init; }
 
-    /// <summary>Whether the mechanism upgrades all roles, needs no coordinated restarts, and makes each block's rules
-    /// unambiguous.</summary>
+    /// <summary>
+    /// Whether the mechanism meets each goal: all roles, no coordinated restarts, unambiguous rules per block.
+    /// </summary>
     public required IReadOnlyList<CriterionResult> Goals { get; init; }
 
     /// <summary>The longest execution stall in an upgrade that went as planned; null without a run.</summary>
@@ -53,12 +56,14 @@ public sealed record MechanismResult
     internal OrderingResult[] With(OrderingOutcome outcome) => [.. Orderings.Where(one => one.Outcome == outcome)];
 }
 
-/// <summary>Upgrade mechanisms under every ordering of one node.</summary>
+/// <summary>How each upgrade mechanism fares under every ordering of one node's events.</summary>
 /// <param name="Mechanisms">One for each set and strategy.</param>
 /// <param name="Assumptions">The limits of the evidence, in sentences.</param>
 public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms, IReadOnlyList<string> Assumptions)
 {
-    /// <summary>The mechanism that the answer is about: the first that flow-go has, or else the first.</summary>
+    /// <summary>
+    /// The mechanism that the report describes: the first that flow-go has, or else the first listed.
+    /// </summary>
     public string Subject => Current.Name;
 
     /// <summary>A mechanism under which no ordering diverges or gets stuck; null unless <see cref="Subject"/> diverges.

@@ -9,7 +9,7 @@ public enum Statistic
 {
     Median,
 
-    /// <summary>For counts of failures, whose median is mostly 0.</summary>
+    /// <summary>Used for failure counts, whose median is usually 0.</summary>
     Mean,
 
     /// <summary>A share of runs, nodes or cases.</summary>
@@ -24,19 +24,19 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>The lower end of the interval; null if there is no interval or the end is open.</summary>
     public double? Low { get; init; }
 
-    /// <summary>The upper end.</summary>
+    /// <summary>The upper end of the interval.</summary>
     public double? High { get; init; }
 
     /// <summary>The confidence level; null if there is no interval.</summary>
     public double? Level { get; init; }
 
-    /// <summary>Whether the value is only a bound, because runs ended first.</summary>
+    /// <summary>Whether the value is only a bound, because runs ended before it was observed.</summary>
     public Bound Censoring { get; init; }
 
     /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
 
-    /// <summary>A metric's median, or the mean of a count of failures, which has no valid interval.</summary>
+    /// <summary>Converts a metric's estimate. A mean count of failures gets no interval, as none is valid.</summary>
     public static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
         : metric.IsOfWindow
             ? Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence)
@@ -47,7 +47,9 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     public static IntervalEstimate? OfShare(Estimate? share) =>
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
-    /// <summary>The estimate that a limit is checked against. Here a failure count has a valid interval too.</summary>
+    /// <summary>
+    /// Converts an estimate for a limit check, where a mean count of failures does have a valid interval.
+    /// </summary>
     internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
         estimate is not null && metric is { CountsCases: true, IsOfWindow: false }
             ? Of(estimate, Statistic.Mean, Estimate.Confidence)
@@ -80,19 +82,19 @@ public sealed record MetricEstimate(
     /// <summary>The caveats that must accompany the estimate.</summary>
     public IReadOnlyList<Qualifier> Qualifiers => [.. Qualification.Of(Estimate?.Censoring, Condition), .. OfStudy];
 
-    /// <summary>The qualifiers that follow from the study, not from the runs.</summary>
+    /// <summary>The caveats that stem from the study's setup, such as time compression.</summary>
     internal IReadOnlyList<Qualifier> OfStudy { get; init; } = [];
 
-    /// <summary>The estimate that a difference between sets refers to: of absolute values where 0 is best.</summary>
+    /// <summary>The estimate used to compare sets. Metrics whose ideal is 0 use absolute values.</summary>
     internal IntervalEstimate? Compared { get => field ?? Estimate; init; }
 
-    /// <summary>The mean, if rare runs take it further from the median than the equivalence margin.</summary>
+    /// <summary>The mean, if outliers move it more than the equivalence margin from the median.</summary>
     public double? SkewedMean { get; init; }
 
     /// <summary>The worst run; null if the metric has no preferred direction.</summary>
     public double? Worst { get; init; }
 
-    /// <summary>For a count of failures, the runs that have any.</summary>
+    /// <summary>For a failure count, the runs with at least one failure.</summary>
     public RateResult? RunsWithAny { get; init; }
 
     /// <summary>For a count of undetected divergences, the least and most seconds for which they were observed.
@@ -125,7 +127,7 @@ public sealed record MetricEstimate(
 /// <param name="Share">Events divided by total; null if the total is 0.</param>
 public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
 {
-    /// <summary>Censored observations without an event. With any, the share is a lower bound.</summary>
+    /// <summary>Censored observations without an event. If there are any, the share is a lower bound.</summary>
     public int Censored { get; init; }
 
     internal static RateResult Of(Frequency frequency) =>
@@ -154,7 +156,9 @@ public enum LimitState
 /// <param name="State">What the median shows.</param>
 public sealed record LimitResult(string Set, string Condition, string Metric, string Limit, LimitState State)
 {
-    /// <summary>The limited value; null if the limit is met or the metric was not measured.</summary>
+    /// <summary>
+    /// The estimate checked against the limit; null if the limit is met or the metric was not measured.
+    /// </summary>
     public IntervalEstimate? Estimate { get; init; }
 
     /// <summary>Runs that break the limit.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What happens to the node of an ordering.</summary>
+/// <summary>The event that a node undergoes in an <see cref="Ordering"/>.</summary>
 public enum OrderingEvent
 {
     /// <summary>Nothing: the node runs the old image until the activation.</summary>
@@ -27,7 +27,7 @@ public enum OrderingEvent
 /// <summary>The periods into which the announcement and the activation divide an upgrade.</summary>
 public enum UpgradePeriod { BeforeAnnouncement, BeforeActivation, AfterActivation }
 
-/// <summary>The outcome for the node of an ordering, the gravest last.</summary>
+/// <summary>The outcome of an <see cref="Ordering"/> for its node, the worst last.</summary>
 public enum OrderingOutcome
 {
     /// <summary>The node follows the specified rules, and never waits for an image.</summary>
@@ -53,7 +53,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// <summary>The roles whose results depend on the execution rules.</summary>
     public static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
 
-    /// <summary>Every meaningful combination.</summary>
+    /// <summary>Every distinct ordering, in canonical form.</summary>
     public static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles
@@ -66,7 +66,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
            select one,
     ];
 
-    /// <summary>The name of the grid case, which both roles share if there is an event.</summary>
+    /// <summary>The ordering's name in the study grid. Both roles share it, unless there is no event.</summary>
     public string Name => string.Join('-', ((string?[])
     [
         NameOf(Event), Event == OrderingEvent.None ? NameOf(Role) : NameOf(Time),
@@ -95,21 +95,20 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
 
     internal static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    /// <summary>The canonical equivalent of this ordering. Each rule explains why a combination is not listed.
-    /// </summary>
+    /// <summary>Maps this ordering to its equivalent in <see cref="All"/>.</summary>
     private Ordering Canonical() => this switch
     {
         // Without an event, time and state are irrelevant.
         { Event: OrderingEvent.None } =>
             this with { Time = UpgradePeriod.BeforeActivation, State = UpgradePeriod.BeforeActivation },
-        // No state is newer than the start.
+        // A node's state cannot be newer than its start time.
         _ when State > Time => (this with { State = Time }).Canonical(),
         // Before the activation there is nothing to roll back: the node restarts with the image that it has.
         { Event: OrderingEvent.Upgrade, IsImageNew: false, Time: not UpgradePeriod.AfterActivation } =>
             this with { Event = OrderingEvent.Restart },
         // A node that is upgraded while it is offline restarts from an older state.
         { Event: OrderingEvent.Upgrade } when State < Time => this with { Event = OrderingEvent.Restart },
-        // Another verifier's disk holds that node's chunks, and a copy of an older state is a backup.
+        // A copy counts as a restore if the state is older, or for a verifier, whose chunks are per node.
         { Event: OrderingEvent.Copy } when Role == Role.Verification || State < Time =>
             this with { Event = OrderingEvent.Restore },
         // A joiner knows only its snapshot, so only the snapshot's time matters.

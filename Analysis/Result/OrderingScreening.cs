@@ -12,7 +12,7 @@ public sealed record NodeRange(int Min, int Max, int Of)
         : Invariant($"{Min} {(Max == Min + 1 ? "or" : "to")} {Max} of {Of}");
 }
 
-/// <summary>Why a strategy's orderings do not predict its outcomes.</summary>
+/// <summary>Why screening operator schedules by event ordering does not improve a strategy's estimates.</summary>
 public enum NoGain
 {
     /// <summary>The strategy has no activation, so the outcome depends on the chunks that nodes process.</summary>
@@ -28,7 +28,7 @@ public enum NoGain
     SameLoss,
 }
 
-/// <summary>A strategy whose estimates are valid, but no more precise than those of plain seeds.</summary>
+/// <summary>A strategy whose stratified estimates are valid, but no more precise than unstratified ones.</summary>
 public sealed record StrategyWithoutGain(string Strategy, NoGain Reason);
 
 /// <summary>A stratum: the schedules whose predicted loss of execution nodes is in one range.</summary>
@@ -51,13 +51,14 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
 public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnlyList<ScreenedStratum> Strata,
     IReadOnlyList<StrategyWithoutGain> WithoutGain)
 {
-    /// <summary>Every stratum costs as many runs as a plain study.</summary>
+    /// <summary>Caps the strata, since each costs as many runs as an unstratified study.</summary>
     private const int MostStrata = 4;
 
-    /// <summary>From this many schedules, a weight is known to within about 20%.</summary>
+    /// <summary>The fewest schedules per stratum, enough to estimate its weight to about 20%.</summary>
     private const int LeastSchedules = 100;
 
-    /// <summary>Merges numbers of lost nodes into strata, from the highest down; the last stratum takes the rest.
+    /// <summary>
+    /// Groups schedules into strata by lost nodes, from the highest count down; the last stratum takes the rest.
     /// </summary>
     /// <param name="schedules">For each number from 0 to all nodes, how many schedules lose that many.</param>
     public static IReadOnlyList<ScreenedStratum> Merged(IReadOnlyList<int> schedules)

@@ -8,10 +8,10 @@ namespace FlowSim.Analysis.Result;
 /// <summary>A caveat on an estimate, which no output format may drop.</summary>
 public enum Qualifier
 {
-    /// <summary>The true value is not smaller: runs halted or ended first.</summary>
+    /// <summary>The estimate is a lower bound, because runs halted or ended too early.</summary>
     LowerBound,
 
-    /// <summary>The true value is not larger.</summary>
+    /// <summary>The estimate is an upper bound.</summary>
     UpperBound,
 
     /// <summary>The estimate covers only the time before a halt.</summary>
@@ -39,7 +39,7 @@ internal static class Qualification
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
         Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
 
-    /// <summary>The result with the qualifiers of its study on every estimate.</summary>
+    /// <summary>Adds the study's caveats, such as compression bias, to every estimate of a result.</summary>
     public static ScenarioResult Applied(ScenarioResult result) => result with
     {
         Estimates = [.. result.Estimates.Select(one => one with

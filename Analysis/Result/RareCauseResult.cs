@@ -8,28 +8,28 @@ namespace FlowSim.Analysis.Result;
 /// <summary>A stratum of upgrades, or a union of strata.</summary>
 public enum Stratum
 {
-    /// <summary>A rare event is due in the window.</summary>
+    /// <summary>Upgrades in which the rare event is scheduled within the observation window.</summary>
     WithCause,
 
     WithoutCause,
 
-    /// <summary>The number of execution nodes with an unsafe or stuck ordering is in a range.</summary>
+    /// <summary>Upgrades whose count of execution nodes with an unsafe or stuck ordering is in a range.</summary>
     ByOrderings,
 
-    /// <summary>All strata in which no run had an outcome.</summary>
+    /// <summary>The union of the strata in which no run had the outcome.</summary>
     WithoutOutcome,
 
     /// <summary>All strata.</summary>
     Total,
 }
 
-/// <summary>An outcome that a run can have by the end of the window.</summary>
+/// <summary>An outcome that a run can have by the end of the observation window.</summary>
 public enum RiskOutcome
 {
     /// <summary>Any node diverged, for whatever reason.</summary>
     Divergence,
 
-    /// <summary>A divergence belongs to a case of the cause's kind and role.</summary>
+    /// <summary>A node of the rare cause's role diverged after the cause's kind of event.</summary>
     AttributedDivergence,
 
     IncorrectSeal,
@@ -47,15 +47,17 @@ public enum RiskOutcome
 public sealed record RareCauseResult(CaseKind Event, Role Role, double Probability, double FromSeconds,
     double UntilSeconds, IReadOnlyList<StratumRisk> Risks)
 {
-    /// <summary>Whether the cause can make a node diverge outside the period too, so that risks are lower bounds.
+    /// <summary>
+    /// Whether the rare cause can also make a node diverge outside the observed period, so risks are lower bounds.
     /// </summary>
     public bool IsTruncated { get; init; }
 
-    /// <summary>The strata of <c>unsafe-orderings</c>; null for an event.</summary>
+    /// <summary>The strata of an <c>unsafe-orderings</c> study; null if the cause is a restore or restart.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OrderingScreening? Screening { get; init; }
 
-    /// <summary>For <c>unsafe-orderings</c>, by strategy and outcome: the total, and the strata without the outcome.
+    /// <summary>
+    /// The summed risks for <c>unsafe-orderings</c>: over all strata, and over those without the outcome.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<StratumRisk>? Totals { get; init; }
@@ -64,16 +66,18 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     [JsonIgnore]
     internal IReadOnlyList<StratumSample> Samples { get; init; } = [];
 
-    /// <summary>The runs with the event, or those that lose most nodes; null if there are none.</summary>
+    /// <summary>
+    /// The stratum with the rare event, or the one that loses most nodes; null if there are no such runs.
+    /// </summary>
     internal StratumSample? Leading =>
         Samples.FirstOrDefault(sample => sample.Stratum is Stratum.WithCause or Stratum.ByOrderings);
 
-    /// <summary>A risk; null if its stratum has no run.</summary>
+    /// <summary>Looks up a risk; null if its stratum has no run.</summary>
     public StratumRisk? Find(string strategy, Stratum stratum, RiskOutcome outcome) =>
         Risks.Concat(Totals ?? [])
             .FirstOrDefault(one => (one.Strategy, one.Stratum, one.Outcome) == (strategy, stratum, outcome));
 
-    /// <summary>Weights the strata.</summary>
+    /// <summary>Computes the risks by weighting each stratum with its probability.</summary>
     /// <param name="samples">At least one.</param>
     public static RareCauseResult Of(
         CaseKind kind, Role role, double probability, IReadOnlyList<StratumSample> samples) =>
@@ -125,7 +129,9 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         };
     }
 
-    /// <summary>A stratum without runs may have the outcome in every upgrade, so it counts in both totals.</summary>
+    /// <summary>
+    /// Sums the strata's risks. A stratum without runs is included, as any of its upgrades may have the outcome.
+    /// </summary>
     private static IEnumerable<StratumRisk> TotalsOf(
         OrderingScreening screening, StratumRisk[] risks, StratumCount? ordinary)
     {
@@ -157,8 +163,10 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         Level = Estimate.Confidence,
     };
 
-    /// <summary>The best example of the cause: a run in which it led to divergence, or else to exposure. For unsafe
-    /// orderings, a halted run is preferred.</summary>
+    /// <summary>
+    /// A run that illustrates the rare cause: it led to divergence, or else to use of the wrong rules. For unsafe
+    /// orderings, a halted run is preferred.
+    /// </summary>
     public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.ByOrderings)
         .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Halts.Select(halt =>
             (RunKey?)new RunKey(arm.Scenario, arm.Set, halt.Seed))).FirstOrDefault()
@@ -167,7 +175,8 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         .ThenByDescending(one => IsCause(one) && one.Case.Exposure is not null).ThenByDescending(IsCause)
         .FirstOrDefault()?.Run;
 
-    /// <summary>The seeds that were screened for the cause, but in which it has no counted case under any strategy.
+    /// <summary>
+    /// Counts the seeds chosen for the rare event in which no strategy recorded a counted case of it.
     /// </summary>
     internal int SeedsWithoutCase() => Samples.Where(sample => sample.Stratum == Stratum.WithCause).Sum(sample =>
         sample.Runs.Select(run => run.Seed).Except(sample.Result.Arms.SelectMany(arm => arm.Cases).Where(IsCause)
@@ -177,15 +186,17 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 
     internal double WeightOf(Stratum stratum) => stratum == Stratum.WithCause ? Probability : 1 - Probability;
 
-    /// <summary>Zero for seeds that were not screened.</summary>
+    /// <summary>The probability of a sample's stratum; zero for seeds that were not screened.</summary>
     internal double WeightOf(StratumSample sample) => sample.Stratum is not { } stratum ? 0
         : Screening?.Of(sample.LostNodes!).Weight ?? WeightOf(stratum);
 
     internal bool IsAttributed(WindowedCase one) =>
         Screening is null && one.DivergedInWindow && one.Case.Kind == Event && one.Case.Role == Role;
 
-    /// <remarks>Runs are independent within a stratum. An event's weight is known, so the Clopper-Pearson interval
-    /// times the weight is exact. A forked run's outcome is unknown, so each end assumes its worst case.</remarks>
+    /// <remarks>
+    /// Runs are independent within a stratum. A rare event's probability is known, so the Clopper-Pearson interval
+    /// times that weight is exact. A forked run's outcome is unknown, so each end assumes its worst case.
+    /// </remarks>
     private StratumRisk RiskOf(StratumSample sample, DivergenceArm arm, RiskOutcome outcome)
     {
         (int events, int runs, double weight) = (EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns, WeightOf(sample));
@@ -224,8 +235,10 @@ public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, R
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
-    /// <summary>For a total of runs allocated by weight: the runs whose seeds were not chosen by stratum. They give the
-    /// upper limit.</summary>
+    /// <summary>
+    /// The runs whose seeds were not chosen by stratum, which give the CI's upper limit. Set only for a total whose
+    /// runs were allocated by weight.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OrdinaryRuns { get; init; }
 
@@ -238,7 +251,7 @@ public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, R
 
 /// <summary>The runs of one stratum. Their rates are conditional on the stratum, not rates over all upgrades.</summary>
 /// <param name="Stratum">The stratum; null for seeds that were not screened.</param>
-/// <param name="Result">Their cases, halts and other failures.</param>
+/// <param name="Result">The divergences, halts and other failures in these runs.</param>
 public sealed record StratumSample(
     Stratum? Stratum, [property: JsonIgnore] DivergenceResult Result, IReadOnlyList<RunKey> Runs)
 {

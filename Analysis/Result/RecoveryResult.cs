@@ -3,7 +3,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The recoveries of one arm. Seconds are real time, whatever the compression.</summary>
+/// <summary>
+/// The outages and recoveries of one arm of an upgrade study. Seconds are real time, even under time compression.
+/// </summary>
 /// <param name="RunsWithOutage">Runs with an outage that needed a recovery.</param>
 /// <param name="MeanOutageSeconds">The mean of `outage-time` in those runs; null without any.</param>
 /// <param name="MeanDowntimeSeconds">The mean of `sealing-lost` in all runs.</param>

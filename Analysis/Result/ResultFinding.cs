@@ -58,7 +58,7 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 
     public string? Metric { get; init; }
 
-    /// <summary>The metric's value, or else a length in seconds or the compression factor.</summary>
+    /// <summary>The metric's value; for other findings, a duration in seconds or the time compression factor.</summary>
     public double? Value { get; init; }
 
     /// <summary>The earliest onset over the affected runs.</summary>
@@ -68,7 +68,7 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
     public double? LastSeconds { get; init; }
 }
 
-/// <summary>The runs of one scope, in which detectors look for findings.</summary>
+/// <summary>The runs of one set under one condition, in which detectors look for findings.</summary>
 public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
 {
     private static readonly DurationHistogram NoFinality = new();

@@ -26,12 +26,12 @@ public enum ProblemKind
     /// <summary>Sealing was stalled at the end of the run while blocks were finalized.</summary>
     SealingStall,
 
-    /// <summary>The chain was halted when the divergence window closed, and resumed later.</summary>
+    /// <summary>The chain was halted when the observation window closed, and resumed later.</summary>
     ResumedHalt,
 
     ExpectationMissed,
 
-    /// <summary>The run used up its epochs before its duration.</summary>
+    /// <summary>The run finished its last epoch before its configured duration.</summary>
     EpochsUsedUp,
 
     /// <summary>The run ended before a fault began.</summary>
@@ -98,10 +98,11 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? UnreadableMessages { get; init; }
 
-    /// <summary>The cause, the place in the file or the fix, for people.</summary>
+    /// <summary>Human-readable text: the cause, the location in the file or the fix.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Whether the divergence result holds the same halt or overload, so that reports print it once.
+    /// <summary>
+    /// Whether the divergence result also has this halt or overload; reports then print it only once.
     /// </summary>
     [JsonIgnore]
     public bool IsInDivergence { get; init; }

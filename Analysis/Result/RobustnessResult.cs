@@ -3,7 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Whether the best sets stay unbeaten when each case, a condition with a model variant, is decided alone.
+/// <summary>
+/// Whether the best sets stay unbeaten in each case, that is, each pair of condition and model variant.
 /// </summary>
 /// <param name="Tested">The sets under test: the winners or, without any, the unbeaten sets.</param>
 /// <param name="Cases">The cases; the first is the base case with the assumed model.</param>
@@ -11,7 +12,7 @@ namespace FlowSim.Analysis.Result;
 public sealed record RobustnessResult(
     IReadOnlyList<string> Tested, IReadOnlyList<RobustnessCase> Cases, IReadOnlyList<WorstCase> WorstCases)
 {
-    /// <summary>The tested sets that lose in no case.</summary>
+    /// <summary>The tested sets that lose under no condition or model variant.</summary>
     public IReadOnlyList<string> Robust => [.. Tested.Where(set => !LossesOf(set).Any())];
 
     /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
@@ -49,7 +50,7 @@ public sealed record RobustnessResult(
         ]);
 }
 
-/// <summary>The sets under one condition with one model variant.</summary>
+/// <summary>The comparison of the sets under one condition with one model variant.</summary>
 /// <param name="Name">The case's name in reports.</param>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Variant">The model variant; null for the assumed model.</param>
@@ -91,12 +92,12 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     }
 }
 
-/// <summary>Why a set loses in a case.</summary>
+/// <summary>Why a set loses under one condition and model variant.</summary>
 /// <param name="Place">Whether it is beaten, breaks a limit or halts.</param>
 /// <param name="BeatenBy">The largest gain of the best set that beats it; null if it is not beaten.</param>
 public sealed record SetLoss(string Set, SetPlace Place, Contrast? BeatenBy);
 
-/// <summary>The case in which a set does worst. A halt is worse than any value.</summary>
+/// <summary>The condition and model variant under which a set does worst. A halt is worse than any value.</summary>
 /// <param name="Metric">The primary metric.</param>
 /// <param name="Case">The name of the case.</param>
 /// <param name="Estimate">The value there; null if it was not measured.</param>

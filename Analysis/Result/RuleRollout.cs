@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The base-case outcome of a set whose images differ in their consensus rules.</summary>
+/// <summary>The base-case outcome of a set that rolls out software with different consensus rules.</summary>
 /// <param name="IsNodeByNode">Whether each node applies the new rules as soon as it has the image, instead of at a
 /// protocol version.</param>
 /// <param name="ChangesLeaders">Whether the images differ in their leader rule.</param>
@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Result;
 public sealed record RuleRollout(
     string Set, bool IsNodeByNode, bool ChangesLeaders, int Runs, int RunsWithDispute, int RunsWithHalt)
 {
-    /// <summary>Whether a later image broadcasts QCs, and the first does not.</summary>
+    /// <summary>Whether a later software image broadcasts QCs while the initial image does not.</summary>
     public bool AddsMessage { get; init; }
 
     /// <summary>The runs in which a node of any role diverged.</summary>

@@ -113,7 +113,8 @@ public sealed record ScenarioResult
     /// <summary>The base case (<c>calm</c>) and the conditions.</summary>
     public IReadOnlyList<string> Conditions { get; init; } = [JudgedThere.Calm];
 
-    /// <summary>Halts, missed expectations and all else that must be known before any estimate, the gravest first.
+    /// <summary>
+    /// Halts, missed expectations and other problems to report before any estimate, the gravest first.
     /// </summary>
     public IReadOnlyList<ResultProblem> Problems { get; init; } = [];
 
@@ -128,24 +129,29 @@ public sealed record ScenarioResult
     /// <summary>The recommendation or tie; null for one set, or without a primary metric.</summary>
     public Decision? Decision { get; init; }
 
-    /// <summary>Which committee sizes meet the limits; null unless the sizes differ. There is no decision then.
+    /// <summary>
+    /// Which committee sizes meet the limits; null unless the sizes differ. Replaces <see cref="Decision"/>.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<CommitteeResult>? Committees { get; init; }
 
-    /// <summary>The decision among the arms that flow-go has; null if the best arm is one of them.</summary>
+    /// <summary>
+    /// The decision among only the arms that flow-go supports; null if the overall best arm is one of them.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Decision? BestInFlowGo { get; init; }
 
-    /// <summary>The paired differences in the primary metrics: of each set from the baseline, and of the best set from
-    /// each other.</summary>
+    /// <summary>
+    /// The paired differences in the primary metrics: each set vs the baseline, and the best set vs every other.
+    /// </summary>
     public IReadOnlyList<Contrast> Contrasts { get; init; } = [];
 
     /// <summary>The arms of an upgrade study, in the order of its sets; empty for other scenarios.</summary>
     public IReadOnlyList<StudyArm> Arms { get; init; } = [];
 
-    /// <summary>The terms of the expected downtime, and its break-even values; null unless conditions have
-    /// probabilities.</summary>
+    /// <summary>
+    /// The expected downtime by condition, and its break-even points; null unless conditions have probabilities.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DowntimeResult? Downtime { get; init; }
 
@@ -155,7 +161,9 @@ public sealed record ScenarioResult
     /// <summary>Limits that a set breaks, may break, or breaks in some runs.</summary>
     public IReadOnlyList<LimitResult> Limits { get; init; } = [];
 
-    /// <summary>Primary, limited, expected and headline metrics, in this order, by condition and set.</summary>
+    /// <summary>
+    /// The estimates by condition and set: primary metrics, then those with limits or expectations, then headline ones.
+    /// </summary>
     public IReadOnlyList<MetricEstimate> Estimates { get; init; } = [];
 
     /// <summary>The model assumptions that the scenario or its profile lists.</summary>
@@ -175,29 +183,33 @@ public sealed record ScenarioResult
     /// <summary>The sets in every combination of condition and model variant; null for other kinds.</summary>
     public RobustnessResult? Robustness { get; init; }
 
-    /// <summary>A grid's criteria by strategy.</summary>
+    /// <summary>A grid study's pass/fail criteria, by upgrade strategy.</summary>
     public IReadOnlyList<ScoreResult> Scoreboard { get; init; } = [];
 
-    /// <summary>The mechanisms of a study that enumerates orderings, which has no <see cref="Divergence"/>.</summary>
+    /// <summary>
+    /// The verdicts per upgrade mechanism, if the study enumerates orderings. Replaces <see cref="Divergence"/>.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LimitationsResult? Limitations { get; init; }
 
-    /// <summary>How often nodes diverged, with every case; null without an upgrade.</summary>
+    /// <summary>How often nodes diverged, with the per-node cases; null without an upgrade.</summary>
     [JsonIgnore]
     public DivergenceResult? Divergence { get; init; }
 
     /// <summary><see cref="Divergence"/> without the individual cases.</summary>
     public DivergenceRates? DivergenceRates => Divergence is null ? null : DivergenceRates.Of(Divergence);
 
-    /// <summary>The estimates from the schedule, for the arms to which they apply; null if there is none.</summary>
+    /// <summary>
+    /// Divergence estimated from operator schedules without simulating; null if that applies to no arm.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScheduleEstimate>? ScheduleEstimates { get; init; }
 
-    /// <summary>The distinct shares of joiners among a study's arms; null if no arm has joiners.</summary>
+    /// <summary>The distinct shares of joining nodes among a study's arms; null if no arm has any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<JoinerShare>? Joiners { get; init; }
 
-    /// <summary>The risks of a study with a rare cause, which has no <see cref="Divergence"/>.</summary>
+    /// <summary>The risks per upgrade, if the study has a rare cause. Replaces <see cref="Divergence"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RareCauseResult? RareCause { get; init; }
 
@@ -205,7 +217,7 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<RuleRollout>? RuleRollouts { get; init; }
 
-    /// <summary>How the runs were compressed; null if they were not.</summary>
+    /// <summary>The time compression applied to the runs; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeCompression? TimeCompression { get; init; }
 
@@ -231,7 +243,7 @@ public sealed record ScenarioResult
             ?? (Divergence ?? RareCause?.Samples[0].Result)?.Arms
                 .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null);
 
-    /// <summary>An estimate; null if the result lacks it.</summary>
+    /// <summary>Looks up an estimate; null if the result lacks it.</summary>
     /// <param name="condition">The condition; null for the base case.</param>
     public MetricEstimate? Find(string metric, string set, string? condition = null) => Estimates.FirstOrDefault(one =>
         (one.Metric, one.Set, one.Condition) == (metric, set, condition ?? Conditions[0]));

@@ -17,12 +17,13 @@ public sealed record ScheduleEstimate(
     public IReadOnlyList<InputEffect> Inputs { get; init; } = [];
 }
 
-/// <summary>The estimate at other values of one input.</summary>
+/// <summary>The schedule-based divergence estimate at other values of one study input.</summary>
 /// <param name="Called">The input's name in prose.</param>
 /// <param name="Levels">The other values.</param>
 public sealed record InputEffect(string Name, string Called, IReadOnlyList<InputLevel> Levels)
 {
-    /// <summary>Whether the study's window kept the highest level below the usual range, which lowers its rank.
+    /// <summary>
+    /// Whether the observation window capped the input's highest value, which understates its effect.
     /// </summary>
     public bool IsCapped { get; init; }
 
@@ -36,7 +37,7 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
     }
 }
 
-/// <summary>The estimate at one value of an input.</summary>
+/// <summary>The schedule-based divergence estimate at one value of a study input.</summary>
 /// <param name="Name">The variant's name.</param>
 /// <param name="Called">The phrase that follows the estimate in a sentence.</param>
 public sealed record InputLevel(string Name, string Called, double Share);

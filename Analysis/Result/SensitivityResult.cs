@@ -15,7 +15,7 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
-    /// <summary>What each "all together" variant combines.</summary>
+    /// <summary>The variants that change several assumptions at once.</summary>
     public IReadOnlyList<CombinedVariant> Combined { get; init; } = [];
 
     /// <summary>How an upgrade study's inputs were varied; null for other scenarios.</summary>
@@ -25,7 +25,7 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 }
 
-/// <summary>The variants of an upgrade study's own inputs. They do not affect the status.</summary>
+/// <summary>The sensitivity variants of an upgrade study's own inputs. They do not affect the exit code.</summary>
 /// <param name="Simulated">Variants that need simulation.</param>
 /// <param name="Estimated">Variants for which the schedule-based estimate gives every arm's divergence.</param>
 /// <param name="Reversals">The divergence verdicts that estimated variants reverse.</param>
@@ -33,7 +33,9 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
 public sealed record VariedInputs(IReadOnlyList<string> Simulated, IReadOnlyList<string> Estimated,
     IReadOnlyList<EstimatedReversal> Reversals, IReadOnlyList<SkippedVariant> Skipped);
 
-/// <summary>A difference in the estimated divergence that a variant moves across the equivalence margin.</summary>
+/// <summary>
+/// A verdict on estimated divergence that a variant reverses, by moving it across the equivalence margin.
+/// </summary>
 /// <param name="Reference">The baseline.</param>
 /// <param name="Assumed">The verdict with the scenario's own inputs.</param>
 /// <param name="Verdict">The verdict under the variant.</param>
@@ -91,7 +93,7 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
 public sealed record VariantEffect(
     string Name, string Assumption, string Alternative, IntervalEstimate? Estimate, Claim? Verdict)
 {
-    /// <summary>The estimate minus that under the assumed model, paired by seed.</summary>
+    /// <summary>This variant's estimate minus the assumed model's, paired by seed.</summary>
     public IntervalEstimate? Shift { get; init; }
 
     /// <summary>The mean difference, on which the verdict rests.</summary>
@@ -100,7 +102,9 @@ public sealed record VariantEffect(
     /// <summary>Whether the verdict contradicts that under the assumed model.</summary>
     public bool Reverses { get; init; }
 
-    /// <summary>Whether the variant has no verdict, but points the other way by more than the margin or lacks values.
+    /// <summary>
+    /// Whether the variant has no verdict, but either lacks values or opposes the assumed model's result by more than
+    /// the margin.
     /// </summary>
     public bool MayReverse { get; init; }
 

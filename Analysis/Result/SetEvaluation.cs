@@ -62,7 +62,7 @@ public static class SetEvaluation
                 : null;
         string[] leaders = [.. ((Decision?[])[result.Decision, best]).OfType<Decision>()
             .Select(decision => decision.Ranking[0].Set)];
-        // A sweep also compares the first and last level of each series.
+        // For a sweep, also compare each series' last level with its first.
         IEnumerable<Contrast> ends = StudyArm.Lines(arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
             .SelectMany(line => Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
         result = result with
@@ -70,7 +70,7 @@ public static class SetEvaluation
             Kind = StudyKind.Divergence,
             Arms = arms,
             BestInFlowGo = best,
-            // When downtime is primary, the answer recommends flow-go's best arm first.
+            // When downtime is primary, the report recommends flow-go's best arm, so list its drawbacks first.
             Drawbacks = best is null || Primary(judged).All(one => one.Metric != WindowMetrics.Downtime)
                 ? result.Drawbacks
                 : [.. DrawbacksOf(judged.Worlds, best), .. result.Drawbacks],
@@ -88,8 +88,10 @@ public static class SetEvaluation
 
     private static IEnumerable<JudgedMetric> Primary(JudgedStudy judged) => judged.Metrics.Take(judged.Decisive);
 
-    /// <summary>Primary metrics, then named ones, then the measured headline metrics: those first in which the sets
-    /// differ by the most margins, or which show a failure of a single set.</summary>
+    /// <summary>
+    /// Orders metrics for reports: primary, named, then measured headline metrics. Except in upgrade studies, each
+    /// group starts with the largest differences or, for a single set, with failures.
+    /// </summary>
     internal static IEnumerable<JudgedMetric> InOrder(JudgedStudy judged, IReadOnlySet<string> named) =>
         judged.Metrics.Select((metric, i) => (Metric: metric, Decides: i < judged.Decisive))
             .Where(one => one.Decides || named.Contains(one.Metric.Metric.Name)
@@ -132,9 +134,10 @@ public static class SetEvaluation
         }
     }
 
-    /// <summary>Each winner is compared with the baseline, which it would replace. If the baseline itself wins, it and
-    /// the sets that tie with it are compared with the runner-up. Without a winner, the drawbacks of the sets in
-    /// contention are those of choosing them anyway.</summary>
+    /// <summary>
+    /// Collects the drawbacks of each winner relative to the baseline. If the baseline wins, it and the sets tied with
+    /// it are compared with the runner-up. Without a winner, collects those of the leading sets.
+    /// </summary>
     private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> worlds, Decision decision)
     {
         string baseline = worlds[0].Judged.Study.Sets[0];

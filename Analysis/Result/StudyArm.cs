@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Label">The arm's name in reports; <c>--set</c> accepts it too.</param>
 public sealed record StudyArm(string Set, string Label, string Strategy)
 {
-    /// <summary>The label without the factors, which the arms of one line in a sweep's plot share.</summary>
+    /// <summary>The label without the sweep factors; it names the arm's line in a sweep plot.</summary>
     public string Series { get; init; } = Label;
 
     /// <summary>The arm's level of each sweep factor, in file order; empty without a sweep.</summary>
@@ -14,7 +14,9 @@ public sealed record StudyArm(string Set, string Label, string Strategy)
     /// <summary>Whether flow-go has the arm's strategy and safeguards.</summary>
     public bool IsInFlowGo { get; init; } = true;
 
-    /// <summary>The arms that differ only in the first factor, in the order given; none without a sweep.</summary>
+    /// <summary>
+    /// Groups arms that differ only in the first sweep factor, keeping their order; empty without a sweep.
+    /// </summary>
     internal static IEnumerable<StudyArm[]> Lines(IEnumerable<StudyArm> arms) => arms
         .Where(arm => arm.Factors.Count > 0).GroupBy(arm => (arm.Series, arm.Panel)).Select(line => line.ToArray());
 

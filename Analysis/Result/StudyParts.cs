@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How often an outcome holds, over two factors.</summary>
+/// <summary>How often runs meet an outcome at each combination of two factors' levels.</summary>
 /// <param name="Metric">The outcome's metric.</param>
 /// <param name="Min">The outcome's lower limit.</param>
 /// <param name="Max">The outcome's upper limit.</param>
@@ -27,7 +27,7 @@ public sealed record MapResult(
         ]);
 }
 
-/// <summary>One cell of a map.</summary>
+/// <summary>One cell of a two-factor map.</summary>
 /// <param name="X">The level of the first factor.</param>
 /// <param name="Y">The level of the second.</param>
 /// <param name="Met">Runs that met the outcome.</param>
@@ -36,14 +36,14 @@ public sealed record MapResult(
 /// <param name="LeftOut">Runs that are not counted: they forked, or ended before the fault.</param>
 public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut);
 
-/// <summary>A criterion of a grid's scoreboard under one strategy.</summary>
+/// <summary>One pass/fail criterion of a grid study, under one upgrade strategy.</summary>
 /// <param name="Verdict">As in scoreboard.csv.</param>
 /// <param name="Met">Seeds that meet the criterion.</param>
 /// <param name="Seeds">Seeds with all required runs.</param>
 public sealed record ScoreResult(string Criterion, string Strategy, string Verdict, int Met, int Seeds);
 
 /// <summary>The rates of a <see cref="DivergenceResult"/>.</summary>
-/// <param name="FromSeconds">The start of the window.</param>
+/// <param name="FromSeconds">The start of the observation window.</param>
 /// <param name="UntilSeconds">The end of the window.</param>
 /// <param name="Arms">The strategies, cells or parameter sets.</param>
 public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IReadOnlyList<ArmRates> Arms)
@@ -70,11 +70,13 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
         ])
     { LastHeight = result.Window.LastHeight };
 
-    /// <summary>The last block of the window; null if divergence counts by its time.</summary>
+    /// <summary>The last block height of the observation window; null if the window is bounded by time.</summary>
     public ulong? LastHeight { get; init; }
 }
 
-/// <summary>The rates of one strategy, cell or parameter set, within the window.</summary>
+/// <summary>
+/// The divergence and failure rates of one strategy, cell or parameter set, in the observation window.
+/// </summary>
 /// <param name="Name">The arm's name in reports.</param>
 /// <param name="Set">The set's name in commands and CSV files.</param>
 /// <param name="RunsWithDivergence">Runs in which any node diverged.</param>
@@ -84,13 +86,13 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
 public sealed record ArmRates(string Name, string Set, RateResult RunsWithDivergence, RateResult RunsHalted,
     RateResult RunsInFallback, RateResult RunsWithIncorrectSeal, IReadOnlyList<RoleRates> Roles)
 {
-    /// <summary>Runs that entered epoch fallback mode after the window.</summary>
+    /// <summary>Runs that entered epoch fallback mode after the observation window.</summary>
     public int LateFallbacks { get; init; }
 
-    /// <summary>Runs that sealed their first incorrect result after the window.</summary>
+    /// <summary>Runs that sealed their first incorrect result after the observation window.</summary>
     public int LateIncorrectSeals { get; init; }
 
-    /// <summary>Nodes that diverged only before or after the window.</summary>
+    /// <summary>Nodes that diverged only outside the observation window.</summary>
     public int NodesOutsideWindow { get; init; }
 
     /// <summary>Runs without a halt in which the new rules never took effect.</summary>
@@ -99,14 +101,16 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// <summary>Planned operator actions that were not carried out.</summary>
     public int SkippedActions { get; init; }
 
-    /// <summary>Nodes of all roles that were stuck at the end of a run, also if that began after the window.</summary>
+    /// <summary>
+    /// Nodes of any role that were stuck at the end of a run, even if only after the observation window.
+    /// </summary>
     public int StuckNodes { get; init; }
 
     /// <summary>The release's performance impact; null unless an image has its own processing or start-up times.
     /// </summary>
     public ImpactResult? Impact { get; init; }
 
-    /// <summary>A known disadvantage, independent of the runs, as text.</summary>
+    /// <summary>The strategy's known disadvantage as text, independent of the runs.</summary>
     public string? Drawback { get; init; }
 
     /// <summary>Runs whose sealed chain adopted new rules at an unplanned height.</summary>
@@ -115,11 +119,11 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// <summary>The height of each unplanned change.</summary>
     public IReadOnlyList<ulong> UnplannedChangeHeights { get; init; } = [];
 
-    /// <summary>The outcome of runbook recoveries; null without a runbook.</summary>
+    /// <summary>The outcome of the operators' recoveries; null without a recovery runbook.</summary>
     public RecoveryResult? Recovery { get; init; }
 }
 
-/// <summary>The rates of one role.</summary>
+/// <summary>The divergence rates of one node role.</summary>
 /// <param name="Diverged">Distinct nodes that diverged, summed over runs.</param>
 /// <param name="Exposed">Nodes that ran the wrong rules, with or without effect.</param>
 /// <param name="Cases">The rates by kind of case.</param>
@@ -128,7 +132,7 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Exposed, IReadOnlyList<CaseRate> Cases,
     double? SecondsToDetection, Bound Censoring)
 {
-    /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
+    /// <summary>Distinct nodes that were stuck when the observation window closed; null for records of 0.2.0.</summary>
     public RateResult? Stuck { get; init; }
 
     /// <summary>Why no node of this role could diverge; null if the plan does not rule it out.</summary>
@@ -174,6 +178,6 @@ public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
         RateResult.Of(rate.Diverged) with { Censored = rate.Censored };
 }
 
-/// <summary>The part of a <see cref="CaseRate"/> that is in one <see cref="CaseGroup"/>.</summary>
+/// <summary>The part of a <see cref="CaseRate"/> with one combination of old or new image and state.</summary>
 public sealed record GroupRate(
     bool IsImageNew, bool? IsStateOld, RateResult Diverged, int Stuck, StructuralZero? ByConstruction);

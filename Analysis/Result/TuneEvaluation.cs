@@ -15,7 +15,7 @@ public static class TuneEvaluation
         TuneChoice overall = Choose(judged, proposals);
         ProposedSet[] flags = [.. proposals.Where(one => one.Flags is not null)];
         TuneChoice? flagsOnly = searchedFlags || flags.Length > 0 ? Choose(judged, flags) : null;
-        // A stopgap until the release must do no harm, in the primary metrics or elsewhere.
+        // A flags-only stopgap until the release must not worsen timeouts, failures or the epoch schedule.
         if (flagsOnly is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner } && Harms(judged, flagsOnly.Set!)
             && !flags.Any(one => Same(one.Set, overall.Set)))
         {
@@ -47,7 +47,7 @@ public static class TuneEvaluation
         Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
             set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
         bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
-        // Tie-breakers: no run breaks a limit, no release needed, enough timeout headroom, fewest changes.
+        // Ties go to the set with no limit-breaking run, then flags only, enough timeout headroom, fewest changes.
         TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];
         if (decision.Unmeasured.Count > 0) return new TuneChoice(TuneAdvice.Inconclusive, null, decision);
         if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)
@@ -78,7 +78,7 @@ public static class TuneEvaluation
             };
     }
 
-    /// <summary>Whether a set is better, or is so by more than the margin without a verdict.</summary>
+    /// <summary>Whether a set is significantly better, or ahead by more than the margin without a verdict.</summary>
     internal static bool MayGain(Contrast aim) => aim.IsGain
         || (aim.Verdict is not Claim.Worse && !aim.IsEqual && aim.MedianGain > (aim.Margin ?? 0));
 

@@ -10,10 +10,10 @@ namespace FlowSim.Analysis.Result;
 public sealed record TuneResult(
     string Today, IReadOnlyList<ProposedSet> Proposals, TuneChoice Overall, TuneChoice? FlagsOnly)
 {
-    /// <summary>Whether the ranges include a constant, which only a release changes.</summary>
+    /// <summary>Whether the search covered a flow-go constant, which only a release can change.</summary>
     public bool SearchedConstants { get; init; }
 
-    /// <summary>The sets that the two choices are about, the overall one first.</summary>
+    /// <summary>The sets chosen in <see cref="Overall"/> and <see cref="FlagsOnly"/>, in that order.</summary>
     [JsonIgnore]
     public IReadOnlyList<ProposedSet> Chosen => [.. ((string?[])[Overall.Set, FlagsOnly?.Set]).OfType<string>()
         .Distinct(StringComparer.Ordinal).Select(Find)];
@@ -44,10 +44,10 @@ public enum TuneAdvice
     NoneEligible,
 }
 
-/// <summary>The advice for one track of a search: all parameters, or flags only.</summary>
+/// <summary>The advice of a search over either all parameters or flags only.</summary>
 /// <param name="Set">The proposal that the advice is about; null for none. Only <see cref="TuneAdvice.Change"/>
 /// recommends it.</param>
-/// <param name="Decision">The decision between the sets of the track.</param>
+/// <param name="Decision">The decision between the sets in that scope.</param>
 public sealed record TuneChoice(TuneAdvice Advice, string? Set, Decision Decision)
 {
     /// <summary>The proposal versus the current set in each primary metric and condition, the largest effect first.
@@ -81,7 +81,7 @@ public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Cha
     /// </summary>
     public IReadOnlyList<string> AtRangeEnd { get; init; } = [];
 
-    /// <summary>The most harmful single step in one parameter; null if none was tried.</summary>
+    /// <summary>The most harmful move of one parameter to a neighbouring value; null if none was tried.</summary>
     public ParameterStep? WorstStep { get; init; }
 
     /// <summary>The proposal and the current set in the base case under each model variant; null if none was run.
@@ -89,7 +89,7 @@ public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Cha
     public RobustnessResult? Variants { get; init; }
 }
 
-/// <summary>The time between the longest view that cruise control asks for and the minimum timeout.</summary>
+/// <summary>The time between cruise control's longest target view duration and the minimum timeout.</summary>
 /// <param name="Seconds">The set's headroom.</param>
 /// <param name="AdvisedSeconds">The headroom that flow-go's defaults leave for broadcast and validation.</param>
 public sealed record TimeoutHeadroom(double Seconds, double AdvisedSeconds);

@@ -20,7 +20,7 @@ internal sealed class UpgradeFailures
         if (first.Metrics.Take(first.Decisive).All(one => one.Metric != WindowMetrics.Downtime)) return;
         foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
         {
-            // Runs under a weighted condition have no downtime here: they are terms of the base case.
+            // Skip runs under a weighted condition: they enter as terms of the base-case run.
             Measurement[] runs = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
             foreach (MetricDefinition kind in runs.Length == 0 ? [] : Kinds)
             {

@@ -27,8 +27,9 @@ internal sealed class ArmOverview(ScenarioResult result)
                 : Overview.From(Leaders(), Differences(), Price(), rates.Chart());
     }
 
-    /// <summary>Focuses an overview on one set: its key numbers, and its rows first so that truncation cannot hide
-    /// them.</summary>
+    /// <summary>
+    /// Refocuses an overview on one set: shows its key numbers, and puts its rows first to survive truncation.
+    /// </summary>
     public Overview About(string set, Overview overview, JudgedStudy judged)
     {
         StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
@@ -47,7 +48,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    /// <summary>The arms at one point of a sweep. Their charts have the same axes at every point.</summary>
+    /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
     public Overview At(IReadOnlyList<string> sets)
     {
         StudyArm[] own = [.. sets.Select(set => ArmText.ArmOf(result, set))];
@@ -79,7 +80,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <remarks>Each arm is compared with the first of the same strategy and levels, to isolate the set's effect.
+    /// <remarks>
+    /// To isolate the set's effect, compares each arm with the first of the same strategy and sweep levels.
     /// </remarks>
     private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)
     {
@@ -115,7 +117,9 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
 
-    /// <summary>The baseline, the best arm, and the best arm that flow-go supports (else the second best).</summary>
+    /// <summary>
+    /// Key numbers for the baseline, the best arm, and the best that flow-go supports (else the runner-up).
+    /// </summary>
     private IEnumerable<KeyNumber> Leaders() => ((string?[])
         [
             result.Sets[0], result.Decision!.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set,

@@ -3,15 +3,17 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A slider per condition probability. Expected downtime is linear in them, so the script reweights the arms'
-/// means.</summary>
+/// <summary>
+/// The data for one slider per condition probability. Expected downtime is linear in the probabilities, so the script
+/// reweights the arms' means.
+/// </summary>
 /// <param name="Chances">The configured probabilities, base case first.</param>
 /// <param name="Contests">The groups of arms among which the report names a leader.</param>
 /// <param name="BreakEvens">The break-even values at the configured probabilities, as sentences.</param>
 internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<WeightedArm> Arms,
     IReadOnlyList<Contest> Contests, IReadOnlyList<string> BreakEvens) : Panel
 {
-    /// <summary>Null without condition probabilities.</summary>
+    /// <summary>Builds the sliders; null without condition probabilities.</summary>
     public static ChanceSliders? Of(ScenarioResult study)
     {
         ScenarioResult result = new ArmLabels(study, marks: true).Labelled();

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets)
     : Panel
 {
-    /// <summary>Whether the marks are bars in percent, and the facets have the same rows side by side.</summary>
+    /// <summary>Whether to draw the marks as percentage bars, with the facets side by side.</summary>
     public bool IsRates { get; init; }
 }
 
@@ -27,21 +27,21 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>Whether the values are differences, so that the axis includes 0.</summary>
     public bool IsDifference { get; init; }
 
-    /// <summary>Values that the axis always includes.</summary>
+    /// <summary>Values that the axis range must include.</summary>
     public IReadOnlyList<double> Spans { get; init; } = [];
 
     /// <summary>A shaded range; null for none.</summary>
     public Zone? Band { get; init; }
 }
 
-/// <summary>An equivalence margin, a limit or an expectation. A null end is open.</summary>
+/// <summary>A shaded axis range for an equivalence margin, limit or expectation. A null end is open.</summary>
 internal sealed record Zone(string Label, double? Low, double? High);
 
 /// <param name="Text">The value, printed to the right.</param>
 /// <param name="Marks">Empty if nothing was measured.</param>
 internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> Marks)
 {
-    /// <summary>A verdict after the value.</summary>
+    /// <summary>The verdict, printed after the value.</summary>
     public string Badge { get; init; } = "";
 
     public Tone Tone { get; init; }
@@ -56,7 +56,7 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
 /// <param name="Story">The text shown on click.</param>
 internal sealed record Mark(int Series, double Value, string Story)
 {
-    /// <summary>The confidence limits; a single null end is open.</summary>
+    /// <summary>A confidence limit. If only one of the two is null, that end is open.</summary>
     public double? Low { get; init; }
 
     /// <inheritdoc cref="Low"/>
@@ -74,7 +74,7 @@ internal sealed record Mark(int Series, double Value, string Story)
     /// <summary>The scenario and condition in the replay command; null for the base case.</summary>
     public string? Scenario { get; init; }
 
-    /// <summary>The divergences that a click opens; null for none.</summary>
+    /// <summary>The divergences to list when the mark is clicked; null for none.</summary>
     public CaseFilter? Opens { get; init; }
 
     public static Mark Of(int series, IntervalEstimate estimate, double scale, string story) =>
@@ -85,7 +85,7 @@ internal sealed record Mark(int Series, double Value, string Story)
             IsCensored = estimate.Censoring is not Bound.None,
         };
 
-    /// <summary>A censored mean has an interval only if its values have a worst case.</summary>
+    /// <summary>Whether to draw a CI. A censored estimate gets one only if both ends are finite.</summary>
     private static bool HasInterval(IntervalEstimate estimate) =>
         estimate is { Censoring: Bound.None } or { Low: not null, High: not null };
 }
@@ -103,10 +103,10 @@ internal sealed record Curves(
 internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, IReadOnlyList<LatencyCurve> Curves)
     : Panel;
 
-/// <summary>Each latency quantile's median over runs, up to the first censored one.</summary>
+/// <summary>One latency curve: each quantile's median over runs, up to the first censored quantile.</summary>
 internal sealed record LatencyCurve(Series Series, IReadOnlyList<double> Seconds);
 
-/// <summary>Shares of runs in rows and columns.</summary>
+/// <summary>A heat map of shares of runs.</summary>
 /// <param name="Name">The tab label.</param>
 /// <param name="Xs">The column labels.</param>
 /// <param name="Ys">The row labels.</param>

@@ -3,10 +3,10 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>Cruise control in single runs, view by view.</summary>
+/// <summary>The chart data of cruise control in single runs, view by view.</summary>
 public sealed record Controller : Panel
 {
-    /// <summary>The budget of views up to which further seeds are added.</summary>
+    /// <summary>Further seeds are added to the chart until their views total this many.</summary>
     private const int ViewsOfAllSeeds = 48_000;
 
     /// <summary>The most views per seed, over all sets: 2 to 4 MB. Longer runs are truncated, never downsampled.
@@ -43,7 +43,7 @@ public sealed record Controller : Panel
     [JsonInclude]
     internal IReadOnlyList<string> Leaders { get; }
 
-    /// <summary>Why views failed; the empty string stands for success.</summary>
+    /// <summary>The distinct reasons why views failed; the empty string stands for success.</summary>
     [JsonInclude]
     internal IReadOnlyList<string> Stories { get; }
 }

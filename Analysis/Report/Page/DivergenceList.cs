@@ -12,14 +12,16 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Group">The image and state; null for all.</param>
 internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? Group = null);
 
-/// <summary>The divergences in the window by arm, for drilling down from a rate to a run, node and block. Times are
-/// simulated, as on the timeline.</summary>
+/// <summary>
+/// Each arm's divergences in the observation window, for drilling down from a rate to a run, node and block. Times are
+/// simulated, as on the timeline.
+/// </summary>
 /// <param name="From">The start of the window in seconds.</param>
 /// <param name="Until">The end of the window in seconds.</param>
 /// <param name="Arms">The arms, in the order of the result.</param>
 internal sealed record DivergenceList(double From, double Until, IReadOnlyList<ListedArm> Arms)
 {
-    /// <summary>The cap per arm, role and case kind; divergence-cases.csv lists all.</summary>
+    /// <summary>The most divergences listed per arm, role and kind; divergence-cases.csv lists all.</summary>
     private const int MostOfKind = 200;
 
     /// <summary>Real seconds per simulated second.</summary>
@@ -47,17 +49,17 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     };
 }
 
-/// <summary>An arm's divergences; only the first seeds' if <c>IsCut</c>.</summary>
+/// <summary>An arm's divergences. If <c>IsCut</c>, only those of the first seeds are listed.</summary>
 internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
 
-/// <summary>A divergence, and whether the rate of its kind counts it.</summary>
+/// <summary>A divergence, and whether it counts in the rate for its kind of event.</summary>
 internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence);
 
 /// <summary>A node's first wrong block. Times are in seconds, and null for what did not happen.</summary>
 internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
     double? Detected, string? By, double? Repaired)
 {
-    /// <summary>The image and state with which the case began.</summary>
+    /// <summary>Whether the node started with an old or new image and state.</summary>
     public string? Group { get; private init; }
 
     public static DrawnDivergence Of(DivergenceCase one)
@@ -100,7 +102,9 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
         { IsBad = isFallback };
     }
 
-    /// <remarks>A role with few nodes skips waves, so its rollout begins with a later wave of the others.</remarks>
+    /// <remarks>
+    /// Merges simultaneous rollouts. A role with few nodes skips waves, so it may start at a later one.
+    /// </remarks>
     private static IEnumerable<IReadOnlyList<Period>> RolloutsOf(DivergenceLog log, SimTime end)
     {
         List<Period[]> drawn = [];

@@ -14,7 +14,9 @@ internal sealed class DivergenceOverview(DivergenceResult result)
 
     private bool HasRates => DivergenceTable.HasRates(result);
 
-    /// <summary>Diverged nodes per arm (of many arms, only the best and worst), then secondary numbers.</summary>
+    /// <summary>
+    /// The key numbers: diverged nodes per arm, then secondary ones. With many arms, only the best and worst appear.
+    /// </summary>
     public IEnumerable<KeyNumber> Numbers()
     {
         DivergenceArm[] ranked = [.. result.Arms.Where(arm => arm.Runs > 0)
@@ -68,7 +70,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             Invariant($"{ranked.Sum(arm => arm.RunsWithDivergence.Events)} of {runs}"), all);
     }
 
-    /// <summary>The measures of the arm that the answer names, after the rollout.</summary>
+    /// <summary>The key numbers on performance after the rollout, for the arm that the answer names.</summary>
     public IEnumerable<KeyNumber> ImpactNumbers()
     {
         if (ImpactText.Shown(result.Arms) is not { } arm) yield break;
@@ -82,7 +84,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         }
     }
 
-    /// <summary>The rates by arm and cause.</summary>
+    /// <summary>The chart of divergence rates by arm and cause.</summary>
     public Intervals Chart()
     {
         bool isByArm = result.Arms.Count > MostColumns;

@@ -18,7 +18,7 @@ public sealed record MetricHistory(
         string scenario, MetricDefinition metric, IReadOnlyList<string> sets, IReadOnlyList<HistoryNight> nights) =>
         new($"{scenario}: {metric.Called}", new Digits(metric.Name, []).Axis, CentreOf(metric), sets, nights);
 
-    /// <summary>Failure counts use the mean, since their median is usually 0.</summary>
+    /// <summary>The statistic to plot. Failure counts use the mean, since their median is usually 0.</summary>
     internal static string CentreOf(MetricDefinition metric) =>
         metric.IsOfWindow || metric.CountsCases ? "mean" : "median";
 }
@@ -27,7 +27,7 @@ public sealed record MetricHistory(
 /// <param name="Change">What changed since the previous check, such as the scenario; null for nothing.</param>
 public sealed record HistoryNight(DateOnly Date, string? Change, IReadOnlyList<HistoryMark> Marks);
 
-/// <summary>A set's value in one check, with the file's seeds or new ones.</summary>
+/// <summary>A set's value in one regression check, from the scenario file's seeds or from fresh ones.</summary>
 /// <param name="Set">The index of the set.</param>
 /// <param name="Value">The median or mean, in the unit of the axis.</param>
 /// <param name="Range">The minimum and maximum over new seeds; null for the file's seeds.</param>
@@ -59,7 +59,7 @@ public sealed record HistoryMark(
     }
 }
 
-/// <summary>A check's new seeds, and the results pooled across checks.</summary>
+/// <summary>A regression check's fresh seeds, and their results pooled across checks.</summary>
 /// <param name="Seeds">The seeds of this check in words; empty for none.</param>
 /// <param name="Findings">The new-seed runs with a finding.</param>
 /// <param name="Pools">The pool of each scenario.</param>
@@ -71,5 +71,5 @@ public sealed record SeedPools(
 /// <summary>A run's failure, and the command that replays it.</summary>
 public sealed record SeedFinding(string Text, string Command);
 
-/// <summary>Which checks of a scenario are pooled, and a line per set and rate.</summary>
+/// <summary>One scenario's results pooled across regression checks: a heading, and a line per set and rate.</summary>
 public sealed record SeedPool(string Heading, IReadOnlyList<string> Rates);

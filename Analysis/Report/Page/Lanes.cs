@@ -13,8 +13,9 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private const int ViewsInColumn = 20;
     private const int FewestInColumn = 10;
 
-    /// <summary>The column budget of all lanes together: more sets get fewer zoom levels, which bounds the report's
-    /// size.</summary>
+    /// <summary>
+    /// The total number of time bins over all lanes, which bounds the report's size. More sets get fewer zoom levels.
+    /// </summary>
     private const int MostColumns = 6_000;
 
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
@@ -61,7 +62,9 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private static double[] EndsOf(SeenView[] views) => [.. views.GroupBy(view => view.Seed)
         .Select(run => run.Max(view => view.Row.EnteredSeconds + view.Length)).Order()];
 
-    /// <summary>The median end time of the runs. A band beyond it would describe only the late runs.</summary>
+    /// <summary>
+    /// The runs' median end time, where the percentile band stops: later it would describe only the late runs.
+    /// </summary>
     private static double MostEnded(double[] ends) => ends[ends.Length / 2];
 
     private static string LaterOf(double[] ends) => ends.Count(end => end > 1.02 * MostEnded(ends)) is > 0 and var late
@@ -81,7 +84,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
 /// <summary>A per-view quantity that lanes can plot.</summary>
 public sealed record Course(string Name, string Unit);
 
-/// <summary>The lane of a set.</summary>
+/// <summary>One set's time series in the chart.</summary>
 /// <param name="Lost">The share of the set's views that failed.</param>
 /// <param name="Spreads">Per quantity, the 5th and 95th percentile over views; empty without values.</param>
 /// <param name="Levels">Zoom levels: the same data in increasingly many columns.</param>
@@ -96,12 +99,12 @@ public sealed record Lane(
     [JsonInclude]
     internal double? Target { get; init; }
 
-    /// <summary>How many runs lasted clearly longer than the band; empty for none.</summary>
+    /// <summary>A note on the runs that lasted clearly beyond the plotted band; empty for none.</summary>
     [JsonInclude]
     internal string Later { get; init; } = "";
 }
 
-/// <summary>The runs of a set that ended halted, forked or without seals.</summary>
+/// <summary>The runs of a set that ended halted, forked or with sealing stalled.</summary>
 /// <param name="From">The earliest onset among these runs, in seconds.</param>
 /// <param name="Text">What happened in how many runs.</param>
 internal sealed record LaneHalt(double From, string Text)
@@ -234,7 +237,7 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
         }
     }
 
-    /// <remarks>Votes go to the next view's leader, so that leader can also make a view fail.</remarks>
+    /// <remarks>Explains a failed or slow view. Votes go to the next leader, which can also make a view fail.</remarks>
     private static string StoryOf(ViewRow row, ViewRow? next, bool isLost)
     {
         if (isLost)

@@ -3,13 +3,15 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>Charts the values that limits test: absolute values for <c>within</c>, differences for <c>than</c>. A set
-/// can break a limit although its plain median lies within it.</summary>
+/// <summary>
+/// Charts the values that limits test: absolute values for <c>within</c>, differences for <c>than</c>. A set can break
+/// such a limit although its plain median lies within it.
+/// </summary>
 internal static class LimitChart
 {
     private const int MostLimits = 2;
 
-    /// <summary>The limits that rule out a set, or else the first ones; null without limits.</summary>
+    /// <summary>Charts the limits that rule out a set, or else the first limits; null without limits.</summary>
     public static Intervals? Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<string> sets)
     {
         if (judged?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;

@@ -43,7 +43,8 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     private string NameOf(RiskOutcome outcome) =>
         outcome == RiskOutcome.Halt ? "a halt" : $"an incorrect seal{text.SealMark}";
 
-    /// <summary>Estimates and bounds may be orders of magnitude apart, so small estimates get an axis of their own.
+    /// <summary>
+    /// Charts an outcome's risk by stratum. Small estimates get their own axis, as bounds may be far larger.
     /// </summary>
     private Intervals Chart(string strategy, RiskOutcome outcome)
     {

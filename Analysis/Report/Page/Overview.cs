@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A large number on the first screen of a report.</summary>
+/// <summary>A headline number on the first screen of a report.</summary>
 /// <param name="Value">The number with its unit.</param>
 /// <param name="Note">The confidence interval or the reference value.</param>
 public sealed record KeyNumber(string Label, string Value, string Note)
@@ -58,7 +58,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Further charts, each shown in a tab.</summary>
     public IReadOnlyList<Panel> More { get; init; } = [];
 
-    /// <summary>The key numbers in a list of scenarios; null for <see cref="Numbers"/>.</summary>
+    /// <summary>The key numbers for the list of scenarios; null to use <see cref="Numbers"/>.</summary>
     public IReadOnlyList<KeyNumber>? Listed { get; init; }
 
     /// <summary>The overview of any kind of result.</summary>
@@ -122,8 +122,10 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             sets.Values(), sets.Differences(), sets.Latency());
     }
 
-    /// <summary>Up to which level the outcome holds in each series of a map (of many, the first and last), then the
-    /// totals.</summary>
+    /// <summary>
+    /// Key numbers of a map: the level up to which the outcome holds in each series, then run totals. With many series,
+    /// only the first and last appear.
+    /// </summary>
     private static IEnumerable<KeyNumber> MapNumbers(MapResult map)
     {
         IGrouping<string, MapCellResult>[] lines = MapText.Lines(map);

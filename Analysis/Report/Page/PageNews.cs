@@ -26,7 +26,7 @@ public sealed record PageNews(string Answer, bool IsBad)
     /// <summary>The primary metrics across checks; null for the first check.</summary>
     public History? History { get; init; }
 
-    /// <summary>The new seeds and their pools; null if there never were any.</summary>
+    /// <summary>The results with fresh seeds, pooled across checks; null if none were ever run.</summary>
     public SeedPools? NewSeeds { get; init; }
 
     internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Plain(Answer)}</p>"
@@ -35,7 +35,9 @@ public sealed record PageNews(string Answer, bool IsBad)
         + "\n  <script type=\"text/plain\" id=\"check\">"
         + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
 
-    /// <summary>If no run differs, the history replaces the difference charts.</summary>
+    /// <summary>
+    /// The check's key numbers and charts. If no run differs, the history replaces the difference charts.
+    /// </summary>
     internal Overview Overview =>
         new(Numbers, Nights.Length > 0 && Sets.All(set => set.Changed == 0) ? Nights : Differences) { More = Nights };
 
@@ -67,7 +69,7 @@ public sealed record PageNews(string Answer, bool IsBad)
     public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
         $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} now";
 
-    /// <summary>For instance <c>5.21 to 6.71 s</c>.</summary>
+    /// <summary>A metric's change, such as <c>5.21 to 6.71 s</c>.</summary>
     public static string Change(MetricDefinition metric, Estimate before, Estimate now)
     {
         Digits amounts = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);

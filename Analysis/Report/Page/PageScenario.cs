@@ -16,7 +16,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
-    /// <summary>A line for each error and warning. The page draws them only if a caller has set them.</summary>
+    /// <summary>A line per error and warning; empty unless a caller sets them.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
     /// <summary>The errors and warnings of the first screen.</summary>
@@ -28,7 +28,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonIgnore]
     public string? Subject { get; init; }
 
-    /// <summary>The scenario's rank in the file's overview.</summary>
+    /// <summary>The scenario's urgency rank and labels in the file's overview.</summary>
     [JsonInclude]
     internal Triage? Triage { get; init; }
 
@@ -36,7 +36,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
-    /// <summary>The rest of the result's statement.</summary>
+    /// <summary>The full summary, shown below the answer.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
 
@@ -106,7 +106,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             .OfType<Panel>()];
 }
 
-/// <summary>A statement in full, without its answer.</summary>
+/// <summary>A result's full summary, except its answer sentence.</summary>
 internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
     IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<SummaryTable> Tables);
 

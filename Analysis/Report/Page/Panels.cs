@@ -183,7 +183,7 @@ public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
     /// <summary>The verdict as the report words it.</summary>
     public string Label { get; init; } = Verdict;
 
-    /// <summary>The name of its <see cref="Statistics.Claim"/>, which selects symbol and colour.</summary>
+    /// <summary>The name of the verdict's <see cref="Statistics.Claim"/>, which selects symbol and colour.</summary>
     public string Claim { get; init; } = "";
 
     /// <summary>Whether the verdict is about most runs and not about the mean.</summary>
@@ -195,7 +195,7 @@ public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
 /// <param name="Metrics">One entry per primary metric.</param>
 public sealed record Costs(string Scenario, IReadOnlyList<string> Conditions, IReadOnlyList<CostsBy> Metrics) : Panel
 {
-    /// <summary>Null for a scenario without conditions, limits or model variants.</summary>
+    /// <summary>Builds the chart; null for a scenario without conditions, limits or model variants.</summary>
     /// <param name="studies">The conditions' impact, per primary metric.</param>
     /// <param name="shortlist">Which sets meet the limits; null without limits.</param>
     /// <param name="robustness">The results under model variants; null if none was run.</param>
@@ -273,7 +273,7 @@ public sealed record Journey(IReadOnlyList<string> Stages, IReadOnlyList<Journey
         ("executed", PipelineMetrics.TimeToExecution), ("sealed", PipelineMetrics.TimeToSeal),
     ];
 
-    /// <summary>Null if the study has no transactions.</summary>
+    /// <summary>Builds the chart; null if the study has no transactions.</summary>
     public static Journey? Of(Study study)
     {
         var figures = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets,
@@ -310,7 +310,7 @@ internal static class FigureText
             ? metric.Called
             : $"{metric.Called}, {metric.Unit}";
 
-    /// <remarks>Other units are part of the metric's label.</remarks>
+    /// <remarks>Only seconds follow the value; other units are in the metric's label.</remarks>
     private static string UnitOf(MetricDefinition metric) => metric.Unit is "s" ? " s" : "";
 
     private static string Number(double value, int digits, MetricDefinition metric)

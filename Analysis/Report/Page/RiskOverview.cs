@@ -5,11 +5,15 @@ using static FlowSim.Analysis.Report.RareCauseText;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and charts of a rare cause. They show weighted risks only: the share of screened runs is
-/// not the share of upgrades.</summary>
+/// <summary>
+/// The key numbers and charts of a rare-cause study. They show only weighted risks, because screened runs
+/// over-represent the cause.
+/// </summary>
 internal static class RiskOverview
 {
-    /// <summary>The runs with the rare cause, or that lose the most nodes; null for none.</summary>
+    /// <summary>
+    /// The result of the stratum with the rare event, or of the one that loses most nodes; null for none.
+    /// </summary>
     public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 
     public static Overview Of(RareCauseResult result) => result.Screening is not null

@@ -11,21 +11,23 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="judged">The runs and limits; null if only the result is known.</param>
 internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 {
-    /// <summary>The row budget up to which further metrics are added to a chart.</summary>
+    /// <summary>Further metrics are added to a chart up to this many rows.</summary>
     private const int MostRows = 6;
 
     private const int MostCurves = 4;
 
-    /// <summary>More dots, one per run, would hide the estimate.</summary>
+    /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
     private const int MostDots = 200;
 
-    /// <summary>Above this many rows, the first screen may drop the last ones.</summary>
+    /// <summary>
+    /// Above this many sets, rows are ordered by rank, since the first screen may drop the last ones.
+    /// </summary>
     private const int MostUnranked = 9;
 
     /// <summary>The sweep that generated the sets; null for none.</summary>
     public Sliders? Sweep { get; init; }
 
-    /// <summary>The set that the answer describes; of two sets, the one compared with the baseline.</summary>
+    /// <summary>The set that the answer describes. With two sets, it is the non-baseline one.</summary>
     public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
@@ -36,7 +38,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private string BaseCase => result.Conditions[0];
 
-    /// <summary>The contrasts that the answer rests on, the largest effect first.</summary>
+    /// <summary>The comparisons that the report's answer rests on, the largest effect first.</summary>
     private Contrast[] Basis => result.Decision is not { } decision ? [] :
     [
         .. ((Contrast?[])[Improvement]).OfType<Contrast>()
@@ -45,8 +47,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
     ];
 
-    /// <summary>The answer's metric, then the scenario's, then those that users and operators notice. This order keeps
-    /// the key numbers stable when results change.</summary>
+    /// <summary>
+    /// The metrics in display order: the answer's, the scenario's, then those that users and operators notice. This
+    /// keeps the key numbers stable when results change.
+    /// </summary>
     private string[] Metrics => field ??=
     [
         .. ((string?[])
@@ -125,7 +129,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         }
     }
 
-    /// <remarks>The verdict tests the paired differences, so their median is added if it differs from the printed gap.
+    /// <remarks>
+    /// Adds the median paired difference, which the verdict tests, if it differs from the printed one.
     /// </remarks>
     private static string Versus(Contrast contrast, Digits amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
@@ -135,7 +140,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 ? $"; paired {median}"
                 : "");
 
-    /// <summary>The estimates of the first metrics.</summary>
+    /// <summary>The chart of the leading metrics' estimates.</summary>
     public Intervals? Values()
     {
         if (Metrics.Length == 0) return null;
@@ -173,7 +178,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         }
     }
 
-    /// <summary>The paired differences from the baseline, by condition.</summary>
+    /// <summary>The chart of paired differences from the baseline, by condition.</summary>
     public Intervals? Differences()
     {
         string[] sets = [.. Listed.Where(set => !Same(set, Baseline))];
@@ -238,13 +243,14 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private static LatencyCurve CurveOf(Series series, SetOfRuns? set)
     {
-        // A run without values is not comparable, and no estimate counts it.
+        // Skip runs without a finality latency, as the estimates do.
         IReadOnlyList<int>[] runs = [.. (set?.Runs ?? []).Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
             .Select(run => run.LatencyQuantiles)];
         return new LatencyCurve(series, runs.Length == 0 ? []
             : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
 
-        // A censored quantile is at least the last known one. Report the median only if both extremes agree.
+        // A censored quantile lies between the run's last known one and infinity. Report the median only if both
+        // extremes give the same value.
         double MedianAt(int at)
         {
             double least = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
@@ -263,7 +269,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private Journey? Stages() => judged is not null && Metrics is [var first, ..]
         && first.StartsWith("tx-", StringComparison.Ordinal) ? Journey.Of(judged.Study) : null;
 
-    /// <summary>The expectation on a metric; null if there are none or several.</summary>
+    /// <summary>The shaded range of a metric's expectation; null if it has none or several.</summary>
     private Zone? BandOf(string metric, double scale) => ((Zone[])
     [
         .. from one in result.Expectations
@@ -272,7 +278,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                one.Min * scale, one.Max * scale),
     ]) is [var band] ? band : null;
 
-    /// <summary>The metrics that fit a chart at the given rows per metric, primary ones first.</summary>
+    /// <summary>
+    /// The metrics that fit in a chart when each takes <paramref name="rows"/> rows, primary ones first.
+    /// </summary>
     private string[] Fitting(int rows) => [.. Metrics.Take(Math.Max(
         Math.Clamp(result.PrimaryMetrics.Count, 1, Overview.MostNumbers),
         Math.Min(Overview.MostNumbers, MostRows / rows - (rows > 1 ? 1 : 0))))];
@@ -285,7 +293,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private ChartRow Badged(ChartRow row, string set) =>
         SetBadge.Of(result, set) is var badge ? row with { Badge = badge.Text, Tone = badge.Tone } : row;
 
-    /// <summary>With conditions, a row has one mark per condition; otherwise marks are coloured by set.</summary>
+    /// <summary>The legend entries: one per condition if there are several, otherwise one per set.</summary>
     private Series[] SeriesOfRows(string[] sets) => result.Conditions.Count > 1
         ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
         : [.. sets.Select(SeriesOf)];

@@ -4,8 +4,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A result in a few lines of a terminal, as the overview of the HTML report lists it: the question, the
-/// answer, the first warnings and the key numbers. The drawbacks of a recommended set replace the key numbers.
+/// <summary>
+/// Prints a result in a few terminal lines: the question, the answer, the first warnings and the key numbers. The
+/// drawbacks of a recommended set replace the key numbers.
 /// </summary>
 public static class ShortAnswer
 {
@@ -47,8 +48,9 @@ public static class ShortAnswer
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
         [.. Notes(result, statement).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
-    /// <summary>Notes on an answer: a legend, omitted sets, and the input that drives the rates. One seed gives no
-    /// rates.</summary>
+    /// <summary>
+    /// Notes on an answer: a legend, excluded sets and, with several seeds, the input that drives the rates.
+    /// </summary>
     private static IEnumerable<string> Notes(ScenarioResult result, Statement statement) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)
         : LimitText.OthersOf(
@@ -73,7 +75,7 @@ public static class ShortAnswer
             [.. numbers.Select(number => number.Parts ?? [char.ToLowerInvariant(number.Label[0]) + number.Label[1..]])];
         string[] shared = labels[0] is [_, _] ? [.. labels[0].Where(part =>
             labels.All(label => label.Count == 2 && label.Contains(part, StringComparer.Ordinal))).Take(1)] : [];
-        // Omit changes without a verdict, which would read as significant.
+        // Omit differences without a verdict, since readers would take them as significant.
         string[] parts = [.. numbers.Select((number, i) =>
             $"{string.Join(", ", labels[i].Except(shared, StringComparer.Ordinal))} {number.Value}"
             + (number is { Change.Length: > 0, Tone: not Tone.Plain } ? $" ({number.Change})" : ""))];

@@ -13,7 +13,7 @@ public sealed record Sliders : Panel
     [JsonInclude]
     internal IReadOnlyList<Slider> Factors { get; }
 
-    /// <summary>The combinations, in the order of the sliders' positions.</summary>
+    /// <summary>The combinations of swept values, ordered by slider position.</summary>
     [JsonInclude]
     internal IReadOnlyList<SweepPoint> Points { get; init; }
 
@@ -89,7 +89,7 @@ internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
 /// <param name="Place">The position of each slider.</param>
 internal sealed record SweepPoint(IReadOnlyList<string> Sets, IReadOnlyList<int> Place)
 {
-    /// <summary>Null without runs.</summary>
+    /// <summary>The point's key numbers and charts; null without runs.</summary>
     public Overview? Overview { get; init; }
 
     /// <summary>How many runs halted, by condition; empty for none.</summary>

@@ -8,11 +8,12 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Choices">The selectors that identify a run; the seed is last.</param>
 public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<SoftwareOfRun> Runs) : Panel
 {
-    /// <summary>The process budget of all runs together: more sets get fewer seeds, which bounds the report's size.
+    /// <summary>
+    /// The most node processes drawn over all runs, which bounds the report's size. More sets get fewer seeds.
     /// </summary>
     private const int MostProcesses = 60_000;
 
-    /// <summary>Null if no run has an upgrade.</summary>
+    /// <summary>Builds the timeline; null if no run has an upgrade.</summary>
     /// <param name="by">The set selectors' names: one, or several for a grid.</param>
     /// <param name="valuesOf">A set's value for each selector.</param>
     public static Software? Of(
@@ -49,7 +50,7 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
     private static string SeedOf(Measurement run) => run.Key.Seed.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>A run selector and its values.</summary>
+/// <summary>A selector of runs, such as by set or seed, and its values.</summary>
 public sealed record Choice(string Name, IReadOnlyList<string> Values);
 
 /// <summary>One run's node timeline. Times are in seconds.</summary>
@@ -64,7 +65,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     IReadOnlyList<string> Images, IReadOnlyList<DrawnChange> Changes, IReadOnlyList<DrawnLayer> Layers,
     IReadOnlyList<NodeHistory> All)
 {
-    /// <summary>Epoch phases, switchovers, waves and divergences.</summary>
+    /// <summary>The run's epoch phases, switchovers, rollout waves and divergences.</summary>
     [JsonInclude]
     internal RunEvents? Events { get; init; }
 
@@ -88,7 +89,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     internal static double? Short(SimTime? time) => time is { } known ? Short(known.TotalSeconds) : null;
 }
 
-/// <summary>A change of rules, with times as <see cref="RuleChange"/> has them.</summary>
+/// <summary>A <see cref="RuleChange"/> on the node timeline, with times in seconds.</summary>
 public sealed record DrawnChange(string Image, ulong? Height, double? Announced, double? Sealed, double? Passed)
 {
     public static DrawnChange Of(RuleChange change) => new(
@@ -96,7 +97,9 @@ public sealed record DrawnChange(string Image, ulong? Height, double? Announced,
         SoftwareOfRun.Short(change.PassedAt));
 }
 
-/// <summary>The stalls of finality, execution or sealing as start and end times; a null end outlasted the run.
+/// <summary>
+/// The stalls of finality, execution or sealing, as start and end times. A null end means that the stall outlasted the
+/// run.
 /// </summary>
 /// <param name="Still">Periods without progress.</param>
 /// <param name="Out">Periods outside normal operation.</param>

@@ -56,6 +56,6 @@ public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList
 public sealed record TradePoint(
     string Set, string Told, bool IsTaken, bool IsBeaten, IReadOnlyList<IReadOnlyList<double[]?>> There)
 {
-    /// <summary>By condition, whether any of its values is only a bound.</summary>
+    /// <summary>Per condition, whether any of the set's values is censored.</summary>
     public IReadOnlyList<bool> IsCensored { get; init; } = [];
 }

@@ -17,7 +17,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
     private const int Gap = 30;
     private const float SmallText = 20;
 
-    /// <summary>The rows: their quantities, and their top and bottom within a block.</summary>
+    /// <summary>The plot's panels: title, indices of quantities, and top and bottom in pixels.</summary>
     private static readonly (string Title, int[] Quantities, int Top, int Bottom)[] Rows =
     [
         ("View time (s)", [0], 115, 395), ("Schedule error (s), late is positive", [1], 440, 615),
@@ -115,7 +115,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
         DrawViews(plot, run, x, top + Rows[^1].Bottom, isFirst: set % Across == 0);
     }
 
-    /// <summary>Draws the target, the limits, the timeouts and the highest clipped peak.</summary>
+    /// <summary>Draws the target view time, its limits, the timeouts and the highest clipped peak.</summary>
     private void DrawMarks(Plot plot, int set, ViewAxis x, Func<double, double> y, double high)
     {
         IReadOnlyList<ControllerSetting> settings = sets[set].Run.Views.Settings;
@@ -187,7 +187,9 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
         }
     }
 
-    /// <summary>The background of a row, with the faults that do not last throughout, and the halt.</summary>
+    /// <summary>
+    /// Draws a panel's background, shading the halt and any faults that cover only part of the range.
+    /// </summary>
     private static void Shade(Plot plot, ControllerRun run, ViewAxis x, double top, double bottom)
     {
         Box(plot, x.Left, x.Right, top, bottom, Back);
@@ -236,7 +238,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
 /// <summary>A vertical axis of the controller plot, scaled as in traces.js.</summary>
 internal sealed record ValueAxis(double Low, double High, bool IsLog)
 {
-    /// <summary>Clips rare timeouts, which would otherwise flatten the other values.</summary>
+    /// <summary>The axis for view times. It clips rare timeouts, which would flatten the other values.</summary>
     public static ValueAxis OfViewTimes(double[] values, IEnumerable<ControllerRun> runs)
     {
         double[] sorted = [.. values.DefaultIfEmpty().Order()];
@@ -247,7 +249,9 @@ internal sealed record ValueAxis(double Low, double High, bool IsLog)
         return new ValueAxis(0, high > 0 ? 1.08 * high : 1, IsLog: false);
     }
 
-    /// <summary>Symmetric-logarithmic if a large excursion would flatten the rest.</summary>
+    /// <summary>
+    /// The axis for signed values; symmetric-logarithmic if a large excursion would flatten the rest.
+    /// </summary>
     public static ValueAxis OfSigned(double[] values)
     {
         double[] sizes = [.. values.Select(Math.Abs).DefaultIfEmpty().Order()];
@@ -255,7 +259,7 @@ internal sealed record ValueAxis(double Low, double High, bool IsLog)
             sizes[^1] > 5 && sizes[^1] > 10 * sizes[sizes.Length / 2]);
     }
 
-    /// <summary>Round tick values in a range, at most about <paramref name="about"/>.</summary>
+    /// <summary>Picks round tick values in a range; <paramref name="about"/> is roughly their maximum number.</summary>
     public static IEnumerable<double> Round(double low, double high, double about)
     {
         double least = (high - low) / Math.Max(1, about), power = Math.Pow(10, Math.Floor(Math.Log10(least)));

@@ -16,7 +16,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
 
     private readonly Band[] bands = [.. BandsOf(Result)];
 
-    /// <summary>Leaves room for the longest counts.</summary>
+    /// <summary>The x-axis limit, which leaves room for the longest count label.</summary>
     private double RightEdge => CountsAt + Math.Max(16, 1.5 * bands.SelectMany(band => band.Points)
         .Max(point => point?.Counts.Length ?? 0));
 

@@ -162,7 +162,7 @@ public static class PlotFrame
             panel.Padding.Top + more);
     }
 
-    /// <remarks>ScottPlot arranges legend entries in columns, but reserves room for one line only.</remarks>
+    /// <remarks>Estimates the legend's line count, because ScottPlot reserves room for one line only.</remarks>
     private static int LinesOf(Legend legend)
     {
         int names = legend.ManualItems.Count;
@@ -207,7 +207,7 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
 /// <remarks>Plots are shown without the report's warnings, so the label must carry halts.</remarks>
 internal static class SetLabel
 {
-    /// <summary>For instance <c>steep (stopped after 40 s in 3 of 10 runs)</c>.</summary>
+    /// <summary>Builds a label such as <c>steep (halted after 40 s in 3 of 10 runs)</c>.</summary>
     /// <param name="runs">May include other sets' runs.</param>
     public static string Of(string set, IReadOnlyList<Measurement> runs)
     {

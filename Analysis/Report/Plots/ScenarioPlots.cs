@@ -59,7 +59,8 @@ public static class ScenarioPlots
         return points;
     }
 
-    /// <remarks>States the bin width, since averaging flattens peaks: one 100 s view among twenty shows as 5 s.
+    /// <remarks>
+    /// The subtitle states the bin width, since averaging flattens peaks: one 100 s view in twenty shows as 5 s.
     /// </remarks>
     private static string PointText(SetOfRuns[] sets)
     {

@@ -32,7 +32,9 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
 
     private int Levels => Stops.Length;
 
-    /// <summary>Each level's position, from 0 to the number of levels minus one, and the scale's name.</summary>
+    /// <summary>
+    /// The x position of each sweep level, from 0 to the level count minus one, and the scale's name.
+    /// </summary>
     /// <remarks>Levels are evenly spaced only if they are non-numeric, or their labels would overlap otherwise.
     /// </remarks>
     internal (double[] Places, string Scale) Axis
