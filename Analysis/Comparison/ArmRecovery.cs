@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The outcome of runbook recoveries in the runs of one arm.</summary>
+/// <summary>The outcome of runbook recoveries in one arm (strategy, cell or parameter set).</summary>
 /// <param name="Outages">For each run with an outage that needed a recovery, its total length in seconds.</param>
 /// <param name="Downtime">For each run, the seconds without a new seal, planned pauses included.</param>
 /// <param name="RepairedNodes">Execution nodes that were rolled back, over all runs.</param>
@@ -18,7 +18,7 @@ internal sealed record ArmRecovery(
 
     public Bounded MeanDowntime => Mean(Downtime);
 
-    /// <summary>Null unless the runs have a runbook.</summary>
+    /// <summary>Summarizes the recoveries in the runs; null without a runbook.</summary>
     public static ArmRecovery? Of(IReadOnlyList<Measurement> runs) =>
         runs.Count == 0 || runs.Any(run => run[RecoveryMetrics.Outages.Name] is null) ? null : new(
             [

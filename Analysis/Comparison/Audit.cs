@@ -7,10 +7,12 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The empirical coverage of the confidence intervals in studies of one size.</summary>
 /// <param name="Seeds">Seeds per study.</param>
-/// <param name="Printed">The number of interval kinds: metrics of a set, and differences from the baseline.</param>
-/// <param name="Mean">The mean coverage over all kinds.</param>
-/// <param name="Least">The lowest coverage of any kind.</param>
-/// <param name="Worst">The kind with the lowest coverage.</param>
+/// <param name="Printed">
+/// The number of distinct intervals: one per metric and set, and per difference from the baseline.
+/// </param>
+/// <param name="Mean">The mean coverage of those intervals.</param>
+/// <param name="Least">The lowest coverage of any interval.</param>
+/// <param name="Worst">The name of the interval with the lowest coverage.</param>
 public sealed record Coverage(int Seeds, int Printed, double Mean, double Least, string Worst);
 
 /// <summary>The false verdicts of studies that are evaluated after every seed.</summary>
@@ -64,7 +66,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         (string Kind, double Share)[] kinds = [.. found.SelectMany(of => of.Intervals)
             .Where(interval => interval.Seeds == size)
             .GroupBy(interval => interval.Kind, StringComparer.Ordinal)
-            // A rarely printed kind has too few samples to estimate its coverage.
+            // Skip rarely printed intervals: they have too few samples to estimate coverage.
             .Where(kind => kind.Count() * 2 > found.Length)
             .Select(kind => (kind.Key, kind.Average(interval => interval.Holds ? 1.0 : 0.0)))];
         if (kinds.Length == 0) return new Coverage(size, 0, double.NaN, double.NaN, "");
@@ -111,7 +113,9 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
             }
         }
 
-        /// <summary>Of a count of failures, reports print the interval for the share of runs with any.</summary>
+        /// <summary>
+        /// The estimate that reports print. For a failure count, it is the share of runs with any failure.
+        /// </summary>
         private static Estimate? Printed(SetFigure figure) => figure.Any?.Share ?? figure.Estimate;
 
         private void Hold(Estimate? printed, Estimate? all, int seeds, string kind)

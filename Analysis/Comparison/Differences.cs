@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Comparison;
 /// Comparisons with equal fingerprints count as one hypothesis.</param>
 public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
 {
-    /// <summary>p-value of a difference beyond the margin.</summary>
+    /// <summary>The p-value of a difference beyond the equivalence margin.</summary>
     /// <remarks>For a window metric, the e-value is the mean of the sequential test's and <see cref="Bet"/>. The
     /// confidence interval must also be beyond the margin, as it allows for rare runs that the sample missed.</remarks>
     public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
@@ -22,18 +22,22 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(Margin ?? 0, Tested!.Mean))))
             : 1;
 
-    /// <summary>Whether the whole confidence interval is beyond the margin.</summary>
+    /// <summary>Whether the whole confidence interval is beyond the equivalence margin.</summary>
     internal bool IsBeyondMargin => Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0);
 
-    /// <summary>The sample that is tested. With runs censored by halts, the leading set gets worst-case values, and the
-    /// other set its observed ones.</summary>
+    /// <summary>
+    /// The sample for the significance test. Where halts censored runs, the leading set gets worst-case values and the
+    /// other set keeps its observed ones.
+    /// </summary>
     internal PairedSample? Tested { get => field ?? Sample; private init; }
 
     /// <summary>The differences with worst-case values for both sets' censored runs; null without censoring.</summary>
     internal Differences? AtWorst { get; private init; }
 
-    /// <summary>Whether censoring by halts prevents any verdict, however many seeds are added. Up to two halts among
-    /// other runs may still turn out to be rare.</summary>
+    /// <summary>
+    /// Whether censoring by halts prevents any verdict, however many seeds are added. Up to two censored pairs are
+    /// tolerated if others are uncensored, as halts may prove rare.
+    /// </summary>
     internal bool IsCensoredForGood => Typical is { Span: var (least, most), Unfinished: var censored, N: var pairs }
         && (censored > 2 || censored == pairs) && least <= Margin && most >= -Margin
         && (least <= -Margin || most >= Margin);
@@ -62,7 +66,9 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             : plain with { Typical = TypicalOf(metric, differences) };
     }
 
-    /// <summary>The median difference; the mean for window metrics and for failure counts, whose median is mostly 0.
+    /// <summary>
+    /// The typical paired difference: the median. Window metrics and failure counts use the mean, as their median is
+    /// mostly 0.
     /// </summary>
     public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
     {
@@ -102,7 +108,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
                 Unfinished = censored,
                 Span = censored == 0 ? null : (lows.Average(), highs.Average()),
             },
-            // Equal differences within other bounds may get other verdicts.
+            // The fingerprint includes the bounds: equal differences with different bounds can get different verdicts.
             Course = FormattableString.Invariant($"{Course} {least} {most}")
                 + (censored == 0 ? "" : CourseOf([.. lows.Concat(highs).Select(one => new Bounded(one))], 1)),
             IsOfWindow = true,
@@ -122,7 +128,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         char[] course = new char[2 * numbers.Length];
         for (int i = 0; i < numbers.Length; i++)
         {
-            // Seven digits distinguish fingerprints and hide rounding errors.
+            // Single precision (seven digits) distinguishes fingerprints and hides rounding errors.
             uint bits = BitConverter.SingleToUInt32Bits(unit == 0 ? 0 : (float)(numbers[i] / unit));
             (course[2 * i], course[2 * i + 1]) = ((char)(bits >> 16), (char)(bits & 0xffff));
         }

@@ -16,17 +16,18 @@ public sealed record DivergenceResult(
     /// <summary>The role whose rates are reported first.</summary>
     public Role MainRole { get; init; } = Role.Execution;
 
-    /// <summary>Whether the arms differ in their upgrade strategy alone.</summary>
+    /// <summary>Whether the compared configurations (arms) differ only in their upgrade strategy.</summary>
     public bool ComparesStrategies { get; init; }
 
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
-    /// <summary>When a study plans the new rules to take effect; null for other scenarios.</summary>
+    /// <summary>When the new rules are planned to take effect; null unless the scenario is an upgrade study.</summary>
     public SimTime? PlannedActivation { get; init; }
 
-    /// <summary>How the runs were compressed; null if they were not. Points in time, here and in the arms, are on the
-    /// real clock either way.</summary>
+    /// <summary>
+    /// The time compression of the runs; null for none. Points in time in this result are always real time.
+    /// </summary>
     public TimeCompression? Compression { get; init; }
 
     /// <summary>Evaluates the runs of a scenario.</summary>
@@ -44,14 +45,14 @@ public sealed record DivergenceResult(
     }
 }
 
-/// <summary>The runs of one strategy, cell or parameter set.</summary>
+/// <summary>The runs of one arm: a strategy, cell or parameter set under comparison.</summary>
 /// <param name="Name">The arm's name in reports.</param>
 /// <param name="Runs">The runs that have a result.</param>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="Drawback">A known disadvantage, independent of the runs; null for none.</param>
 public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
 {
-    /// <summary>The arm's nodes, if a condition overrides the scenario's.</summary>
+    /// <summary>The arm's nodes, if a condition overrides the scenario's nodes.</summary>
     public IReadOnlyList<NodeSpec>? Nodes { get; init; }
 
     /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
@@ -66,7 +67,7 @@ public sealed record DivergenceArm
     /// <summary>The scenario's name in commands and CSV files, including any condition.</summary>
     public required string Scenario { get; init; }
 
-    /// <summary>The arm's condition; null for the base case.</summary>
+    /// <summary>The condition that the scenario ran under; null for the base case.</summary>
     internal string? Condition => Scenario.Split('@', 2) is [_, var name] ? name : null;
 
     /// <summary>The set's name in commands and CSV files.</summary>
@@ -82,41 +83,45 @@ public sealed record DivergenceArm
 
     public required string? Drawback { get; init; }
 
-    /// <summary>Every case of every run, counted or not.</summary>
+    /// <summary>
+    /// Every divergence case (such as a node's restart) of every run, whether or not a rate counts it.
+    /// </summary>
     public required IReadOnlyList<WindowedCase> Cases { get; init; }
 
-    /// <summary>The roles that the network has.</summary>
+    /// <summary>The divergence rates of each role in the network.</summary>
     public required IReadOnlyList<RoleDivergence> Roles { get; init; }
 
-    /// <summary>Runs in which any node diverged in the window.</summary>
+    /// <summary>Runs in which any node diverged in the observation window.</summary>
     public required Frequency RunsWithDivergence { get; init; }
 
-    /// <summary>Every halt, in the window or after it.</summary>
+    /// <summary>Every halt, in the observation window or after it.</summary>
     public required IReadOnlyList<RunHalt> Halts { get; init; }
 
-    /// <summary>Runs that were halted when the window closed, or until operators repaired the network.</summary>
+    /// <summary>Runs that were halted when the observation window closed, or that operators had to repair.</summary>
     public required Frequency RunsHalted { get; init; }
 
-    /// <summary>Null without a runbook.</summary>
+    /// <summary>The outcome of runbook recoveries; null without a runbook.</summary>
     internal ArmRecovery? Recovery { get; init; }
 
     /// <summary>The mean seconds of the outages that needed a recovery; null without any.</summary>
     [JsonIgnore]
     public Bounded? MeanOutage => Recovery?.MeanOutage;
 
-    /// <summary>Whether verification nodes stop at the height of an HCU, which flow-go's cannot.</summary>
+    /// <summary>
+    /// Whether verification nodes stop at the height of a height-coordinated upgrade (HCU), which flow-go's cannot.
+    /// </summary>
     internal bool HasStoppingVerifiers { get; init; }
 
-    /// <summary>Runs that had entered epoch fallback mode when the window closed.</summary>
+    /// <summary>Runs that had entered epoch fallback mode when the observation window closed.</summary>
     public required Frequency RunsInFallback { get; init; }
 
-    /// <summary>Runs that entered epoch fallback mode after the window.</summary>
+    /// <summary>Runs that entered epoch fallback mode after the observation window.</summary>
     public required int LateFallbacks { get; init; }
 
-    /// <summary>Runs that had sealed an incorrect result when the window closed.</summary>
+    /// <summary>Runs that had sealed an incorrect result when the observation window closed.</summary>
     public required Frequency RunsWithWrongSeal { get; init; }
 
-    /// <summary>Runs that sealed their first incorrect result after the window.</summary>
+    /// <summary>Runs that sealed their first incorrect result after the observation window.</summary>
     public required int LateWrongSeals { get; init; }
 
     /// <summary>For each run whose sealed chain adopted new rules at an unplanned height, that height.</summary>
@@ -135,13 +140,17 @@ public sealed record DivergenceArm
     /// <summary>Runs in which a change of the rules was planned, and every planned one took effect.</summary>
     internal int RunsActivated { get; init; }
 
-    /// <summary>The most epoch switchovers that any run had in the window.</summary>
+    /// <summary>The most epoch switchovers that any run had in the observation window.</summary>
     public required int Switchovers { get; init; }
 
-    /// <summary>The earliest end of a run that did not reach the end of the window; null if all did.</summary>
+    /// <summary>
+    /// The earliest end of a run that stopped before the observation window closed; null if none did.
+    /// </summary>
     public required SimTime? EndedEarlyAt { get; init; }
 
-    /// <summary>Stalls of finalization, execution and sealing that began by the end of the window.</summary>
+    /// <summary>
+    /// Stalls of finalization, execution and sealing that began by the end of the observation window.
+    /// </summary>
     public required IReadOnlyList<LayerStalls> Stalls { get; init; }
 
     /// <summary>Planned operator actions that were not carried out, over all runs.</summary>
@@ -149,28 +158,33 @@ public sealed record DivergenceArm
 
     internal IReadOnlyList<RunKey> RunsWithSkippedAction { get; init; } = [];
 
-    /// <summary>The release's performance impact; null unless an image has its own processing times and the window
-    /// outlasts its rollout.</summary>
+    /// <summary>
+    /// The release's performance impact. Null unless an image has its own processing times and the rollout ends within
+    /// the observation window.
+    /// </summary>
     public RolloutImpact? Impact { get; init; }
 
-    /// <summary>Nodes that diverged only before or after the window, over all runs.</summary>
+    /// <summary>Nodes that diverged only outside the observation window, over all runs.</summary>
     public int NodesOutsideWindow => OutsideWindow.Count();
 
-    /// <summary>Whether nodes that diverged outside the window could change a conclusion: no others diverged, or they
-    /// would raise a role's rate by more than the equivalence margin. If an old image never stops, any window misses
-    /// some. Recovered runs do not count: a recovery downgrades verifiers, which then diverge on the newest blocks.
+    /// <summary>
+    /// Whether nodes that diverged outside the observation window could change a conclusion. They could if no node
+    /// diverged inside it, or if they would raise a role's rate by more than the equivalence margin. If an old image
+    /// never stops, any window misses some. Recovered runs do not count: a recovery downgrades verifiers, which then
+    /// diverge on the newest blocks.
     /// </summary>
     internal bool WindowMisleads => OutsideWindow
         .Where(one => !Halts.Any(halt => halt.Seed == one.Run.Seed && halt.Kind is HaltKind.Recovered))
         .CountBy(one => one.Case.Role).Any(role =>
             RunsWithDivergence.Events == 0 || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
 
-    /// <summary>One case for each node that diverged only outside the window.</summary>
+    /// <summary>One divergence case for each node that diverged only outside the observation window.</summary>
     internal IEnumerable<WindowedCase> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
         .GroupBy(one => (one.Run, one.Case.Node)).Where(node => !node.Any(one => one.DivergedInWindow))
         .Select(node => node.First());
 
-    /// <summary>Nodes that were stuck at the end of a run, also if that began after the window, over all runs.
+    /// <summary>
+    /// Nodes that were stuck at the end of a run, summed over runs. Includes nodes that got stuck after the window.
     /// </summary>
     internal int StuckNodes => Cases.Where(one => one.Case.IsStuck).DistinctBy(one => (one.Run, one.Case.Node)).Count();
 
@@ -235,7 +249,9 @@ public sealed record DivergenceArm
 /// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
 public sealed record Frequency(int Events, int Total, Estimate? Rate)
 {
-    /// <summary>Nodes or runs without an event whose run halted. With any, the rate is a lower bound.</summary>
+    /// <summary>
+    /// Nodes or runs that had no event before a halt cut their observation short. With any, the rate is a lower bound.
+    /// </summary>
     internal int Censored { get; private init; }
 
     /// <param name="runs">Events and cases of each run.</param>
@@ -255,22 +271,24 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
 
 /// <summary>How often the nodes of one role diverged.</summary>
 /// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
-/// <param name="Exposed">Likewise, nodes that used the wrong rules in the window, with or without effect.</param>
-/// <param name="Kinds">The kinds that occurred in the window.</param>
+/// <param name="Exposed">Distinct nodes that used the wrong rules in the window, with or without effect.</param>
+/// <param name="Kinds">The rate of each case kind (restart, upgrade, ...) that occurred in the window.</param>
 /// <param name="TimesToDetection">Seconds for each divergence in the window, censored where it went undetected.</param>
 public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
     IReadOnlyList<Bounded> TimesToDetection)
 {
-    /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
+    /// <summary>
+    /// Distinct nodes that were stuck when the window closed; null for runs recorded by FlowSim 0.2.0.
+    /// </summary>
     internal Frequency? Stuck { get; init; }
 
     /// <summary>Why no node of this role could diverge; null if the plan does not rule it out.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
-    /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>
+    /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
-    /// <summary>A kind's rate; null if it did not occur in the window.</summary>
+    /// <summary>The divergence rate of one case kind, such as restarts; null if none occurred in the window.</summary>
     public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
     internal static RoleDivergence Of(

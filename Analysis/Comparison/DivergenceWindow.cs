@@ -5,7 +5,10 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>The period of a run in which divergence is counted. It does not depend on the run's duration.</summary>
 public sealed record DivergenceWindow(SimTime From, SimTime Until)
 {
-    /// <summary>The minimum follow-up of a case: enough to catch up on a few minutes of blocks.</summary>
+    /// <summary>
+    /// The minimum time to observe a node after an event such as a restart: enough to catch up on a few minutes of
+    /// blocks.
+    /// </summary>
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 
     /// <summary>The window's last block. If set, a divergence counts by its block height, whenever the node executes
@@ -15,10 +18,10 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// <summary>The latest time at which a counted restart, restore or copy begins.</summary>
     public SimTime LastEntry => LastHeight is null ? Until - FollowUp.Times(Factor) : Until;
 
-    /// <summary>The time compression of a window on the real clock; the follow-up is simulated time.</summary>
+    /// <summary>The time compression factor, which converts the follow-up from simulated to real time.</summary>
     internal int Factor { get; init; } = 1;
 
-    /// <summary>The time that every run reaches.</summary>
+    /// <summary>The end of observation, including the follow-up. Every run should last this long.</summary>
     internal SimTime ObservedUntil => LastEntry + FollowUp.Times(Factor);
 
     /// <summary>Whether a run ended before the window did, or before any node executed its last block.</summary>
@@ -26,8 +29,10 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
         ? heights.Executed < last
         : run.Upgrade!.End < Until;
 
-    /// <summary>Whether a case began after the window. A node that was upgraded later is still in it if it had blocks
-    /// of the window left to process.</summary>
+    /// <summary>
+    /// Whether a divergence case began after the window. A later upgrade still counts as inside if the node had blocks
+    /// of the window left to process.
+    /// </summary>
     internal bool Precedes(DivergenceCase one) => one.BeganAt > Until
         && !(one.Kind is CaseKind.Upgrade or CaseKind.OldVersion && one.StateHeight < LastHeight);
 

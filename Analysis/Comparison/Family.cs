@@ -42,7 +42,9 @@ public sealed class Family
     public double AdjustedP(Differences differences) =>
         IsTested(differences) ? claims[differences.Course].AdjustedP : double.NaN;
 
-    /// <summary>The e-value that a difference needs while no other is significant.</summary>
+    /// <summary>
+    /// The e-value that a difference needs for significance, while no other difference is significant.
+    /// </summary>
     public double EvidenceFor(Differences differences) =>
         IsTested(differences) ? EvidenceFor(claims[differences.Course].Weight) : double.PositiveInfinity;
 
@@ -67,7 +69,9 @@ public sealed class Family
 
     private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
 
-    /// <summary>The few window metrics measure an upgrade's impact, so they outweigh the many per-run metrics.
+    /// <summary>
+    /// A hypothesis's relative weight. The few window metrics measure an upgrade's impact, so they outweigh the many
+    /// per-run metrics.
     /// </summary>
     private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
 

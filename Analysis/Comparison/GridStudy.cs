@@ -6,24 +6,28 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A row of a grid: an event, and the process starts that are counted.</summary>
-/// <param name="Class">The class of starts; null for all but first ones.</param>
+/// <param name="Class">The class of process starts to count; null for all except first starts.</param>
 /// <param name="Nodes">The nodes whose starts count; null for all.</param>
 public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
-/// <summary>A grid of upgrade strategies by cases, at several sensitivities (fractions of chunks affected).</summary>
+/// <summary>
+/// A grid of upgrade strategies by cases (events to test), at several sensitivities (fractions of chunks affected).
+/// </summary>
 /// <param name="Strategies">The columns.</param>
 /// <param name="Cases">The rows; the first is the reference for losses.</param>
-/// <param name="Sensitivities">In descending order.</param>
+/// <param name="Sensitivities">The fractions of chunks affected, in descending order.</param>
 /// <param name="Role">The role whose starts count; null for all.</param>
 /// <param name="Seeds">Runs planned per cell.</param>
-/// <param name="Cells">By strategy, then case, then sensitivity.</param>
-/// <param name="Scoreboard">By criterion, then strategy.</param>
+/// <param name="Cells">The cells, ordered by strategy, then case, then sensitivity.</param>
+/// <param name="Scoreboard">The scores, ordered by criterion, then strategy.</param>
 public sealed record GridStudy(
     string Scenario, IReadOnlyList<string> Strategies, IReadOnlyList<GridCase> Cases,
     IReadOnlyList<double> Sensitivities, Role? Role, int Seeds, IReadOnlyList<GridCell> Cells,
     IReadOnlyList<GridScore> Scoreboard)
 {
-    /// <summary>Marks a grid in which each behaviour keeps its own sensitivity, and these differ.</summary>
+    /// <summary>
+    /// The placeholder sensitivity of a grid whose behaviours keep their own, differing sensitivities.
+    /// </summary>
     public const double AsWritten = double.NaN;
 
     /// <summary>Formats a sensitivity for cell names and table titles.</summary>
@@ -42,7 +46,7 @@ public sealed record GridStudy(
     }
 }
 
-/// <summary>A condition that the runs of a case must meet.</summary>
+/// <summary>A limit that the runs of one grid row must meet.</summary>
 public sealed record GridCondition(string Case, Limit Outcome);
 
 /// <summary>A strategy's result for one scoreboard criterion.</summary>
@@ -53,7 +57,9 @@ public sealed record GridCondition(string Case, Limit Outcome);
 public sealed record GridScore(
     string Criterion, IReadOnlyList<GridCondition> Conditions, string Strategy, int Met, int Seeds, int Planned)
 {
-    /// <summary>Seeds that pass only vacuously, because a case had no start of the required class.</summary>
+    /// <summary>
+    /// Seeds that meet the criterion only vacuously, because a grid row had no process start of the required class.
+    /// </summary>
     public int Idle { get; init; }
 
     /// <summary>Scores a strategy.</summary>
@@ -81,7 +87,7 @@ public sealed record GridScore(
         return new GridScore(criterion, conditions, strategy, met, known, seeds.Count) { Idle = idle };
     }
 
-    /// <summary>"met" requires every seed to meet the criterion.</summary>
+    /// <summary>The scoreboard verdict. "met" requires every seed to meet the criterion.</summary>
     public string Verdict =>
         Seeds < Planned ? "incomplete"
         : Met == Seeds ? "met"
@@ -112,16 +118,18 @@ public sealed record GridCell(
 
     public IReadOnlyList<Measurement> Measured { get; init; } = [];
 
-    /// <summary>The runs of the same strategy's first case; null for that case itself.</summary>
+    /// <summary>The reference runs: this strategy's first grid row. Null in that row itself.</summary>
     public IReadOnlyList<Measurement>? First { get; init; }
 
-    /// <summary>The runs of the same strategy and case at the lowest sensitivity.</summary>
+    /// <summary>
+    /// The runs that measure exposure to wrong rules: the same strategy and grid row at the lowest sensitivity.
+    /// </summary>
     public IReadOnlyList<Measurement> Exposures { get; init; } = [];
 
     /// <summary>How long undetected divergences were observed; null without any.</summary>
     internal FollowUp? FollowUp { get; init; }
 
-    /// <summary>The loss in one metric; null without runs.</summary>
+    /// <summary>The time lost to the upgrade, in one metric; null without runs.</summary>
     public GridLoss? LossOf(MetricDefinition metric) => LossOf(metric, Measured, First);
 
     /// <summary>The predicted share of diverging starts: the mean over starts of 1 − (1 − s)^k, with sensitivity s and
@@ -137,7 +145,7 @@ public sealed record GridCell(
 
     /// <summary>Aggregates the runs of a cell.</summary>
     /// <param name="role">The role whose starts count; null for all.</param>
-    /// <param name="baseline">The runs of the first case; null for that case itself.</param>
+    /// <param name="baseline">The reference runs, from the first grid row; null in that row itself.</param>
     /// <param name="afterAnHour">The result of <see cref="InAnHour"/>.</param>
     public static GridCell Of(string strategy, GridCase one, double sensitivity, Role? role,
         IReadOnlyList<Measurement> runs, IReadOnlyList<Measurement>? baseline, Estimate? afterAnHour)
@@ -221,7 +229,7 @@ public sealed record GridCell(
     }
 }
 
-/// <summary>The network's loss in one metric.</summary>
+/// <summary>The time that the network lost to an upgrade, in one metric.</summary>
 /// <param name="Mean">The mean over runs.</param>
-/// <param name="More">The excess over the same strategy's first case, paired by seed; null for that case.</param>
+/// <param name="More">The excess over the strategy's first grid row, paired by seed; null in that row.</param>
 public sealed record GridLoss(MetricDefinition Metric, Estimate? Mean, Estimate? More);

@@ -13,8 +13,10 @@ internal static class HaltCensoring
     private static readonly Dictionary<string, MetricDefinition> OfWindow = WindowMetrics.All
         .Where(metric => metric != WindowMetrics.Halted).ToDictionary(metric => metric.Name, StringComparer.Ordinal);
 
-    /// <summary>The censoring of each non-window metric with a preferred direction. Counts would have grown, and
-    /// latencies omit whatever never finished.</summary>
+    /// <summary>
+    /// The direction in which a halt censors each non-window metric that has a preferred direction. Counts would have
+    /// grown, and latencies omit whatever never finished.
+    /// </summary>
     private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
         .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);

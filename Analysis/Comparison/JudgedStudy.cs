@@ -20,7 +20,7 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     private int? SizeOf(string set) =>
         Committees.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal))?.ConsensusNodes;
 
-    /// <summary>These criteria, with median finality latency as the primary metric if none is named.</summary>
+    /// <summary>A copy of the criteria with median finality latency as the primary metric, if none is named.</summary>
     public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
 
     /// <summary>A metric's criterion, with the scenario's margin if it sets one.</summary>
@@ -70,10 +70,10 @@ public sealed record JudgedThere(string Condition, JudgedStudy Judged)
     /// <summary>The model variant; empty for the assumed model.</summary>
     public string Instead { get; init; } = "";
 
-    /// <summary>Sets that break a limit in this case.</summary>
+    /// <summary>Sets that break a limit under this condition and model variant.</summary>
     public IReadOnlyList<string> Out { get; init; } = [];
 
-    /// <summary>The number of departures from the base case with the assumed model: 0, 1 or 2.</summary>
+    /// <summary>How many of the condition and the model variant differ from the default: 0, 1 or 2.</summary>
     public int Changes => (Condition is JudgedThere.Calm ? 0 : 1) + (Instead.Length > 0 ? 1 : 0);
 
     /// <summary>The name in reports, such as <c>bad-day with jitter=triple</c>.</summary>
@@ -92,7 +92,7 @@ public sealed record JudgedThere(string Condition, JudgedStudy Judged)
 public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, double? Margin, SetFigure Baseline,
     IReadOnlyList<IReadOnlyList<Judged>> Against)
 {
-    /// <summary>The other sets against the baseline.</summary>
+    /// <summary>The verdict on each other set versus the baseline.</summary>
     public IReadOnlyList<Judged> Others => Against[0];
 
     /// <summary>1 if a set is significantly better than another, -1 if significantly worse, otherwise 0.</summary>
@@ -149,7 +149,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
 
-    /// <summary>Whether the runs have window metrics, so that a halt is a metric like any other.</summary>
+    /// <summary>Whether the runs measure an upgrade with window metrics. A halt is then an ordinary metric.</summary>
     internal bool IsOfUpgrade => Runs.Any(run => run.RuledOut is not null);
 
     /// <summary>Whether reports show a non-primary metric.</summary>
@@ -163,14 +163,14 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
         [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one, StringComparer.Ordinal)];
 
-    /// <summary>The condition of these runs themselves.</summary>
+    /// <summary>The condition under which this study's own runs were simulated.</summary>
     public string Condition { get; init; } = JudgedThere.Calm;
 
     /// <summary>Sets with a run that has no result, because more nodes were faulty than the protocol tolerates.
     /// </summary>
     public IReadOnlyList<string> Violated { get; init; } = [];
 
-    /// <summary>These runs, then those under each condition.</summary>
+    /// <summary>This study's verdicts, followed by the verdicts under each of <see cref="Conditions"/>.</summary>
     public IReadOnlyList<JudgedThere> Worlds => [new JudgedThere(Condition, this), .. Conditions];
 
     /// <summary>This study, with the default primary metric if the scenario names none.</summary>
@@ -188,23 +188,25 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal JudgedStudy Among(IEnumerable<string> sets) =>
         Of([.. sets.Select(IndexOf).Where(at => at >= 0).SelectMany(at => Groups[at].Runs)], Criteria);
 
-    /// <summary>A set's position; -1 if it has no runs here.</summary>
+    /// <summary>A set's index; -1 if it has no runs in this study.</summary>
     internal int IndexOf(string set) =>
         Array.FindIndex(Groups, group => group.Name.Equals(set, StringComparison.Ordinal));
 
-    /// <summary>A set's estimate; null if it has no runs here.</summary>
+    /// <summary>A set's estimate; null if it has no runs in this study.</summary>
     internal SetFigure? FigureOf(JudgedMetric metric, string set) =>
         IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
 
     private Criteria Criteria { get; init; } = Criteria.Usual;
 
-    /// <summary>The same sets under each condition.</summary>
+    /// <summary>The verdicts on this study's sets under each condition.</summary>
     public IReadOnlyList<JudgedThere> Conditions { get; init; } = [];
 
     /// <summary>The sets that meet the limits; null without limits.</summary>
     public Shortlist? Shortlist { get; init; }
 
-    /// <summary>The primary metrics under the model variants in <c>challenge</c>.</summary>
+    /// <summary>
+    /// The sensitivity of the primary metrics to the model variants that the scenario lists under <c>challenge</c>.
+    /// </summary>
     public IReadOnlyList<VariedAnswer> Challenged { get; init; } = [];
 
     /// <summary>The names of the model assumptions.</summary>
@@ -224,7 +226,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
            select set,
     ];
 
-    /// <summary>The comparisons of the leading set in the first metric with all sets but the baseline.</summary>
+    /// <summary>
+    /// The leading set's comparisons with each non-baseline set. The first metric determines the leader.
+    /// </summary>
     private IEnumerable<Judged> OfLeader(JudgedMetric metric)
     {
         Criterion criterion = Metrics[0].Criterion;
@@ -238,10 +242,11 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                select metric.Against[Math.Min(set, leader)][Math.Abs(set - leader) - 1];
     }
 
-    /// <summary>Whether at most two pairs differ, or at most 10% of them.</summary>
+    /// <summary>Whether a difference is rare: at most two pairs differ, or at most 10% of them.</summary>
     internal static bool IsRare(int differing, int pairs) => differing <= Math.Max(2, pairs / 10);
 
-    /// <summary>Whether more seeds cannot give a verdict, because some runs censored or lack a primary metric.
+    /// <summary>
+    /// Whether more seeds cannot give a verdict, because a primary metric is censored or missing in some runs.
     /// </summary>
     public bool IsHopeless => Decisions.Any(set => set.Claim is Claim.Incomplete or Claim.NotMeasured);
 

@@ -3,33 +3,39 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>How often cases of one kind diverged.</summary>
+/// <summary>How often divergence cases of one kind, such as restarts, ended in a divergence.</summary>
 /// <param name="Diverged">Diverged cases among the counted ones.</param>
 /// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
 /// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
 /// block.</param>
 public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
 {
-    /// <summary>Cases whose node is stuck, which the rate also excludes.</summary>
+    /// <summary>Cases that the rate excludes because their node is stuck.</summary>
     internal int Stuck { get; init; }
 
     /// <summary>Why none of the cases could diverge; null if the plan does not rule it out.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
-    /// <summary>The group that this rate is restricted to; null for all cases of the kind.</summary>
+    /// <summary>
+    /// The image and state combination that this rate is restricted to; null for all cases of the kind.
+    /// </summary>
     internal CaseGroup? Group { get; init; }
 
-    /// <summary>The same cases by image and state. Empty unless they are restarts, restores, copies or joins, and for
-    /// records of 0.2.0.</summary>
+    /// <summary>
+    /// The rate split by image and state. Only restarts, restores, copies and joins are split. Empty for runs recorded
+    /// by FlowSim 0.2.0.
+    /// </summary>
     internal IReadOnlyList<KindRate> Groups { get; init; } = [];
 
-    /// <summary>Whether these are old-version cases that only led to upgrades, so that both rates count the same swaps.
+    /// <summary>
+    /// Whether this rate of old-version nodes repeats the upgrade rate: the nodes were upgraded without harm, so both
+    /// count the same swaps.
     /// </summary>
     internal bool RepeatsUpgrades { get; init; }
 
     internal bool HasCases => Diverged.Total + Uncounted + Stuck > 0;
 
-    /// <summary>The rate of a kind, with its groups.</summary>
+    /// <summary>Computes the divergence rate of one case kind, overall and by image and state.</summary>
     /// <param name="ofRole">All cases of the role, each run's in the order in which they began.</param>
     /// <param name="plans">The inputs of the runs.</param>
     internal static KindRate Of(Role role, CaseKind kind, WindowedCase[] ofRole, IReadOnlyList<RunSpec> plans)
@@ -62,14 +68,16 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
         cases.Count(one => one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved))
     { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
 
-    /// <summary>The reason, unless a case refutes it: the plan cannot tell whether a boundary is announced in time.
+    /// <summary>
+    /// Returns the reason for a zero rate, or null if an observed case refutes it. The plan cannot tell whether a
+    /// boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
         cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one))
             ? null
             : reason;
 
-    /// <summary>The order of groups: those whose image does not fit the state come first.</summary>
+    /// <summary>The sort key of a case group. Groups whose image does not match the state come first.</summary>
     internal static int Rank(CaseGroup group) => group switch
     {
         (true, not false) => 0,

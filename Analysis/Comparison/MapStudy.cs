@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The results of one map cell: a pair of factor levels.</summary>
 /// <param name="X">Level of the first factor.</param>
-/// <param name="Y">Level of the second.</param>
+/// <param name="Y">Level of the second factor.</param>
 /// <param name="Runs">Counted runs.</param>
 /// <param name="Met">Runs that met the outcome.</param>
 /// <param name="Unmeasured">Runs without the metric; they count as not met.</param>
@@ -53,8 +53,8 @@ public sealed record MapCell(
 /// <summary>The probability of an outcome as a function of two factors.</summary>
 /// <param name="XName">The first factor, with its unit.</param>
 /// <param name="YName">The second factor, with its unit.</param>
-/// <param name="Xs">Levels of the first.</param>
-/// <param name="Ys">Levels of the second.</param>
+/// <param name="Xs">Levels of the first factor.</param>
+/// <param name="Ys">Levels of the second factor.</param>
 /// <param name="Cells">All pairs: by level of the second factor, then of the first.</param>
 public sealed record MapStudy(
     string Scenario, string XName, string YName, IReadOnlyList<string> Xs, IReadOnlyList<string> Ys,

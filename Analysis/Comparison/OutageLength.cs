@@ -4,16 +4,22 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The assumed length of an outage that no run has shown. Confidence intervals of expected downtime allow for
-/// one.</summary>
+/// <summary>
+/// The assumed length of an outage that the sampled runs missed. Confidence intervals of expected downtime allow for
+/// one.
+/// </summary>
 /// <remarks>The longest observed outage is not used, as one slow diagnosis would then hide every difference.</remarks>
 internal static class OutageLength
 {
-    /// <summary>The mean observed outage in seconds or, without any, the planned one.</summary>
+    /// <summary>
+    /// The assumed outage length in seconds: the observed mean or, without any outage, the planned length.
+    /// </summary>
     public static double Unseen(IReadOnlyList<Measurement> runs) =>
         Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
 
-    /// <summary>The mean outage of some runs and of their weighted conditions; null without any.</summary>
+    /// <summary>
+    /// The mean outage in seconds, including the runs under weighted conditions; null without any outage.
+    /// </summary>
     public static double? Seen(IReadOnlyList<Measurement> runs) =>
         runs.SelectMany(WeightedDowntime.TermsOf, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)
             .Average(run => run[RecoveryMetrics.OutageTime.Name]);

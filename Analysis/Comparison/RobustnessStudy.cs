@@ -3,16 +3,18 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A scenario's sets in every case: each condition combined with each model variant.</summary>
+/// <summary>
+/// The results of a scenario's sets in every case, where a case is a condition combined with a model variant.
+/// </summary>
 /// <param name="Metric">The metric by which sets are compared.</param>
 /// <param name="Worlds">The cases; the first is the base case with the assumed model.</param>
 public sealed partial record RobustnessStudy(
     string Scenario, MetricDefinition Metric, IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<SetInWorlds> Sets)
 {
-    /// <summary>Distinct seeds.</summary>
+    /// <summary>The number of distinct seeds.</summary>
     public int Seeds => Worlds[0].Judged.Study.Seeds;
 
-    /// <summary>Collects each set's results across the cases.</summary>
+    /// <summary>Collects each set's results across conditions and model variants.</summary>
     /// <param name="metric">A primary metric.</param>
     /// <param name="worlds">The cases; the first is the base case with the assumed model.</param>
     public static RobustnessStudy Of(MetricDefinition metric, IReadOnlyList<JudgedThere> worlds) => new(
@@ -24,17 +26,19 @@ public sealed partial record RobustnessStudy(
 }
 
 /// <summary>One set's results across conditions and model variants.</summary>
-/// <param name="There">One for each case in which the set has runs.</param>
+/// <param name="There">The set's result under each condition and model variant in which it has runs.</param>
 /// <param name="Criterion">Gives the preferred direction.</param>
 public sealed record SetInWorlds(string Set, IReadOnlyList<SetThere> There, Criterion Criterion)
 {
-    /// <summary>The set's worst case. A fork, halt or stall is worse than any value.</summary>
+    /// <summary>
+    /// The condition and model variant with the set's worst result. A fork, halt or stall is worse than any value.
+    /// </summary>
     public SetThere Worst => There.OrderByDescending(there => there.Broken.All)
         .ThenByDescending(there => there.Figure.Estimate is { } known
             ? (Criterion.IsHigherGood is true ? -1 : 1) * Criterion.Compared(new Bounded(known.Value)).Value
             : double.NegativeInfinity).First();
 
-    /// <summary>The cases in which the set is beaten or breaks a limit, those closest to the base case first.</summary>
+    /// <summary>The results in which the set is beaten or breaks a limit, closest to the base case first.</summary>
     public IReadOnlyList<SetThere> Lost =>
         [.. There.Where(there => there.IsOut || there.Better is not null).OrderBy(there => there.World.Changes)];
 }
@@ -46,7 +50,7 @@ public sealed record SetInWorlds(string Set, IReadOnlyList<SetThere> There, Crit
 public sealed record SetThere(
     JudgedThere World, SetFigure Figure, BrokenRuns Broken, SetFigure? Better, bool IsOut)
 {
-    /// <summary>Null if the set has no runs in this case.</summary>
+    /// <summary>Evaluates a set under one condition and model variant; null if it has no runs there.</summary>
     public static SetThere? Of(string set, MetricDefinition metric, JudgedThere world)
     {
         int at = world.Judged.Study.Sets.ToList().IndexOf(set);
@@ -93,10 +97,10 @@ public sealed record CostStudy(
 
 /// <summary>One set in the base case and under each condition.</summary>
 /// <param name="Calm">The estimate in the base case.</param>
-/// <param name="There">By condition; null where the set has no runs.</param>
+/// <param name="There">The impact of each condition; null where the set has no runs.</param>
 public sealed record SetCosts(SetFigure Calm, IReadOnlyList<CostThere?> There);
 
-/// <summary>One set under one condition.</summary>
+/// <summary>One set's estimate under one condition, and that condition's impact.</summary>
 /// <param name="Cost">The typical difference from the base case, paired by seed; null without pairs.</param>
 public sealed record CostThere(SetFigure Figure, Estimate? Cost)
 {

@@ -7,12 +7,15 @@ namespace FlowSim.Analysis.Comparison;
 /// window, not from the run's duration, and are aligned to <see cref="PerformanceBin.Width"/>.</summary>
 public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimTime AfterFrom, SimTime AfterUntil)
 {
-    /// <summary>Extra time in a default window, for a slower release to clear the backlog of its restarts.</summary>
+    /// <summary>
+    /// Extra time in a default observation window, so that a slower release can clear the backlog from its restarts.
+    /// </summary>
     public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
 
     private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
 
-    /// <summary>The last minutes before the first planned change of an image, and the last minute that is observed.
+    /// <summary>
+    /// Chooses the periods: the last minutes before the first planned image change, and the last observed minute.
     /// </summary>
     /// <remarks>The first half of the time before the change is left out, as cruise control settles in it.</remarks>
     public static ImpactPeriods Of(SimTime firstChange, DivergenceWindow window)
@@ -39,7 +42,10 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
 
     public const string SealingLag = "sealing-lag";
 
-    /// <summary>Finality takes two block intervals, and cruise control shortens them after an outage.</summary>
+    /// <summary>
+    /// The name of the block interval measure. Finality takes two intervals, and cruise control shortens them after an
+    /// outage.
+    /// </summary>
     public const string BlockInterval = "block-interval";
 
     /// <summary>Smaller trends in the sealing lag, in blocks per minute, are treated as noise.</summary>
@@ -55,8 +61,10 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// <summary>Compared runs in which a node diverged, which can delay sealing too.</summary>
     public int DivergedRuns { get; init; }
 
-    /// <summary>Blocks per minute by which the sealing lag was still changing after the rollout; null if it was steady.
-    /// Its value is then censored: a lower bound while it grows, an upper bound while it shrinks.</summary>
+    /// <summary>
+    /// The sealing lag's trend after the rollout, in blocks per minute; null if steady. A trend censors the reported
+    /// lag: it is a lower bound while it grows, an upper bound while it shrinks.
+    /// </summary>
     public double? LagTrend { get; init; }
 
     /// <summary>Compared runs in which the sealing lag still grew after the rollout.</summary>
@@ -100,7 +108,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         };
     }
 
-    /// <summary>A measure; null if no run has it.</summary>
+    /// <summary>The impact on the named measure; null if no run has it.</summary>
     public MeasureImpact? Of(string name) =>
         Measures.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal));
 
@@ -110,8 +118,10 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             Median.Of([.. runs.Select(run => new Bounded(run.After, run.Bound))], unit)!,
             Median.Of([.. runs.Select(run => new Bounded(run.After - run.Before, run.Bound))], unit)!);
 
-    /// <summary>The median trend, if it reaches <see cref="LeastTrend"/> and its interval (without one, the runs'
-    /// range) excludes zero.</summary>
+    /// <summary>
+    /// The median trend of the runs. Null if it is smaller than <see cref="LeastTrend"/>, or if its confidence interval
+    /// (without one, the runs' range) includes zero.
+    /// </summary>
     private static double? TrendOf(double[] runs)
     {
         if (Median.Of(runs, "") is not { } median || Math.Abs(median.Value) < LeastTrend) return null;
@@ -120,8 +130,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     }
 
     /// <summary>The sums over a period's bins.</summary>
-    /// <param name="Spanned">The timed blocks whose predecessor's time is known.</param>
-    /// <param name="Span">The seconds from the predecessor of the first of them until the last.</param>
+    /// <param name="Spanned">The number of timed blocks whose predecessor's time is known.</param>
+    /// <param name="Span">The total block interval of those blocks, in seconds.</param>
     private readonly record struct Sums(long Timed, long Microseconds, long Finalized, long Heights, long Spanned,
         double Span)
     {

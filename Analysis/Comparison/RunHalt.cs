@@ -7,45 +7,57 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>What was stalled at the end of a run.</summary>
 public enum HaltKind : byte
 {
-    /// <summary>Finalization, after consensus nodes found two conflicting sealable results.</summary>
+    /// <summary>Finalization halted, because consensus nodes found two conflicting sealable results.</summary>
     ExecutionFork,
 
-    /// <summary>Finalization, permanently and for another reason.</summary>
+    /// <summary>
+    /// Finalization halted permanently, for a reason other than an execution fork or a seal pool overflow.
+    /// </summary>
     Finalization,
 
-    /// <summary>Finalization, which may resume after a timeout or a restart.</summary>
+    /// <summary>Finalization stalled, but may resume after a timeout or a restart.</summary>
     FinalizationMayResume,
 
-    /// <summary>Sealing, while blocks were still finalized.</summary>
+    /// <summary>Sealing halted while blocks were still finalized.</summary>
     Sealing,
 
-    /// <summary>Nothing: finalization or sealing was halted when the window closed, and resumed later.</summary>
+    /// <summary>Finalization or sealing was halted when the observation window closed, and resumed later.</summary>
     Resumed,
 
-    /// <summary>Finalization, after a sealing stall filled the consensus nodes' pools of candidate seals.</summary>
+    /// <summary>
+    /// Finalization halted after a sealing stall filled the consensus nodes' pools of candidate seals.
+    /// </summary>
     SealPoolOverflow,
 
-    /// <summary>Nothing: finalization or sealing was halted until operators repaired it by the runbook.</summary>
+    /// <summary>Finalization or sealing was halted until operators repaired it by the runbook.</summary>
     Recovered,
 }
 
-/// <summary>A run whose finalization or sealing was stalled at its end, when the window closed, or until operators
-/// repaired it.</summary>
+/// <summary>
+/// A run's halt of finalization or sealing. It lasted until the run ended, the observation window closed, or operators
+/// repaired it.
+/// </summary>
 public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 {
-    /// <summary>The shortest stall that counts as a halt. Shorter ones cost a case less than half its follow-up, and
-    /// are common after a few timeouts.</summary>
+    /// <summary>
+    /// The shortest stall that counts as a halt: half a divergence case's follow-up. Shorter stalls are common after a
+    /// few timeouts.
+    /// </summary>
     private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
 
-    /// <summary>Whether the halt was established when the window closed, or left its last block unsealed. Only such
-    /// halts count, so the halt rate is independent of the run's duration.</summary>
+    /// <summary>
+    /// Whether the halt was established when the observation window closed, or left the window's last block unsealed.
+    /// Only such halts count, so the halt rate is independent of the run's duration.
+    /// </summary>
     public bool IsInWindow { get; private init; }
 
     /// <summary>Whether the halt ended the observation of the window. A recovered halt does not.</summary>
     internal bool CutsWindowShort => IsInWindow && Kind is not HaltKind.Recovered;
 
-    /// <summary>Messages that nodes dropped because they could not decode the format. It is 0 after an execution fork,
-    /// which is a cause by itself.</summary>
+    /// <summary>
+    /// Messages that nodes dropped because they could not decode the format. Reported as 0 after an execution fork,
+    /// which already explains the halt.
+    /// </summary>
     public long UnreadableMessages { get; private init; }
 
     /// <summary>The messages that nodes dropped in a run because they could not decode the format.</summary>
@@ -80,8 +92,10 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return (atEnd ?? new RunHalt(run.Key.Seed, kind, since)) with { IsInWindow = true };
     }
 
-    /// <summary>The start of a finalization or execution halt that is ongoing at a time, which censors cases; null
-    /// without one.</summary>
+    /// <summary>
+    /// The start of the finalization or execution halt that is ongoing at a given time; null without one. Such a halt
+    /// censors divergence cases.
+    /// </summary>
     internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
         StalledSince(course, at, "finality", "execution");
 

@@ -14,31 +14,36 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Runs">Runs that were measured.</param>
 internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs)
 {
-    /// <summary>The share with its 95 % CI. The upper end counts censored runs as affected.</summary>
+    /// <summary>The share of affected runs with its 95 % CI. The upper end counts censored runs as affected.</summary>
     public Estimate Share => Proportion.Exact(Affected, Runs) with
     {
         High = Proportion.Exact(Affected + Censored, Runs).High,
     };
 
-    /// <summary>Counts runs; null without any.</summary>
+    /// <summary>Counts the affected and censored runs; null without runs.</summary>
     public static RunsWithAny? Of(IReadOnlyList<Bounded> counts) => counts.Count == 0 ? null : new(
         counts.Count(count => count.Value != 0), counts.Count(count => count is { Value: 0, High: > 0 }), counts.Count);
 }
 
-/// <summary>How long diverged starts were observed without being detected: from the first incorrect block to the end of
-/// the run. A longer run may detect them.</summary>
+/// <summary>
+/// How long undetected divergences were observed: from the first incorrect block to the end of the run. A longer run
+/// may detect them.
+/// </summary>
 internal readonly record struct FollowUp(double ShortestSeconds, double LongestSeconds)
 {
-    /// <summary>Whether a metric counts starts that were not detected by the end of the run.</summary>
+    /// <summary>Whether a metric counts process starts whose divergence was undetected at the end of the run.</summary>
     public static bool Censors(MetricDefinition metric) =>
         metric.Name.EndsWith(DivergenceMetrics.Undetected.Name, StringComparison.Ordinal);
 
-    /// <summary>The follow-up of the starts that a metric counts; null if it is not censored, or counts none.</summary>
+    /// <summary>
+    /// The follow-up of the undetected starts that a metric counts; null for other metrics, or without such starts.
+    /// </summary>
     public static FollowUp? Of(IEnumerable<Measurement> runs, MetricDefinition metric) => !Censors(metric) ? null
         : Of(runs, start => metric == DivergenceMetrics.Undetected
             || metric.Name.Equals($"{ClassMetrics.NameOf(start.Class)}-undetected", StringComparison.Ordinal));
 
-    /// <summary>The follow-up of some starts; null if all were detected, or a record lacks the end of its run.
+    /// <summary>
+    /// The follow-up of the selected undetected starts; null if there are none, or if a run's end is unknown.
     /// </summary>
     public static FollowUp? Of(IEnumerable<Measurement> runs, Func<ProcessStart, bool> counts)
     {

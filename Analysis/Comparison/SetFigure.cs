@@ -27,14 +27,15 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     /// measured.</summary>
     internal RunsWithAny? Any { get; init; }
 
-    /// <summary>For a count of undetected starts, how long they were observed; otherwise null.</summary>
+    /// <summary>For a count of undetected divergences, how long they were observed; otherwise null.</summary>
     internal FollowUp? FollowUp { get; init; }
 
-    /// <summary>The median of the absolute values, by which sets are compared where 0 is best; otherwise null.
+    /// <summary>
+    /// The median absolute value, by which sets are compared if the metric's ideal is 0; otherwise null.
     /// </summary>
     public Estimate? Absolute { get; private init; }
 
-    /// <summary>The estimate that differences refer to.</summary>
+    /// <summary>The estimate by which sets are compared.</summary>
     internal Estimate? Compared => Absolute ?? Estimate;
 
     /// <summary>Quantiles of the magnitude over the runs that were measured, for metrics that have them.</summary>
@@ -62,8 +63,11 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
         };
     }
 
-    /// <summary>The mean, if it differs from the median by more than the margin and lies outside the median's interval,
-    /// or ties put the median at an end of that interval.</summary>
+    /// <summary>
+    /// The mean, if it should be reported beside the median; otherwise null. It must differ from the median by more
+    /// than the margin. It must also lie outside the median's interval, unless ties put the median at an end of that
+    /// interval.
+    /// </summary>
     /// <param name="margin">The equivalence margin; null for none.</param>
     public static Bounded? Beside(Estimate median, PairedSample runs, double? margin) =>
         median.Bound == Bound.None && runs.Bound != Bound.InPart
@@ -72,8 +76,10 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             ? new Bounded(runs.Mean, runs.Bound)
             : null;
 
-    /// <summary>Estimates a window metric. A share uses the interval of divergence rates, unless it is zero by
-    /// construction. The upper end assumes the worst case for censored runs.</summary>
+    /// <summary>
+    /// Estimates the mean of a window metric. A share gets a <c>ClusteredRate</c> interval, unless it is zero by
+    /// construction. The upper end assumes the worst case for censored runs.
+    /// </summary>
     private static Estimate? InWindow(SetOfRuns set, MetricDefinition metric)
     {
         IReadOnlyList<Bounded> runs = set.Values(metric.Name);
@@ -140,15 +146,17 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
 /// </param>
 public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
 {
-    /// <summary>For a window metric, both values at their worst.</summary>
+    /// <summary>Both runs' worst-case values of a window metric.</summary>
     internal (double This, double Other) AtWorst { get; init; }
 }
 
 /// <summary>The runs of one parameter set, in the order given.</summary>
 public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The planned pause of runs whose plan is unknown: that of a height-coordinated upgrade with a study's
-    /// default swap delay and downtime.</summary>
+    /// <summary>
+    /// The pause assumed when a run's plan is unknown. It matches a height-coordinated upgrade with a study's default
+    /// swap delay and downtime.
+    /// </summary>
     private const double UsualPauseSeconds = 30;
 
     private readonly ILookup<string, (Measurement Run, Bounded Value)> measured = Runs
@@ -193,8 +201,10 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>A metric's value in each run that measured it.</summary>
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
-    /// <summary>An upper bound for a run's window metric. Times and counts have no useful bound, so the observed
-    /// maximum, the planned pause or an unseen outage substitutes, which makes their intervals approximate.</summary>
+    /// <summary>
+    /// An upper bound for a run's window metric. Times and counts have no useful bound, so their intervals are
+    /// approximate: they use the observed maximum, the planned pause or an unseen outage.
+    /// </summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
         : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
@@ -260,7 +270,7 @@ public sealed record BrokenRuns(int Forked, int Stopped, int StoodStill)
         + FormattableString.Invariant($" of {runs} runs");
 }
 
-/// <summary>Corrects verdicts for stalls.</summary>
+/// <summary>Keeps verdicts from favouring a set that stalled longer.</summary>
 /// <remarks>Per-view and per-block metrics weight a one-minute view like a one-second view, and cruise control makes up
 /// for a stall with many short views. So the set that stalled longer is never called better in these metrics.</remarks>
 public static class Standstill
@@ -273,7 +283,8 @@ public static class Standstill
     public static int Longer(Differences waits) =>
         Math.Abs(waits.Sample?.Mean ?? 0) > waits.Margin ? Math.Sign(waits.Sample!.Mean) : 0;
 
-    /// <summary>Downgrades a verdict to "differs" if it favours the set that stalled longer in a consensus metric.
+    /// <summary>
+    /// Downgrades a verdict on a consensus metric to "differs" if it favours the set that stalled longer.
     /// </summary>
     public static Claim Reserved(Claim claim, MetricDefinition metric, int longer) =>
         (claim, longer) is (Claim.Better, 1) or (Claim.Worse, -1) && ConsensusObserver.Kind.Metrics.Contains(metric)

@@ -10,7 +10,9 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
 public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
 {
-    /// <summary>The conditions that the metric already includes as probability-weighted terms.</summary>
+    /// <summary>
+    /// Conditions under which the limit does not apply, as the metric already includes them, weighted by probability.
+    /// </summary>
     public IReadOnlyList<string> NotIn { get; init; } = [];
 
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
@@ -53,7 +55,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
     public RareBreach? RareOf(string set, RunsThere there)
     {
-        // A limit on a window metric is one on its mean, which includes the rare runs.
+        // A window metric's limit applies to its mean, which already includes rare runs.
         if (string.Equals(set, Than, StringComparison.Ordinal) || Limit.Metric.IsOfWindow) return null;
         Bounded[] all = [.. FiguresOf(set, there)];
         Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Math.Max(
@@ -61,8 +63,10 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0]);
     }
 
-    /// <summary>The median, or the mean of a count of failures. A t interval of runs without a failure has no width,
-    /// so the mean gets an interval that allows for a failure which the sample missed.</summary>
+    /// <summary>
+    /// The median over runs, or the mean for a failure count. The mean's interval allows for a failure that the sample
+    /// missed, as a t interval has zero width without failures.
+    /// </summary>
     private Estimate? Typical(Bounded[] runs)
     {
         Estimate? usual = Differences.TypicalOf(Limit.Metric, runs);
@@ -78,7 +82,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         };
     }
 
-    /// <summary>No sample can confirm a mean of zero failures, so such a limit asks only that no run breaks it.
+    /// <summary>
+    /// Whether a limit of zero failures holds in every run. No sample can confirm a mean of zero, so that suffices.
     /// </summary>
     /// <remarks>The window metrics of a halted run are only lower bounds, so they confirm nothing.</remarks>
     private bool IsUnbrokenZero(string set, RunsThere there) =>

@@ -21,7 +21,7 @@ public enum StructuralZero : byte
     /// <summary>A node gets the new image only after it has stopped at the version boundary.</summary>
     SwapAtBoundary,
 
-    /// <summary>No image is on a disk before its swap, so a restart keeps the node's image.</summary>
+    /// <summary>No image is installed ahead of its swap, so a restart keeps the node's image.</summary>
     NotStaged,
 
     /// <summary>The old image stops at the boundary, and the new image has no old block left to process.</summary>
@@ -43,10 +43,10 @@ internal sealed class StructuralZeros
 
     private StructuralZeros(RunSpec run, Role role) => (this.run, upgrade, this.role) = (run, run.Upgrade!, role);
 
-    /// <summary>The reason that holds in all runs; null if there is none.</summary>
+    /// <summary>The reason why a rate is zero by construction in all runs; null if there is no common reason.</summary>
     /// <param name="runs">The plans.</param>
-    /// <param name="kind">The kind of case; null for all cases of the role.</param>
-    /// <param name="group">The group; null for all cases of the kind.</param>
+    /// <param name="kind">The kind of divergence case; null for all cases of the role.</param>
+    /// <param name="group">The image and state combination; null for all cases of the kind.</param>
     public static StructuralZero? Of(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
         role is Role.Execution or Role.Verification && !runs.Any(run => run.MayDisputeLeaders)
         && runs.Select(run => new StructuralZeros(run, role).Of(kind, group)).Distinct().Take(2).ToArray() is [var one]
@@ -81,14 +81,16 @@ internal sealed class StructuralZeros
         && upgrade.Strategy is HeightCoordinatedUpgrade hcu && (hcu.Learning != BeaconKnowledge.MemoryOnly || !Joins)
         && (role == Role.Execution || hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } });
 
-    /// <summary>Whether every range that allows the old image excludes the new one. A maximum of a major and minor
-    /// number does not exclude a patch release.</summary>
+    /// <summary>
+    /// Whether every version range that allows the old image excludes the new one. A maximum given as major.minor still
+    /// allows patch releases.
+    /// </summary>
     private bool RangesSeparateImages => upgrade.Strategy.InitialRange is { } first
         && (run.Protocol?.Governance ?? []).Select(act => act.Call).OfType<ContractCall.SetBoundary>()
             .Select(set => set.Boundary).Prepend(first)
             .All(range => !Old.MeetsMinimumOf(range) || upgrade.Images[1].Exceeds(range));
 
-    /// <summary>Whether something can delay the seal of the announcement until after the boundary.</summary>
+    /// <summary>Whether a fault can delay sealing the boundary's announcement until after the boundary.</summary>
     private bool IsDisturbed =>
         run is not { NodeFaults.Count: 0, LinkFaults.Count: 0, Liars.Count: 0, Outages: null };
 
@@ -96,7 +98,7 @@ internal sealed class StructuralZeros
             && Has(act.Nodes))
         || upgrade.Rollouts.Any(one => (!one.Restarts || one.Lead > SimDuration.Zero) && Has(one.Nodes));
 
-    /// <summary>Whether operators restart a node with an image that it has not stopped for.</summary>
+    /// <summary>Whether operators swap a node's image on a schedule, without waiting for it to stop.</summary>
     private bool IsSwappedByPlan => upgrade.Rollouts.Any(one => one.Restarts && Has(one.Nodes))
         || upgrade.Acts.Any(act => act is OperatorAct.Swap && Has(act.Nodes));
 
@@ -111,7 +113,9 @@ internal sealed class StructuralZeros
 
     private bool StartsOnNewImage => upgrade.Initial.Index().Any(one => one.Item > 0 && IsOfRole(one.Index));
 
-    /// <summary>Whether a maximum version can send a node back to the old image, away from the boundary.</summary>
+    /// <summary>
+    /// Whether a maximum version can force a node back to the old image, other than at the version boundary.
+    /// </summary>
     private bool IsSwappedBack => upgrade.Strategy.InitialRange is not null && (IsRewound || StartsOnNewImage);
 
     private bool IsDowngraded => upgrade.Releases.Any(one => one.Image == 0)

@@ -1,7 +1,9 @@
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A part of a divergence result that depends on protocol time, which is never compressed, or that differed
-/// between factors in Library/Studies/time-compression.yaml.</summary>
+/// <summary>
+/// A part of a divergence result that time compression may bias. It either depends on protocol time, which is never
+/// compressed, or differed between factors in Library/Studies/time-compression.yaml.
+/// </summary>
 public enum TimedFigure : byte
 {
     /// <summary>The time to detection, and how many divergences went undetected.</summary>
@@ -28,7 +30,7 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether downtimes or swap delays were simulated shorter than they are.</summary>
     public bool ShortensDowntimes { get; init; }
 
-    /// <summary>Whether the factor is larger than the study's rule allows, so that any rate may be biased.</summary>
+    /// <summary>Whether the factor exceeds the study's limit for compression, so that any rate may be biased.</summary>
     public bool ExceedsRule { get; init; }
 
     /// <summary>Values that are omitted, because they say nothing about real time.</summary>

@@ -63,7 +63,8 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
 public sealed record AnswerThere(
     string Assumption, string Instead, Estimate? Figure, Claim? Claim, Estimate? Moved)
 {
-    /// <summary>The mean difference, on which the verdict rests; null for one set, or if runs lack the metric.
+    /// <summary>
+    /// The mean paired difference, on which the verdict rests; null for a single set, or if runs lack the metric.
     /// </summary>
     public Bounded? Mean { get; init; }
 
@@ -75,8 +76,10 @@ public sealed record AnswerThere(
     /// <summary>Whether the verdict holds for most runs only.</summary>
     public bool IsOfMost => Claim is { } claim && Judgement.IsOfMost(claim, Figure?.N ?? 0);
 
-    /// <summary>Whether the shift's confidence interval excludes 0. With too few seeds for an interval, any shift
-    /// counts.</summary>
+    /// <summary>
+    /// Whether the variant shifts the result significantly: the shift's confidence interval excludes 0. With too few
+    /// seeds for an interval, any shift counts.
+    /// </summary>
     public bool IsMoved => Moved is { Value: not 0 } moved && !(moved.Low <= 0 && moved.High >= 0);
 
     /// <summary>Whether both results have verdicts, and these differ.</summary>
@@ -90,8 +93,10 @@ public sealed record AnswerThere(
 
     private int Sign => Claim is Statistics.Claim.Differs ? Math.Sign(Figure!.Value) : 0;
 
-    /// <summary>Whether more seeds or longer runs may reverse the assumed model's verdict: the typical or mean
-    /// difference points the other way by more than the margin, or runs lack the metric.</summary>
+    /// <summary>
+    /// Whether more seeds or longer runs may reverse the assumed model's verdict. They may if runs lack the metric, or
+    /// if the typical or mean difference opposes that verdict by more than the margin.
+    /// </summary>
     /// <param name="margin">The equivalence margin.</param>
     public bool MayContradict(AnswerThere assumed, double margin)
     {
@@ -104,7 +109,7 @@ public sealed record AnswerThere(
     }
 }
 
-/// <summary>A result under the assumed model and under each variant.</summary>
+/// <summary>One result of a sensitivity analysis, under the assumed model and under each model variant.</summary>
 /// <param name="Margin">The equivalence margin in the metric's unit.</param>
 /// <param name="Others">The results under the variants.</param>
 public sealed record VariedAnswer(
@@ -113,10 +118,10 @@ public sealed record VariedAnswer(
     /// <summary>The name of variants that change several assumptions at once.</summary>
     public const string Together = "all together";
 
-    /// <summary>Variants that reverse the verdict.</summary>
+    /// <summary>Model variants that reverse the verdict.</summary>
     public IReadOnlyList<AnswerThere> Turned => [.. Others.Where(Assumed.Contradicts)];
 
-    /// <summary>Undecided variants that may reverse the verdict.</summary>
+    /// <summary>Undecided model variants that may reverse the verdict.</summary>
     public IReadOnlyList<AnswerThere> MayTurn => [.. Others.Where(world => world.MayContradict(Assumed, Margin))];
 
     /// <summary>Variants grouped by assumption, the most influential first and <see cref="Together"/> last.</summary>
@@ -129,8 +134,10 @@ public sealed record VariedAnswer(
     /// <summary>Whether an assumption shifts the result by more than the equivalence margin.</summary>
     public bool Matters(IEnumerable<AnswerThere> worlds) => Influence(worlds) > Margin;
 
-    /// <summary>The variants to combine for the lowest and the highest result: for each assumption, the one with the
-    /// largest shift. Combinations of a single variant are omitted.</summary>
+    /// <summary>
+    /// The combinations of model variants that should give the lowest and the highest result. Each takes, per
+    /// assumption, the variant with the largest shift. Combinations of a single variant are omitted.
+    /// </summary>
     public IReadOnlyList<(string Name, IReadOnlyList<AnswerThere> Worlds)> Extremes =>
     [
         .. from end in ((int, string)[])[(-1, "lowest"), (1, "highest")]
@@ -147,7 +154,9 @@ public sealed record VariedAnswer(
            select (end.Item2, (IReadOnlyList<AnswerThere>)worlds),
     ];
 
-    /// <summary>The lowest and highest estimate among some variants and the assumed model, which must have one.
+    /// <summary>
+    /// The lowest and highest estimate among the given model variants and the assumed model. The assumed model must
+    /// have an estimate.
     /// </summary>
     public (Estimate Low, Estimate High) RangeOf(IEnumerable<AnswerThere> worlds)
     {
@@ -168,7 +177,7 @@ public sealed record OtherRuns(string Assumption, string Instead, IReadOnlyList<
 
 /// <summary>How a scenario's results depend on its model assumptions.</summary>
 /// <param name="Seeds">Distinct seeds.</param>
-/// <param name="Answers">One for each primary metric and each set that is compared with the baseline.</param>
+/// <param name="Answers">One result for each primary metric and each set that is compared with the baseline.</param>
 public sealed record SensitivityStudy(string Scenario, int Seeds, IReadOnlyList<VariedAnswer> Answers)
 {
     /// <summary>Compares the same sets on the same seeds under each model variant.</summary>

@@ -4,16 +4,19 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The expected downtime of one arm and seed, weighted by the conditions' probabilities.</summary>
+/// <summary>Computes the expected downtime for one set and seed, weighted by the conditions' probabilities.</summary>
 public static class WeightedDowntime
 {
-    /// <summary>A term's downtime: a lower bound if its run ended during an outage; null if it was not measured.
+    /// <summary>
+    /// A weighted run's downtime: a lower bound if the run ended during an outage; null if not measured.
     /// </summary>
     internal static Bounded? Downtime(this WeightedRun term) => HaltCensoring.ValuesOf(term.Run).Where(IsDowntime)
         .Select(value => (Bounded?)value.Number).FirstOrDefault();
 
-    /// <summary>The base-case run, with the weighted sum as its expected downtime. If a term is missing there is no
-    /// sum, so that an incomplete seed never looks better.</summary>
+    /// <summary>
+    /// Returns the base-case run, with the probability-weighted downtime of all conditions. If any downtime is missing,
+    /// the sum is omitted, so that an incomplete seed never looks better.
+    /// </summary>
     /// <param name="own">The base case.</param>
     /// <param name="conditions">The conditions; null for a run that has no result.</param>
     public static Measurement Sum(WeightedRun own, IEnumerable<WeightedRun?> conditions)
@@ -31,7 +34,9 @@ public static class WeightedDowntime
     public static Measurement WithoutDowntime(Measurement run) =>
         run with { Values = [.. run.Values.Where(value => !IsDowntime(value))] };
 
-    /// <summary>The terms of a run; the run alone if no condition has a probability.</summary>
+    /// <summary>
+    /// The weighted runs behind a run's expected downtime; the run alone if no condition has a probability.
+    /// </summary>
     internal static IReadOnlyList<WeightedRun> TermsOf(Measurement run) =>
         run.Terms.Count > 0 ? run.Terms : [new WeightedRun(JudgedThere.Calm, 1, run)];
 

@@ -30,7 +30,7 @@ public static class WindowValues
 
         sheet.Put(WindowMetrics.Halted, RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0);
         sheet.Put(WindowMetrics.IncorrectSeal, window.HasIncorrectSeal(run.Divergence) ? 1 : 0);
-        // Records of 0.2.0 have no groups, and do not say which nodes were stuck.
+        // Runs recorded by FlowSim 0.2.0 have no case groups, and do not say which nodes were stuck.
         if (cases.All(one => one.Case.Group is not null))
             sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
         sheet.Put(WindowMetrics.Operators, run.Starts.Count(start => start.EndedBy == StopCause.Outdated
@@ -68,8 +68,10 @@ public static class WindowValues
             PlannedOutage = OutageLength.Planned(plan.Upgrade!.Runbook, plan.Upgrade.Operators),
         };
 
-    /// <summary>A run's value for expectations and maps. Event counts are taken as observed at a halt, but a pause that
-    /// the halt cut short is a lower bound.</summary>
+    /// <summary>
+    /// A run's metric value, as used by expectations and maps. After a halt, event counts are taken as observed, but
+    /// the execution pause is a lower bound.
+    /// </summary>
     public static Bounded? Find(Measurement run, string metric) =>
         metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && HaltCensoring.IsHalted(run)
             && run[metric] is { } pause
@@ -81,7 +83,8 @@ public static class WindowValues
     public static bool RulesOutDivergence(RunSpec plan) =>
         StructuralZeros.Of([plan], Role.Execution, null, null) is not null;
 
-    /// <summary>Whether every planned change of the rules took effect. Only then does a zero hold by construction.
+    /// <summary>
+    /// Whether every planned rule change took effect. Only then can a divergence rate be zero by construction.
     /// </summary>
     internal static bool TookEffect(Measurement run) => run.Upgrade!.Changes.All(change => change.PassedAt is not null);
 }

@@ -3,13 +3,15 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A case's outcome when the window closes. The first three count in rates.</summary>
+/// <summary>
+/// The outcome of a divergence case when the observation window closes. The first three values count in rates.
+/// </summary>
 public enum CaseOutcome : byte
 {
-    /// <summary>The node diverged in the window.</summary>
+    /// <summary>The node diverged in the observation window.</summary>
     Diverged,
 
-    /// <summary>The node did not diverge in the window.</summary>
+    /// <summary>The node did not diverge in the observation window.</summary>
     NotDiverged,
 
     /// <summary>The node had not yet diverged when a halt, or the end of the run or window, cut the case short.
@@ -19,7 +21,7 @@ public enum CaseOutcome : byte
     /// <summary>The run halted or ended before the node processed a block, or the node was already stuck.</summary>
     NotObserved,
 
-    /// <summary>The node had diverged before.</summary>
+    /// <summary>The node had already diverged when the case began.</summary>
     AlreadyDiverged,
 
     /// <summary>The case began outside the window, or is a restart, restore or copy too late for a full follow-up.
@@ -44,15 +46,18 @@ public sealed record WindowedCase(
     /// <summary>The original case in simulated time, if this one was converted to real time.</summary>
     internal WindowedCase? Simulated { get; init; }
 
-    /// <summary>Simulated seconds from the divergence to its detection, censored at the repair or the end of the run;
-    /// null without one.</summary>
+    /// <summary>
+    /// Simulated seconds from the divergence to its detection; null without a divergence. If undetected, it is censored
+    /// at the repair or the end of the run.
+    /// </summary>
     public Bounded? TimeToDetection => Simulated is not null ? Simulated.TimeToDetection
         : Case.Divergence is not { } divergence ? null
         : new Bounded(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
             divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
 
-    /// <summary>The cases of a run with an upgrade. Nothing after the window's end, or its last block, changes an
-    /// outcome.</summary>
+    /// <summary>
+    /// Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an outcome.
+    /// </summary>
     internal static IEnumerable<WindowedCase> Of(Measurement run, DivergenceWindow window)
     {
         UpgradeCourse course = run.Upgrade!;
@@ -76,7 +81,8 @@ public sealed record WindowedCase(
         {
             bool isEarly = one.BeganAt < window.From;
             bool isLate = window.LastHeight is null && one.BeganAt > window.LastEntry;
-            // Recurring events need a full follow-up. The steps of the upgrade itself are censored instead.
+            // Recurring events count only with a full follow-up. Late events of the upgrade itself are censored
+            // instead.
             bool recurs = one.Kind is CaseKind.Restart or CaseKind.Restore or CaseKind.Copy;
             if (isEarly || window.Precedes(one) || (isLate && recurs)) return CaseOutcome.OutsideWindow;
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
