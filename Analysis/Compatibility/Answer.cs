@@ -10,10 +10,10 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Against">The drawbacks; null for none.</param>
 public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
 {
-    /// <summary>The set that it is about; null for none.</summary>
+    /// <summary>The leading set; null for none.</summary>
     public string? Set { get; init; }
 
-    /// <summary>The same as lines of text.</summary>
+    /// <summary>The sentences and then the drawbacks, as lines of text.</summary>
     public IEnumerable<string> Lines => Against is null ? Sentences : [.. Sentences, Against];
 
     public static Answer Of(JudgedStudy judged)
@@ -30,10 +30,12 @@ public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
     }
 }
 
-/// <summary>The decision between three or more sets by one metric alone.</summary>
+/// <summary>Describes the ranking of three or more sets by a single metric.</summary>
 public static class RankingText
 {
-    /// <summary>The sentence; null for fewer than three sets, or a metric without a preferred direction.</summary>
+    /// <summary>
+    /// The sentence that states the ranking; null for fewer than three sets, or a metric without a preferred direction.
+    /// </summary>
     /// <param name="judged">The study.</param>
     /// <param name="metric">A primary metric.</param>
     public static string? Of(JudgedStudy judged, JudgedMetric metric) =>
@@ -45,12 +47,12 @@ public static class RankingText
 /// <summary>Describes whether a scenario's sets meet its limits.</summary>
 public static class ShortlistText
 {
-    /// <summary>The decision between the sets that meet the limits.</summary>
+    /// <summary>A sentence that states the decision between the sets that meet the limits.</summary>
     public static string Of(Shortlist shortlist) => shortlist.Kept is null
         ? "No set is shown to meet the limits."
         : Answer.Of(shortlist.Kept with { Shortlist = shortlist }).Sentences[0];
 
-    /// <summary>Whether a set meets the limits, and if not, which it breaks.</summary>
+    /// <summary>Text that says whether a set meets the limits, and if not, which it breaks.</summary>
     public static string Reason(SetStanding set, bool isShort) => LimitText.Cell(set, isShort);
 }
 
@@ -67,7 +69,7 @@ public static class TuneAnswer
         };
     }
 
-    /// <summary>The sets by the first primary metric.</summary>
+    /// <summary>The table that compares the sets by the first primary metric.</summary>
     public static SummaryTable Table(TuneStudy study) => StatementOf(study).Tables[0];
 
     private static Statement StatementOf(TuneStudy study) =>
@@ -84,7 +86,9 @@ public static class MapAnswer
 /// <summary>The table of a sensitivity analysis.</summary>
 public static class SensitivityTable
 {
-    /// <summary>The sentences of all answers, and the model variants of the first.</summary>
+    /// <summary>
+    /// Builds the table of the first result's model variants. Its title has a sentence for every result.
+    /// </summary>
     /// <param name="study">The study.</param>
     /// <param name="notes">Notes below the table.</param>
     public static SummaryTable Of(SensitivityStudy study, IReadOnlyList<string> notes)
@@ -96,7 +100,7 @@ public static class SensitivityTable
 
 public static partial class SensitivityText
 {
-    /// <summary>A sentence for every answer.</summary>
+    /// <summary>One sentence for each result of the sensitivity analysis.</summary>
     public static IEnumerable<string> Of(SensitivityStudy study) => SensitivityResult.Of(study).Answers
         .Select(answer => SensitivityStatement.Answer(answer, study.Answers.Count > 1));
 }
@@ -112,7 +116,7 @@ public static partial class AnswerTable
 
 public static partial class RobustnessTable
 {
-    /// <summary>A row per set: the base case and its worst case.</summary>
+    /// <summary>A table with a row per set: its base case and its worst case.</summary>
     public static SummaryTable OfSets(RobustnessStudy study)
     {
         RobustnessResult result = RobustnessText.ResultOf(study, null);
@@ -125,13 +129,13 @@ public static partial class RobustnessTable
 
 public static partial class RobustnessText
 {
-    /// <summary>Whether a set is robust.</summary>
+    /// <summary>A sentence that says whether a set is robust.</summary>
     /// <param name="study">The study.</param>
     /// <param name="ahead">The set to test; null for the best sets under the assumed model.</param>
     public static IReadOnlyList<string> Of(RobustnessStudy study, string? ahead) =>
         [RobustnessStatement.Answer(ResultOf(study, ahead), DecisionOf(study), study.Seeds)];
 
-    /// <summary>The cases that a set loses, for a message; null for none.</summary>
+    /// <summary>A message that lists the conditions and model variants in which a set loses; null for none.</summary>
     public static string? Turned(RobustnessStudy study, string? ahead) =>
         ahead is not null && ResultOf(study, ahead) is { Robust.Count: 0 } result
             ? $"{study.Scenario}: {ahead} {Losses(result, ahead)}"

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The first release's CSV format: names were codes, nodes and images were indexes, and every value was a
 /// plain number, even if censored.</summary>
 /// <param name="nodes">The scenario's nodes, in index order.</param>
-/// <param name="images">Its images, likewise.</param>
+/// <param name="images">The scenario's images, in index order.</param>
 public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<string> images) : CsvFiles
 {
     private static readonly string[] RunsHeader = ReadHeader();

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 // Replaced by the tables of ResultText.Of.
 public static partial class GridTables
 {
-    /// <summary>More strategies do not fit side by side on a terminal.</summary>
+    /// <summary>The most strategies that fit side by side on a terminal.</summary>
     private const int MostAcross = 4;
 
     /// <summary>The terminal's table: the scoreboard, or else the starts with incorrect results.</summary>
@@ -92,7 +92,7 @@ public static class GridAnswer
     private static int Wrong(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Manifest?.Value > 0);
 
-    /// <remarks>A case without relevant starts says nothing about the strategy.</remarks>
+    /// <remarks>Counts only cases with relevant starts: the others say nothing about the strategy.</remarks>
     private static int WithStarts(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Starts > 0);
 

@@ -6,16 +6,18 @@ namespace FlowSim.Analysis.Comparison;
 // Replaced by Decision, which compares every pair of sets.
 public sealed partial record JudgedStudy
 {
-    /// <summary>The same runs, with another set as the baseline.</summary>
+    /// <summary>This study, evaluated with another set as the baseline.</summary>
     public JudgedStudy HeldAgainst(string set)
     {
         bool IsIt(string name) => string.Equals(name, set, StringComparison.Ordinal);
         return IsIt(Study.Sets[0]) ? this : Of([.. Runs.OrderBy(run => IsIt(run.Key.Set) ? 0 : 1)], Criteria);
     }
 
-    /// <summary>The leading set by the first primary metric, and whether every other set is significantly worse or all
-    /// contenders are equivalent; null if that metric has no preferred direction or fewer than two sets are
-    /// comparable.</summary>
+    /// <summary>
+    /// The leading set by the first primary metric. <c>IsShown</c> is true if every other set is significantly worse,
+    /// or all contenders are equivalent. Null if the metric has no preferred direction, or fewer than two sets are
+    /// comparable.
+    /// </summary>
     public (SetFigure Set, bool IsShown)? Ahead
     {
         get
@@ -34,7 +36,7 @@ public sealed partial record Shortlist
     /// <summary>The sets within the limits, best first; null if there are none, or no preferred direction.</summary>
     public Ranking? Order => Kept is null ? null : Ranking.Of(Kept, Kept.Metrics[0]);
 
-    /// <summary>The best of them by point estimate; null if none.</summary>
+    /// <summary>The best set within the limits, by point estimate; null for none.</summary>
     public SetFigure? Ahead => Order is { Groups.Count: > 0 } order ? order.Front(Metric.Criterion)[0] : null;
 }
 
@@ -58,8 +60,10 @@ public sealed partial record RobustnessStudy
 /// <summary>Sets ranked by their verdicts on one metric, best first.</summary>
 /// <remarks>Every set of a group is significantly better than every set of a later group. Within a group, some pair is
 /// unordered.</remarks>
-/// <param name="LeftOut">Unranked sets: a halted chain is not fast, whatever its metrics say, and a set with missing
-/// runs may lack its worst.</param>
+/// <param name="LeftOut">
+/// Sets left unranked because of a halt or missing runs. A halted chain's metrics mislead, and a missing run may be the
+/// worst.
+/// </param>
 public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<SetFigure> LeftOut)
 {
     /// <summary>The first group's sets, best point estimate first.</summary>

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A parameter search's result: the sets found, compared with the baseline on all primary metrics.</summary>
-/// <remarks>A released view of <see cref="TuneResult"/>, which commands use instead.</remarks>
+/// <remarks>Kept for compatibility. Commands use <see cref="TuneResult"/> instead.</remarks>
 /// <param name="Worlds">The results in the base case and under each condition.</param>
 /// <param name="Sets">The sets; the first is the baseline.</param>
 public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<FoundSet> Sets)
@@ -19,7 +19,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
     /// <summary>The set that leads the baseline without a significant verdict; null if there is none.</summary>
     public FoundSet? Candidate => Advised(TuneAdvice.Inconclusive);
 
-    /// <summary>Compares the sets.</summary>
+    /// <summary>Compares the sets that a search found with the baseline.</summary>
     /// <param name="judged">The sets in the base case, with those under conditions.</param>
     public static TuneStudy Of(JudgedStudy judged)
     {
@@ -45,7 +45,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
         }
     }
 
-    /// <summary>The result of a search with sets whose parameters are not known.</summary>
+    /// <summary>Builds a search result from set names alone, without their parameters.</summary>
     internal static ScenarioResult OfNames(JudgedStudy judged)
     {
         judged = judged.WithDefaultMetric();
@@ -65,8 +65,12 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
             ? (metric.Criterion.IsHigherGood is true ? -1 : 1) * metric.Criterion.Compared(estimate.Value).Value
             : null;
 
-    /// <summary>By how many margins a set is behind the best, summed over primary metrics and conditions.</summary>
-    /// <remarks>Nested lambdas in the many overloads of Sum and Min would be compiled over a thousand times.</remarks>
+    /// <summary>
+    /// A set's deficit to the best set, in equivalence margins, summed over primary metrics and conditions.
+    /// </summary>
+    /// <remarks>
+    /// Split into two methods, as overload resolution would compile nested Sum and Min lambdas over a thousand times.
+    /// </remarks>
     private static double Behind(JudgedThere[] worlds, string set) =>
         worlds.Select(world => Behind(world.Judged, set)).Sum();
 
@@ -77,24 +81,26 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
 }
 
 /// <summary>A candidate set from a parameter search, or the baseline.</summary>
-/// <param name="IsOut">Whether it breaks a limit, or halts chains that otherwise stay live.</param>
+/// <param name="IsOut">Whether the set breaks a limit, or halts chains that otherwise stay live.</param>
 /// <param name="BeatenBy">A set that dominates it (better somewhere, nowhere worse); null for none.</param>
-/// <param name="Better">Where it is significantly better than the baseline.</param>
-/// <param name="Worse">Where it is worse, even if not significantly.</param>
+/// <param name="Better">Objectives in which the set is significantly better than the baseline.</param>
+/// <param name="Worse">Objectives in which it is worse, even if not significantly.</param>
 /// <param name="Behind">Its total deficit to the best point estimates, in equivalence margins.</param>
 public sealed record FoundSet(string Set, bool IsOut, string? BeatenBy, IReadOnlyList<AimThere> Better,
     IReadOnlyList<AimThere> Worse, double Behind)
 {
-    /// <summary>Whether it meets the limits and is Pareto-optimal.</summary>
+    /// <summary>Whether the set meets the limits and is Pareto-optimal.</summary>
     public bool IsOpen => !IsOut && BeatenBy is null;
 
-    /// <summary>Where it leads the baseline by more than the equivalence margin, but not significantly.</summary>
+    /// <summary>
+    /// Objectives in which the set leads the baseline by more than the equivalence margin, but not significantly.
+    /// </summary>
     public IReadOnlyList<AimThere> Ahead { get; init; } = [];
 
-    /// <summary>Where single runs break a limit.</summary>
+    /// <summary>The limits that individual runs break.</summary>
     public IReadOnlyList<RareBreach> Rare { get; init; } = [];
 
-    /// <summary>The worst effect of one step in one parameter; null if none was tried.</summary>
+    /// <summary>The worst effect of changing one parameter by one search step; null if none was tried.</summary>
     public StepOff? Step { get; init; }
 
     /// <summary>The set's results under varied model assumptions; null if none was tried.</summary>
@@ -108,10 +114,10 @@ public sealed record AimThere(MetricDefinition Metric, string Condition)
     public bool IsShown { get; init; } = true;
 }
 
-/// <summary>Local sensitivity: the effect of one step in one parameter.</summary>
+/// <summary>Local sensitivity: the effect of changing one parameter by one search step.</summary>
 /// <param name="Change">The step, for instance <c>KI 0.1</c>.</param>
 /// <param name="Metric">The most affected metric.</param>
 /// <param name="By">How much worse the set gets, in the metric's unit.</param>
-/// <param name="Margins">The same in equivalence margins.</param>
-/// <param name="IsOut">Whether the set then breaks a limit in most runs.</param>
+/// <param name="Margins">That deterioration in equivalence margins.</param>
+/// <param name="IsOut">Whether the set breaks a limit in most runs after the step.</param>
 public sealed record StepOff(string Change, MetricDefinition Metric, double By, double Margins, bool IsOut);
