@@ -4,7 +4,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Turns node notices into divergence cases, and passes each processed block to its node's cases.</summary>
+/// <summary>
+/// Turns node notices into divergence cases (upgrades, restarts, joins, ...), and attributes each processed block to
+/// its node's cases.
+/// </summary>
 /// <remarks>The definitions are in docs/divergence.md.</remarks>
 internal sealed class CaseRecorder
 {
@@ -40,13 +43,13 @@ internal sealed class CaseRecorder
         if (scene.Run.MayDisputeLeaders) rejectedLeaders = new RejectedLeaders();
     }
 
-    /// <summary>All cases so far.</summary>
+    /// <summary>Builds the log of all divergence cases so far.</summary>
     public DivergenceLog Log()
     {
         ILookup<string, Detection> detections = starts.Closed()
             .SelectMany(start => start.Detections.Select(found => (start.Node, Found: found)))
             .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
-        // A network can revert to the old rules, so a state is old until the network last leaves them.
+        // A network can revert to the old rules, so use the height at which it last left them.
         Trigger[] triggers = [.. scene.Triggers().Select(trigger => scene.Specification.Network is { } network
                 ? trigger with { Height = network.KeptFrom(trigger.Change) }
                 : trigger)
@@ -65,7 +68,7 @@ internal sealed class CaseRecorder
         };
     }
 
-    /// <summary>Handles a notice; the scene still has the image of the node's previous process.</summary>
+    /// <summary>Handles a node's notice. Call it before <see cref="Scene"/> records the node's new image.</summary>
     public void On(int node, Notice notice, SimTime at)
     {
         schedule.On(notice, at);
@@ -121,12 +124,12 @@ internal sealed class CaseRecorder
         idle.On(node, notice, at);
     }
 
-    /// <summary>A node executed a block, or verified a chunk of a result, or ran a script on it.</summary>
-    /// <param name="isInherited">Whether its start state had already diverged.</param>
+    /// <summary>Records that a node executed a block, verified one of its chunks or ran a script on it.</summary>
+    /// <param name="isInherited">Whether the node's start state had already diverged.</param>
     public void Process(
         int node, ExecutionResult result, bool isExposed, bool isWrong, SimTime at, bool isInherited = false)
     {
-        // Nodes execute certified blocks, so an old one can pass the activation before that is finalized.
+        // Nodes execute certified blocks, so an outdated node can pass the activation before it is finalized.
         if (isExposed)
         {
             Specification specified = scene.Specification;
@@ -141,8 +144,10 @@ internal sealed class CaseRecorder
             isBug: scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0, isInherited);
     }
 
-    /// <remarks>With several activations, the last one that the state has passed counts if the image is too old for it;
-    /// otherwise the next one counts.</remarks>
+    /// <remarks>
+    /// With several activations, the group refers to the last one that the node's state has passed, if the image is too
+    /// old for it. Otherwise it refers to the next activation.
+    /// </remarks>
     private CaseGroup GroupOf(DivergenceCase one, Trigger[] triggers)
     {
         int image = 0;
@@ -161,13 +166,14 @@ internal sealed class CaseRecorder
     {
         (Downtime since, down[node]) = (down[node], default);
         nodes[node].Start();
-        // A joiner's process polls for a snapshot first; its case begins when it has one.
+        // A joining node first polls for a root snapshot; its case begins once it has one.
         if (scene.Run.Nodes[node].FirstEpoch > 0 && runs.Head.Value == 0) return;
         CaseKind? kind = nodes[node].HasBegun ? since.KindOf(runs.Image != scene.ImageOf(node))
             : at == SimTime.Zero ? CaseKind.FirstStart
             : CaseKind.Join;
         if (kind is null) return;
-        // An upgrade that overlaps a restore is a case too. Before activation it exposes the node; after, the restore.
+        // An upgrade during a restore is a separate case. The last case opened takes any exposure: the upgrade before
+        // activation, the restore after it.
         CaseKind[] kinds = !since.HasSeparateUpgrade || runs.Image == scene.ImageOf(node) ? [kind.Value]
             : activated.Count == 0 ? [kind.Value, CaseKind.Upgrade]
             : [CaseKind.Upgrade, kind.Value];
@@ -258,9 +264,9 @@ internal sealed class CaseRecorder
     private string NameOf(int image) => scene.Run.Upgrade!.Images[image].Name;
 
     /// <summary>Why a node is offline, and what its operator has done since.</summary>
-    /// <param name="Cause">Why its process ended.</param>
+    /// <param name="Cause">Why the node's process ended.</param>
     /// <param name="Installed">The image that was installed meanwhile.</param>
-    /// <param name="Disk">Whether its disk was restored or copied.</param>
+    /// <param name="Disk">Whether the node's disk was restored or copied.</param>
     /// <param name="IsMended">Whether a recovery step changed its disk.</param>
     private readonly record struct Downtime(StopCause? Cause, int? Installed, CaseKind? Disk, bool IsMended)
     {
@@ -268,10 +274,12 @@ internal sealed class CaseRecorder
 
         public SimTime ReplacedAt { get; init; }
 
-        /// <summary>Whether one action replaced the disk and another installed an image.</summary>
+        /// <summary>Whether the disk was replaced and an image installed by separate operator actions.</summary>
         public bool HasSeparateUpgrade => Disk is not null && Installed is not null && InstalledAt != ReplacedAt;
 
-        /// <summary>The case that the next start begins; null for an automatic restart after the node exited itself.
+        /// <summary>
+        /// The kind of divergence case that the next start opens; null for an automatic restart after the node exited
+        /// by itself.
         /// </summary>
         public CaseKind? KindOf(bool hasOtherImage)
         {

@@ -24,22 +24,25 @@ internal sealed class CompiledForks
 
     public ForkSchedule Schedule { get; private set; }
 
-    /// <summary>The schedule's changes without those that are planned for after the run, unless all are.</summary>
+    /// <summary>The fork schedule's changes that fall within the run. The first change is always included.</summary>
     public IReadOnlyList<SpecifiedChange> Changes =>
         [.. Schedule.Changes.Where((change, place) => place == 0 || IsInRun(change))];
 
     private double ViewSeconds => run.Epochs[0].TargetViewTimeSeconds;
 
-    /// <summary>Null if the strategy has no compiled-in forks, or the scenario lists the specified changes.</summary>
+    /// <summary>
+    /// Creates the tracker; null if the strategy has no compiled-in forks, or the scenario lists its rule changes
+    /// explicitly.
+    /// </summary>
     public static CompiledForks? Of(RunSpec run) =>
         run.Upgrade is { Strategy: CompiledHeightUpgrade or CompiledTimeUpgrade, Specified.Count: 0 }
             ? new CompiledForks(run)
             : null;
 
-    /// <summary>An execution or verification node starts with an image.</summary>
+    /// <summary>Records that an execution or verification node started with an image.</summary>
     public void Runs(int image, SimTime at) => firstRuns[image] ??= at;
 
-    /// <summary>A node executes a block. Returns whether the schedule may have changed.</summary>
+    /// <summary>Records that a node executed a height. Returns whether the fork schedule may have changed.</summary>
     public bool Reach(Height height, SimTime at)
     {
         if (Schedule.Revisions.Count == 0 || height.Value <= (ulong)executed.Count) return false;

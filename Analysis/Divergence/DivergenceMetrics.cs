@@ -289,18 +289,25 @@ public static class Sensitivity
     /// <summary>The probability that a chunk's result differs between two behaviours.</summary>
     public static double Between(Behaviour a, Behaviour b) => Between(a, b, _ => true);
 
-    /// <summary>The same, counting only selected parts that just one behaviour has.</summary>
+    /// <summary>
+    /// The probability that a chunk's result differs, counting only the selected parts that the two behaviours do not
+    /// share.
+    /// </summary>
     internal static double Between(Behaviour a, Behaviour b, Func<Behaviour, bool> counts) =>
         1 - a.Parts.Concat(b.Parts).GroupBy(part => part.Key).Where(same => same.Count() == 1)
             .Select(same => same.First()).Where(counts).Aggregate(1d, (none, part) => none * (1 - ChanceOf(part)));
 
-    /// <summary>1 − (1 − s)^k, accurate even for s far below machine epsilon.</summary>
-    /// <param name="perChunk">s.</param>
-    /// <param name="chunks">k.</param>
+    /// <summary>
+    /// The probability that any of k chunks diverges: 1 − (1 − s)^k, accurate even for s far below machine epsilon.
+    /// </summary>
+    /// <param name="perChunk">The per-chunk probability s.</param>
+    /// <param name="chunks">The number of chunks k.</param>
     public static double OfAny(double perChunk, long chunks) =>
         chunks == 0 ? 0 : OfAny(chunks * LogOfNone(perChunk));
 
-    /// <summary>The same from the sum of <see cref="LogOfNone"/> over the chunks.</summary>
+    /// <summary>
+    /// The probability that any chunk diverges, from the sum of <see cref="LogOfNone"/> over the chunks.
+    /// </summary>
     public static double OfAny(double logOfNone)
     {
         if (logOfNone >= 0) return 0;
@@ -311,8 +318,8 @@ public static class Sensitivity
     }
 
     /// <summary>Rescales a divergence probability to another per-chunk probability, at the same exposure.</summary>
-    /// <param name="ofAny">1 − (1 − s)^k.</param>
-    /// <param name="from">s, above 0 and below 1.</param>
+    /// <param name="ofAny">The probability to rescale, 1 − (1 − s)^k.</param>
+    /// <param name="from">The old per-chunk probability s, above 0 and below 1.</param>
     /// <param name="to">The new per-chunk probability.</param>
     public static double Scaled(double ofAny, double from, double to)
     {
@@ -322,7 +329,7 @@ public static class Sensitivity
         return OfAny(LogOfNone(ofAny) / LogOfNone(from) * LogOfNone(to));
     }
 
-    /// <summary>ln(1 − s): adds up over chunks.</summary>
+    /// <summary>The log probability that a chunk does not diverge, ln(1 − s). It is additive over chunks.</summary>
     public static double LogOfNone(double perChunk) => perChunk switch
     {
         < 1e-5 => -perChunk - perChunk * perChunk / 2,

@@ -56,17 +56,19 @@ public sealed class DivergenceObserver : IMeter
     /// <summary>Every process start and its outcome, in order.</summary>
     public IReadOnlyList<ProcessStart> Starts => starts.Closed();
 
-    /// <summary>Every case and its divergence, if it has one.</summary>
+    /// <summary>The log of all divergence cases (upgrades, restarts, ...) and their divergences.</summary>
     public DivergenceLog Log => cases.Log() with { Performance = performance?.Bins };
 
-    /// <summary>Called with each case when its node diverges, or later if the network's own results are the
-    /// reference.</summary>
+    /// <summary>
+    /// Called when a node diverges. If the network's own results are the reference, the call is delayed until they are
+    /// decided.
+    /// </summary>
     public Action<DivergenceCase>? Diverged { get; init; }
 
     /// <summary>The run's rule changes and outages.</summary>
     public UpgradeCourse Course(SimTime end) => new(end, scene.Changes(), Availability.Courses(end));
 
-    /// <summary>How often an outcome happened.</summary>
+    /// <summary>How often a failure mode occurred.</summary>
     public long CountOf(OutcomeKind kind)
     {
         for (int i = 0; i < outcomes.Length; i++)
@@ -77,20 +79,22 @@ public sealed class DivergenceObserver : IMeter
         throw new KeyNotFoundException(kind.Name);
     }
 
-    /// <summary>Online nodes whose image predates a change that activated at least a minute ago.</summary>
+    /// <summary>Online nodes whose image predates a rule change that activated at least a minute ago.</summary>
     public int Outdated { get; private set; }
 
     /// <summary>Share of version queries about past blocks that have no agreed answer; null without queries.</summary>
     public double? Ambiguity { get; private set; }
 
-    /// <summary>Error rates of re-executing the sealed chain; null if no sealed block is past every change.</summary>
+    /// <summary>
+    /// Error rates of re-executing the sealed chain; null if no sealed block is past every rule change.
+    /// </summary>
     public HistoryShares? History { get; private set; }
 
     /// <summary>Execution nodes that are not operational at the end.</summary>
     public int ExecutorsNotBack => Enumerable.Range(0, scene.Run.Nodes.Count)
         .Count(node => scene.RoleOf(node) == Role.Execution && !starts.IsAtWork(node));
 
-    /// <summary>Downtime and failed scripts.</summary>
+    /// <summary>The tracker of downtime and failed scripts.</summary>
     public Availability Availability => scene.Availability;
 
     public void On(in TraceEvent entry)
@@ -204,8 +208,9 @@ public sealed class DivergenceObserver : IMeter
             Settle(open.Dequeue());
     }
 
-    /// <summary>A spork: blocks executed above the new root's last seal are settled now, and re-executed
-    /// later.</summary>
+    /// <summary>
+    /// Handles a spork: closes the records of blocks above the new root's last seal, which will be re-executed.
+    /// </summary>
     private void BeginAnew(Notice.Sporked spork)
     {
         scene.BegunAnew(spork);
@@ -245,7 +250,7 @@ public sealed class DivergenceObserver : IMeter
         foreach (IOutcome outcome in outcomes) outcome.Executed(scene, in execution);
     }
 
-    /// <remarks>The facts of a settled block that is re-executed are not stored.</remarks>
+    /// <remarks>If a long-sealed block is re-executed, its facts are not stored.</remarks>
     private ResultFacts FactsOf(ExecutionResult result)
     {
         if (results.TryGetValue(result.Id, out ResultFacts? known)) return known;

@@ -7,8 +7,10 @@ namespace FlowSim.Analysis.Divergence;
 
 /// <summary>Tracks which of the version boundaries and versions requested by governance the chain has accepted so
 /// far.</summary>
-/// <remarks>A pending call counts as accepted while the next block could accept it. So a block's rules are decided once
-/// it is executed or finalized, whichever comes first.</remarks>
+/// <remarks>
+/// A pending governance call counts as accepted while the next block could accept it. So a block's rules are decided
+/// once it is executed or finalized, whichever comes first.
+/// </remarks>
 internal sealed class GrantedVersions
 {
     private readonly BoundaryCalls final;
@@ -30,7 +32,7 @@ internal sealed class GrantedVersions
     /// <summary>The governance calls, in time order.</summary>
     public IReadOnlyList<ContractCall> Asked { get; }
 
-    /// <summary>The accepted or still expected boundaries, by height.</summary>
+    /// <summary>The version boundaries that are accepted or still expected, by height.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; }
 
     /// <summary>Handles the next finalized block. Returns whether the boundaries changed.</summary>

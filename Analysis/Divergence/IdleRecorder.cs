@@ -5,12 +5,15 @@ namespace FlowSim.Analysis.Divergence;
 /// <summary>Finds idle nodes, and distinguishes stuck nodes from waiting ones.</summary>
 /// <remarks>
 /// An execution node makes progress by executing a block, any other node by finalizing one. Being offline does not make
-/// a node stuck: it must have exited again after a restart, be unable to start, or stay online and receive blocks. The
-/// network must have progressed meanwhile, and the node must not resume before the run ends.
+/// a node stuck. A stuck node exits again after a restart, cannot start, or receives blocks without progressing. It
+/// never resumes before the run ends, although the network progresses.
 /// </remarks>
 internal sealed class IdleRecorder
 {
-    /// <summary>How long a running node may be idle, and how long the network must progress without it.</summary>
+    /// <summary>
+    /// The threshold for being stuck: how long a running node may be idle, and how long the network must progress
+    /// without it.
+    /// </summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
 
     private readonly Scene scene;
@@ -34,7 +37,10 @@ internal sealed class IdleRecorder
             (isInProcess ? work.LoadState : work.ReachLedger).Value(ulong.MaxValue - ulong.MaxValue / 10_000)));
     }
 
-    /// <summary>Handles a notice after the node's cases have, while the scene still has its previous image.</summary>
+    /// <summary>
+    /// Handles a node's notice. Call it after updating the node's cases, and before <see cref="Scene"/> records its new
+    /// image.
+    /// </summary>
     public void On(int node, Notice notice, SimTime at)
     {
         Watch watch = watches[node];
@@ -76,7 +82,7 @@ internal sealed class IdleRecorder
         }
     }
 
-    /// <summary>Writes the idle periods into a copy of all cases.</summary>
+    /// <summary>Writes the idle periods into the given copy of all divergence cases.</summary>
     public void Mark(DivergenceCase[] all)
     {
         foreach (Period period in periods)
@@ -85,7 +91,8 @@ internal sealed class IdleRecorder
             bool isStuck = period is { Until: null, StuckAt: { } since } && !own.IsDiverged
                 && HasGoneOn(scene.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
             int first = period.FirstCase;
-            // A node that stops as outdated can do so just before the activation, which begins a case.
+            // An outdated node can stop just before the activation. Attribute its idle period to the old-version case
+            // that follows.
             if (period.HasWorkedInFirst && first + 1 < own.Indexes.Count
                 && all[own.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
             for (int i = first; i < own.Indexes.Count && !(all[own.Indexes[i]].BeganAt > period.Until); i++)
@@ -136,7 +143,10 @@ internal sealed class IdleRecorder
         }
     }
 
-    /// <summary>Opens an idle period at the node's first case without progress, or else its latest case.</summary>
+    /// <summary>
+    /// Opens an idle period, attributed to the node's first divergence case without progress, or else to its latest
+    /// case.
+    /// </summary>
     private void Open(int node, SimTime from, int? begun = null)
     {
         Watch watch = watches[node];
@@ -145,25 +155,25 @@ internal sealed class IdleRecorder
         periods.Add(watch.Open = new Period(node, from, hasWorked ? watch.Worked - 1 : watch.Worked, hasWorked));
     }
 
-    /// <summary>A node's state since its last progress. Cases are numbered per node.</summary>
+    /// <summary>A node's state since its last progress. Its divergence cases are numbered per node.</summary>
     private sealed class Watch
     {
-        /// <summary>Its case count at its last progress.</summary>
+        /// <summary>The node's number of divergence cases when it last made progress.</summary>
         public int Worked { get; set; }
 
-        /// <summary>The first case with its present image.</summary>
+        /// <summary>The node's first divergence case with its current image.</summary>
         public int FirstWithImage { get; set; }
 
-        /// <summary>When its process will have loaded its state.</summary>
+        /// <summary>When the node's process will have loaded its state.</summary>
         public SimTime ReadyAt { get; set; }
 
-        /// <summary>When its process began receiving blocks.</summary>
+        /// <summary>When the node's process began receiving blocks.</summary>
         public SimTime? HearsSince { get; set; }
 
-        /// <summary>Its case count at that time.</summary>
+        /// <summary>The node's number of divergence cases at <see cref="HearsSince"/>.</summary>
         public int HeardIn { get; set; }
 
-        /// <summary>Whether it has exited by itself with its present image.</summary>
+        /// <summary>Whether the node has exited by itself with its current image.</summary>
         public bool HasExited { get; set; }
 
         public Period? Open { get; set; }
@@ -174,7 +184,7 @@ internal sealed class IdleRecorder
     {
         public SimTime? Until { get; set; }
 
-        /// <summary>When it got stuck with its present image.</summary>
+        /// <summary>When the node got stuck with its current image.</summary>
         public SimTime? StuckAt { get; set; }
     }
 }

@@ -31,7 +31,7 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
             result.Height, scene.Specification.ImageFor(result), wrong, unseen));
     }
 
-    /// <summary>The error rates; null if no sealed block is past every rule change.</summary>
+    /// <summary>The re-execution error rates; null if no sealed block is past every rule change.</summary>
     /// <remarks>Until then, the old rules re-execute all history correctly, which says nothing about the
     /// change.</remarks>
     public HistoryShares? Shares()
@@ -77,14 +77,16 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
     private double Share(Func<SealedBlock, UInt128> which, Func<SealedBlock, int> image) =>
         blocks.Count(block => (which(block) >> image(block) & 1) == 1) / (double)blocks.Count;
 
-    /// <param name="Image">The image that is specified for it.</param>
-    /// <param name="Wrong">One bit per image that re-executes it incorrectly.</param>
+    /// <param name="Image">The image specified for the block.</param>
+    /// <param name="Wrong">One bit per image that re-executes the block incorrectly.</param>
     /// <param name="Unseen">One bit per image whose incorrect result matches the seal.</param>
     private readonly record struct SealedBlock(Height Height, int Image, UInt128 Wrong, UInt128 Unseen);
 }
 
 /// <summary>Shares of sealed blocks whose re-execution gives an incorrect result.</summary>
-/// <param name="Newest">With the newest image alone.</param>
-/// <param name="Told">With the image that on-chain data selects for each block.</param>
-/// <param name="Unseen">With the newest image, and matching the seal, so undetectable.</param>
+/// <param name="Newest">The share when re-executing with the newest image only.</param>
+/// <param name="Told">The share with the image that on-chain data selects for each block.</param>
+/// <param name="Unseen">
+/// The share whose incorrect result under the newest image matches the seal, and is thus undetectable.
+/// </param>
 public readonly record struct HistoryShares(double Newest, double Told, double Unseen);

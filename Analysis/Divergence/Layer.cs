@@ -17,14 +17,19 @@ namespace FlowSim.Analysis.Divergence;
 /// <param name="finality">The stage that execution and sealing follow; null for finalization.</param>
 public sealed class Layer(Layer? finality = null)
 {
-    /// <summary>An assumption: no stage of a healthy network exceeds its normal latency by ten views of about a
-    /// second.</summary>
+    /// <summary>
+    /// The longest delay that counts as healthy. The assumption is that no healthy stage exceeds its normal latency by
+    /// ten views of about a second.
+    /// </summary>
     public static readonly SimDuration Tolerance = SimDuration.FromSeconds(10);
 
     /// <summary>Blocks over which the finalization rate is measured.</summary>
     private const int RateBlocks = 10;
 
-    /// <summary>Batch size for the normal latency: more heights than are finalized at once after a dispute.</summary>
+    /// <summary>
+    /// Heights per batch when estimating the normal latency: more than are finalized at once after delayed
+    /// finalization.
+    /// </summary>
     private const int UsualBlocks = 50;
 
     /// <summary>When each height was reached, from the root on.</summary>
@@ -82,7 +87,7 @@ public sealed class Layer(Layer? finality = null)
             .Select(row => row.Order().ElementAt(row.Length / 2)).DefaultIfEmpty(SimDuration.Zero).Min();
     }
 
-    /// <summary>When a height's latency starts; null while the height is not finalized.</summary>
+    /// <summary>The time from which a height's latency is measured; null while the height is not finalized.</summary>
     private SimTime? Due(int height) => finality is null ? reached[Math.Max(0, height - RateBlocks)]
         : height < finality.reached.Count ? finality.reached[height]
         : null;
@@ -115,7 +120,7 @@ public sealed class Availability
     /// <summary>Scripts answered from a diverged state.</summary>
     public long Wrong { get; private set; }
 
-    /// <summary>Without a pipeline, the absence of execution and sealing is not a stall.</summary>
+    /// <summary>Whether the run simulates execution and sealing. If not, their absence is not a stall.</summary>
     internal bool HasPipeline { get; init; } = true;
 
     /// <summary>The periods in which any stage was degraded.</summary>
@@ -142,7 +147,7 @@ public sealed class Availability
         Execution.Reach(second, at);
     }
 
-    /// <summary>A spork: all execution nodes restart from one height.</summary>
+    /// <summary>Handles a spork: all execution nodes restart from one height.</summary>
     public void BeginAnew(Height first) => Array.Fill(executed, new Height(first.Value - 1));
 
     public void Answered(Commitment? state, Commitment? specified)

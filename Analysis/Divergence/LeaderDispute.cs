@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>A node rejects a proposal because its own leader rule names another leader.</summary>
+/// <summary>Counts nodes that reject a proposal because their own leader rule names another leader.</summary>
 public sealed class LeaderDispute : IOutcome
 {
     public static readonly OutcomeKind Kind = new("leader-disputes", "nodes",

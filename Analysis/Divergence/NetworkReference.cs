@@ -5,22 +5,22 @@ namespace FlowSim.Analysis.Divergence;
 
 /// <summary>Finds which image's rules the network itself applied at each height of a rolling upgrade.</summary>
 /// <remarks>
-/// <para>The reference result of a height is the sealed one. At a height that is never sealed, it is that of the
-/// largest group of execution nodes, among the results that extend the previous reference: no other could be sealed.
-/// Only the rules are taken from it, so a bug's result stays incorrect.</para>
-/// <para>A height is decided by its seal or by the end of the run. Trace events wait here until every height that they
-/// can concern is decided.</para>
+/// <para>The reference result of a height is the sealed one. At a height that is never sealed, the largest group of
+/// execution nodes gives the reference. Only results that extend the previous reference qualify, as no other could be
+/// sealed. Only the rules are taken from the reference, so a bug's result stays incorrect.</para> <para>A height is
+/// decided by its seal or by the end of the run. Trace events wait here until every height that they can concern is
+/// decided.</para>
 /// </remarks>
 internal sealed class NetworkReference
 {
     private readonly Luck.Purpose chance;
     private readonly IBehaviours[] behaviours;
 
-    /// <summary>For each image, the first of the consecutive images that have its rules.</summary>
+    /// <summary>Each image's rules, identified by the first of the consecutive images that share them.</summary>
     private readonly int[] rulesOf;
     private readonly int[] running;
 
-    /// <summary>The rules at each decided height, from the root on.</summary>
+    /// <summary>The index of the image whose rules applied at each decided height, from the root on.</summary>
     private readonly List<int> rulesAt = [0];
     private readonly Dictionary<ulong, List<Group>> undecided = [];
     private readonly Dictionary<ulong, BlockId> finalized = [];
@@ -45,10 +45,10 @@ internal sealed class NetworkReference
         Changes = [.. rulesOf.Distinct().Skip(1).Select(image => new Adoption(image, this))];
     }
 
-    /// <summary>One change for each image with new rules.</summary>
+    /// <summary>One rule change for each image with new rules.</summary>
     public IReadOnlyList<SpecifiedChange> Changes { get; }
 
-    /// <summary>The first height whose sealed result differs from that of the first image's rules.</summary>
+    /// <summary>The first height whose sealed result differs from what the first image's rules would give.</summary>
     public Height? FirstSealedChange { get; private set; }
 
     private ulong Decided => (ulong)rulesAt.Count - 1;
@@ -75,7 +75,7 @@ internal sealed class NetworkReference
         waiting.Enqueue((entry, highest));
     }
 
-    /// <summary>Decides the never-sealed heights when the run ends.</summary>
+    /// <summary>At the end of the run, decides which rules applied at the heights that were never sealed.</summary>
     public void End()
     {
         while (Decided < highest) Decide(Largest(Decided + 1));
@@ -85,7 +85,7 @@ internal sealed class NetworkReference
     public Height? KeptFrom(SpecifiedChange change) =>
         rulesAt[^1] < change.Image ? null : new Height((ulong)rulesAt.FindLastIndex(rules => rules < change.Image) + 1);
 
-    /// <summary>Dequeues the oldest waiting event, once its heights are decided.</summary>
+    /// <summary>Dequeues the oldest waiting trace event, once the rules at its heights are decided.</summary>
     public bool TryTake(out TraceEvent entry)
     {
         bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= Decided;
@@ -112,14 +112,19 @@ internal sealed class NetworkReference
         return groups[^1];
     }
 
-    /// <summary>Of equally large groups, the one with the oldest rules. A bug's result comes last.</summary>
+    /// <summary>
+    /// The largest group of execution nodes with one result at a height. Ties go to the oldest rules, and results
+    /// caused by a bug rank last.
+    /// </summary>
     private Group? Largest(ulong height) => undecided.GetValueOrDefault(height)?
         .Where(group => (previous is null || group.Result.PreviousId == previous)
             && finalized.GetValueOrDefault(height, group.Result.BlockId) == group.Result.BlockId)
         .MinBy(group => (HasBug(group), -group.Members.Count, group.Rules));
 
-    /// <remarks>Most blocks have the same result under old and new rules. There the network's rules are those that most
-    /// of the group runs, but they do not revert just because an upgraded node is offline.</remarks>
+    /// <remarks>
+    /// Most blocks have the same result under old and new rules. For these, the reference group's majority decides the
+    /// network's rules. The rules do not revert just because an upgraded node is offline.
+    /// </remarks>
     private void Decide(Group? reference)
     {
         int before = rulesAt[^1];
@@ -144,10 +149,10 @@ internal sealed class NetworkReference
     /// <summary>The execution nodes that computed one result.</summary>
     private sealed record Group(ExecutionResult Result)
     {
-        /// <summary>The rules that each of them used, by node.</summary>
+        /// <summary>The rules that each node of the group used.</summary>
         public SortedList<int, int> Members { get; } = [];
 
-        /// <summary>The rules that most of them used; on a tie, the older ones.</summary>
+        /// <summary>The rules that most nodes of the group used; on a tie, the older ones.</summary>
         public int Rules
         {
             get
@@ -166,7 +171,9 @@ internal sealed class NetworkReference
         }
     }
 
-    /// <summary>The heights at which the network applied an image's rules, or newer ones.</summary>
+    /// <summary>
+    /// A rule change that covers the heights at which the network applied an image's rules, or newer ones.
+    /// </summary>
     private sealed record Adoption(int Image, NetworkReference Network) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>

@@ -2,9 +2,11 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>The cases of one node: decides when the node diverges, which case that belongs to, and when it is repaired.
+/// <summary>
+/// Tracks one node's divergence cases (upgrades, restarts, ...): when the node diverges, in which case, and when it is
+/// repaired.
 /// </summary>
-/// <param name="all">The cases of all nodes, which it adds to and updates.</param>
+/// <param name="all">The shared list of all nodes' cases, which this class extends and updates.</param>
 /// <param name="diverged">Called for each new divergence.</param>
 internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
 {
@@ -12,19 +14,21 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     private bool hasProcessed;
     private int latest = -1;
 
-    /// <summary>The latest case that is known to be observed.</summary>
+    /// <summary>The index of the latest case known to have its <c>ObservedAt</c> set.</summary>
     private int observed = -1;
 
-    /// <summary>The latest case that changed the node's image, its disk or the rules that apply to it.</summary>
+    /// <summary>
+    /// The latest divergence case that changed the node's image, its disk or the rules that apply to it.
+    /// </summary>
     private int cause = -1;
 
-    /// <summary>The case of the exposure in progress, and the heights that it covers so far.</summary>
+    /// <summary>The node's ongoing use of the wrong rules: its case, and the heights covered so far.</summary>
     private (int Case, Height First, Height Last)? exposure;
 
     /// <summary>The unrepaired divergence: its case, its height, and whether a version mismatch caused it.</summary>
     private (int Case, Height Height, bool WasExposed)? wrong;
 
-    /// <summary>The case that brought the node's image, and the first height that it processed with it.</summary>
+    /// <summary>The case that installed the node's image, and the first height processed with that image.</summary>
     private (int Case, Height? First) installed;
 
     private string imageAtDivergence = "";
@@ -32,16 +36,16 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
     public bool HasBegun => latest >= 0;
 
-    /// <summary>Whether it has diverged and is not repaired.</summary>
+    /// <summary>Whether the node has diverged and is not repaired.</summary>
     public bool IsDiverged => wrong is not null;
 
-    /// <summary>Its cases' indexes in the shared list.</summary>
+    /// <summary>The indexes of the node's cases in the shared list.</summary>
     public IReadOnlyList<int> Indexes => indexes;
 
-    /// <summary>How many cases it had before its present process started.</summary>
+    /// <summary>The number of cases that the node had before its current process started.</summary>
     public int FirstOfStart { get; private set; }
 
-    /// <summary>Marks a process start; call it before opening that start's cases.</summary>
+    /// <summary>Marks a process start; call it before opening that start's divergence cases.</summary>
     public void Start() => (FirstOfStart, hasProcessed) = (indexes.Count, false);
 
     public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight)
@@ -57,13 +61,15 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         {
             WasDiverged = wrong is not null,
             StateHeight = stateHeight,
-            // This case's correct outcome is to stop at the boundary, which needs no further block.
+            // An old-version node should stop at the boundary, so its case is observed without a further block.
             ObservedAt = kind == CaseKind.OldVersion ? at : null,
         });
         if (hasNewRules || kind != CaseKind.Restart) cause = latest;
     }
 
-    /// <summary>Marks the latest case as observed.</summary>
+    /// <summary>
+    /// Records that the node has shown a result in its latest divergence case, which makes the case observed.
+    /// </summary>
     public void Observe(SimTime at)
     {
         if (observed == latest) return;
@@ -71,11 +77,13 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         if (all[latest].ObservedAt is null) all[latest] = all[latest] with { ObservedAt = at };
     }
 
-    /// <summary>The node executed a block, verified a chunk, ran a script or computed a protocol state.</summary>
-    /// <param name="isExposed">Whether it used other rules than the specified ones.</param>
+    /// <summary>
+    /// Records that the node executed a block, verified a chunk, ran a script or computed a protocol state.
+    /// </summary>
+    /// <param name="isExposed">Whether the node used rules other than the specified ones.</param>
     /// <param name="isWrong">Whether the state or result is incorrect.</param>
-    /// <param name="isBug">Whether a bug in its image explains an incorrect result.</param>
-    /// <param name="isInherited">Whether its start state had already diverged.</param>
+    /// <param name="isBug">Whether a bug in the node's image explains an incorrect result.</param>
+    /// <param name="isInherited">Whether the node's start state had already diverged.</param>
     public void Process(
         Height height, bool isExposed, bool isWrong, SimTime at, bool isBug = false, bool isInherited = false)
     {
@@ -93,7 +101,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         else if (wrong is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
     }
 
-    /// <summary>The first block that a process executes shows how far a rollback or a fork has rewound the node.
+    /// <summary>
+    /// Lowers the state height of this process's cases to just below its first executed block, as a rollback or fork
+    /// may have rewound the node.
     /// </summary>
     public void Executes(Height height)
     {
@@ -108,7 +118,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 
     private void Expose(Height height, SimTime at)
     {
-        // A lower height than any so far means that a later case has rewound the node.
+        // Extend the ongoing exposure, unless a later case has rewound the node below the exposure's first height.
         if (exposure is { } current && (height >= current.First || current.Case == cause))
         {
             exposure = current with { Last = height > current.Last ? height : current.Last };

@@ -14,7 +14,7 @@ public readonly record struct ExecutedBlock(
 /// <summary>A verification node's verdict on a chunk.</summary>
 /// <param name="Facts">The result.</param>
 /// <param name="Chunk">The chunk's index.</param>
-/// <param name="IsApproved">Whether it approves; else it reports a chunk fault.</param>
+/// <param name="IsApproved">Whether the node approves; otherwise it reports a chunk fault.</param>
 /// <param name="IsExposed">Whether the node used rules other than the specified ones.</param>
 public readonly record struct ChunkVerdict(
     int Node, ResultFacts Facts, int Chunk, bool IsApproved, SimTime At, bool IsExposed)
@@ -33,7 +33,7 @@ public interface IOutcome
     {
     }
 
-    /// <summary>A node executed a block, computing this result for the first time.</summary>
+    /// <summary>Called when a node executes a block and computes this result for the first time.</summary>
     void Executed(Scene scene, in ExecutedBlock execution)
     {
     }
@@ -42,18 +42,20 @@ public interface IOutcome
     {
     }
 
-    /// <summary>No more notices are expected for an executed block: it is long sealed, or the run is over.</summary>
+    /// <summary>
+    /// Called when no more notices are expected for an executed block: it is long sealed, or the run is over.
+    /// </summary>
     void Settled(Scene scene, BlockFacts block)
     {
     }
 
-    /// <summary>The run is over; all blocks have settled.</summary>
+    /// <summary>Called at the end of the run, after the last call of <see cref="Settled"/>.</summary>
     void End(Scene scene, SimTime at)
     {
     }
 }
 
-/// <summary>A kind of outcome.</summary>
+/// <summary>Describes one failure mode of an upgrade: its metric and how to count it.</summary>
 /// <param name="Name">The name of its metric.</param>
 /// <param name="Unit">What is counted.</param>
 /// <param name="Meaning">The metric's definition.</param>
@@ -64,14 +66,19 @@ public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<
         new(Name, Unit, Meaning, Criterion.NoneIsBest, Unfinished.Nothing, 2)
         { IsOccasional = true, Label = Name.Replace('-', ' ') };
 
-    /// <summary>The label of its metric; by default the words of its name.</summary>
+    /// <summary>The metric's display label; by default the words of its name.</summary>
     public string? Label { get => Metric.Label; init => Metric = Metric with { Label = value }; }
 
-    /// <summary>The <see cref="FrequentNotices"/> that it needs; null for all. It receives all other notices.</summary>
+    /// <summary>
+    /// The <see cref="FrequentNotices"/> that the counter subscribes to; null for all. It always receives all other
+    /// notices.
+    /// </summary>
     public IReadOnlyList<Type>? Frequent { get; init; }
 }
 
-/// <summary>All counted outcomes, in report order. A new one needs a file and an entry here.</summary>
+/// <summary>
+/// All counted failure modes of an upgrade, in report order. A new one needs a file and an entry here.
+/// </summary>
 public static class OutcomeCatalogue
 {
     public static readonly IReadOnlyList<OutcomeKind> All =

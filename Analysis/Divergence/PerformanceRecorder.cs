@@ -17,7 +17,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
 
-    /// <summary>A recorder if images have their own processing times; otherwise null.</summary>
+    /// <summary>Creates a recorder if images have their own processing times; otherwise null.</summary>
     public static PerformanceRecorder? Of(RunSpec run) => run.HasImageCosts ? new(run) : null;
 
     public void On(in TraceEvent entry)
@@ -65,14 +65,14 @@ internal sealed class PerformanceRecorder(RunSpec run)
             SimTime.Max(bin.LastTimed, more.LastTimed));
     }
 
-    /// <summary>A published block that is not timed yet.</summary>
+    /// <summary>A published block that a majority of the consensus weight has not yet finalized.</summary>
     private sealed class Pending(SimTime published, Height height)
     {
         public SimTime Published => published;
 
         public Height Height => height;
 
-        /// <summary>The members that have not finalized it; null until a consensus node has.</summary>
+        /// <summary>The consensus nodes that have not finalized the block; null until one has.</summary>
         public HashSet<int>? Missing { get; set; }
 
         public long Total { get; set; }

@@ -1,23 +1,25 @@
 namespace FlowSim.Analysis.Divergence;
 
 /// <summary>Matches proposals rejected for a wrong leader against the finalized chain.</summary>
-/// <remarks>A node that rejects a proposal may be right. It has diverged only if that block is finalized, before or
-/// after.</remarks>
+/// <remarks>
+/// A node that rejects a proposal may be right. It has diverged only if that block is finalized, before or after the
+/// rejection.
+/// </remarks>
 internal sealed class RejectedLeaders
 {
     private readonly Dictionary<(View View, NodeId Proposer), Height> finalized = [];
     private readonly List<(View View, NodeId Proposer, int Node)> open = [];
     private View highest;
 
-    /// <summary>A node rejects a proposal.</summary>
-    /// <returns>The height of its block, if that is finalized already.</returns>
+    /// <summary>Records that a node rejected a proposal.</summary>
+    /// <returns>The block's height, if it is already finalized.</returns>
     public Height? Reject(int node, View view, NodeId proposer)
     {
         if (view > highest) open.Add((view, proposer, node));
         return finalized.TryGetValue((view, proposer), out Height height) ? height : null;
     }
 
-    /// <summary>A block is finalized for the first time.</summary>
+    /// <summary>Records the first finalization of a block.</summary>
     /// <returns>The nodes that rejected it.</returns>
     public int[] Finalize(Block block)
     {

@@ -53,7 +53,7 @@ public sealed class Scene
     /// <summary>The root of the last spork; null when there was none.</summary>
     public Block? Root { get; private set; }
 
-    /// <summary>How many changes have activated: the network has finalized a block under their rules.</summary>
+    /// <summary>How many rule changes have activated: the network has finalized a block under their rules.</summary>
     public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
 
     /// <summary>The boundaries of the latest sealed version beacon.</summary>
@@ -70,14 +70,16 @@ public sealed class Scene
     public Behaviour BehaviourOf(int node, ExecutionResult result) =>
         specification.BehaviourOf(images[node], result, Beacons.Of(node));
 
-    /// <summary>The activation status of each change; a refused change has no height and never activates.</summary>
+    /// <summary>
+    /// The activation status of each rule change; a refused change has no height and never activates.
+    /// </summary>
     public IReadOnlyList<Trigger> Triggers() =>
     [
         .. specification.Changes.Select(change =>
             new Trigger(change, FirstOf(change), FirstOf(change) <= Final, ProgressOf(change).Announced)),
     ];
 
-    /// <summary>When each change was announced and activated.</summary>
+    /// <summary>When each rule change was announced and activated.</summary>
     public IReadOnlyList<RuleChange> Changes() =>
     [
         .. specification.Changes.Where(specification.IsActivation).Select(change => new RuleChange(
@@ -130,7 +132,7 @@ public sealed class Scene
         }
     }
 
-    /// <summary>A spork: its root block is final by definition, and does not count as progress.</summary>
+    /// <summary>Handles a spork. Its root block is final by definition, and does not count as progress.</summary>
     internal void BegunAnew(Notice.Sporked spork)
     {
         Root = spork.Root;
@@ -141,7 +143,7 @@ public sealed class Scene
         Place(spork.Root);
     }
 
-    /// <summary>Records the first height of changes whose activation only blocks reveal.</summary>
+    /// <summary>Records the activation height of rule changes whose height is not known in advance.</summary>
     private void Place(Block block)
     {
         foreach (SpecifiedChange change in specification.Changes)
@@ -182,7 +184,7 @@ public sealed class Scene
     private Progress ProgressOf(SpecifiedChange change) =>
         progress.TryGetValue(change, out Progress? known) ? known : progress[change] = new Progress();
 
-    /// <summary>When a change first reached each stage.</summary>
+    /// <summary>When a rule change was first emitted, sealed and activated.</summary>
     private sealed class Progress
     {
         public SimTime? Emitted { get; set; }
@@ -191,7 +193,7 @@ public sealed class Scene
 
         public Height? Announced { get; set; }
 
-        /// <summary>The first finalized height under the change, if only blocks reveal it.</summary>
+        /// <summary>The first finalized height under the change, if it is not known in advance.</summary>
         public Height? First { get; set; }
 
         public SimTime? Passed { get; set; }
@@ -200,7 +202,7 @@ public sealed class Scene
 
 /// <summary>The facts used to classify a process start.</summary>
 /// <param name="Before">The previous process's image; null at a first start.</param>
-/// <param name="Image">Its image.</param>
+/// <param name="Image">The new process's image.</param>
 /// <param name="Head">The finalized height of its disk or root snapshot.</param>
 /// <param name="Cause">Why the previous process ended; null if there was none or the cause is unknown.</param>
 /// <param name="IsRestored">Whether a backup was restored meanwhile.</param>
@@ -211,8 +213,8 @@ public readonly record struct StartFacts(
     bool IsOfDiverged = false);
 
 /// <summary>The activation status of a rule change.</summary>
-/// <param name="Height">Its first height; null while unknown.</param>
-/// <param name="IsPassed">Whether any node has finalized a block under it.</param>
+/// <param name="Height">The first height under the change; null while unknown.</param>
+/// <param name="IsPassed">Whether any node has finalized a block under the change.</param>
 /// <param name="AnnouncedAt">The height at which its announcement was sealed; null if none was observed.</param>
 public readonly record struct Trigger(SpecifiedChange Change, Height? Height, bool IsPassed, Height? AnnouncedAt);
 
@@ -220,7 +222,7 @@ public readonly record struct Trigger(SpecifiedChange Change, Height? Height, bo
 /// <remarks>A copy of a correct node's disk is treated like a backup: its head may precede an activation.</remarks>
 public static class Rejoins
 {
-    /// <param name="triggers">The run's activations, in order.</param>
+    /// <param name="triggers">The run's rule changes, in order.</param>
     /// <param name="specification">Decides which images support which change.</param>
     public static RejoinClass Of(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
@@ -261,7 +263,9 @@ public static class Rejoins
             : RejoinClass.Unclassified;
     }
 
-    /// <remarks>Only the first activation after the snapshot counts, or else the last one before it.</remarks>
+    /// <remarks>
+    /// A new node is classified by the first activation after its snapshot or, without one, the last before it.
+    /// </remarks>
     private static RejoinClass OfNewNode(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
@@ -288,7 +292,7 @@ public sealed class KnownBeacons
     private readonly SealedBeacons all = new();
     private readonly Dictionary<(int Node, int Backup), SealedBeacons> backups = [];
 
-    /// <summary>The events that the last finalized blocks seal, by height.</summary>
+    /// <summary>A cache of the service events sealed by the latest finalized blocks, by height.</summary>
     private readonly (Block? Block, List<ServiceEvent> Events)[] recent = new (Block?, List<ServiceEvent>)[4];
 
     /// <param name="run">A run with an upgrade.</param>

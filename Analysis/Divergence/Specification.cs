@@ -17,19 +17,19 @@ public sealed class Specification
     private readonly IReadOnlyList<Image> images;
     private readonly Strategy strategy;
 
-    /// <summary>Null if the changes are listed explicitly.</summary>
+    /// <summary>The versions that the chain has accepted; null if the changes are listed explicitly.</summary>
     private readonly GrantedVersions? granted;
 
-    /// <summary>Null unless compiled-in forks decide the changes.</summary>
+    /// <summary>The compiled-in fork schedule; null unless it decides the changes.</summary>
     private readonly CompiledForks? forks;
 
-    /// <summary>Each boundary in force, by its change.</summary>
+    /// <summary>The version boundary in force behind each rule change.</summary>
     private readonly Dictionary<SpecifiedChange, VersionBoundary> minimums = [];
 
-    /// <summary>The changes without the boundaries that the contract refused.</summary>
+    /// <summary>The rule changes, excluding version boundaries that the contract refused.</summary>
     private IReadOnlyList<SpecifiedChange> standing = [];
 
-    /// <summary>The beacons known to a node that learns them instantly.</summary>
+    /// <summary>The version beacons that a node would know if it learned them instantly.</summary>
     private SealedBeacons atOnce = new();
 
     private Height? sporked;
@@ -61,21 +61,23 @@ public sealed class Specification
         Follow(granted);
     }
 
-    /// <summary>The changes of the specified image, in order, as known so far.</summary>
-    /// <remarks>The list changes when the contract refuses a call: a boundary whose deletion came too late enters it. A
-    /// refused boundary stays in it, and never applies, unless another change brings its image.</remarks>
+    /// <summary>The rule changes known so far, in order. Each names the image whose rules are then specified.</summary>
+    /// <remarks>
+    /// The list is updated when the contract refuses a call. A boundary whose deletion came too late is added. A
+    /// refused boundary stays listed but never applies; it is dropped if another change brings its image.
+    /// </remarks>
     public IReadOnlyList<SpecifiedChange> Changes { get; private set; } = [];
 
-    /// <summary>Every change that may ever be among <see cref="Changes"/>.</summary>
+    /// <summary>Every rule change that may ever be among <see cref="Changes"/>.</summary>
     internal IReadOnlyList<SpecifiedChange> Possible { get; }
 
-    /// <summary>Decides where the changes apply, if the network's own results are the reference; else null.</summary>
+    /// <summary>Decides where rule changes apply, if the network's own results are the reference; else null.</summary>
     internal NetworkReference? Network { get; }
 
     /// <param name="run">A run with an upgrade.</param>
     public static Specification Of(RunSpec run) => new(run);
 
-    /// <summary>Whether the contract or the protocol state has permanently refused a change.</summary>
+    /// <summary>Whether the contract or the protocol state has permanently refused a rule change.</summary>
     public bool IsRefused(SpecifiedChange change) => !standing.Contains(change) || granted?.HasLapsed(change) == true;
 
     /// <summary>The specified rules for a block without a timestamp.</summary>
@@ -92,7 +94,7 @@ public sealed class Specification
     /// <summary>The index of the specified image for a block without a timestamp.</summary>
     public int ImageFor(Height height, CommittedState? state) => ImageFor(height, state, SimTime.Zero);
 
-    /// <summary>The same for the block of a result.</summary>
+    /// <summary>The index of the specified image for a result's block.</summary>
     public int ImageFor(ExecutionResult result) => ImageFor(result.Height, result.State, result.Timestamp);
 
     private int ImageFor(Height height, CommittedState? state, SimTime timestamp)
@@ -108,10 +110,14 @@ public sealed class Specification
         return image;
     }
 
-    /// <summary>Whether a block is past every accepted change; false if all are refused.</summary>
+    /// <summary>
+    /// Whether a block without a timestamp is past every accepted rule change; false if all are refused.
+    /// </summary>
     public bool IsBeyondAll(Height height, CommittedState? state) => IsBeyondAll(height, state, SimTime.Zero);
 
-    /// <summary>The same for a block with a timestamp.</summary>
+    /// <summary>
+    /// Whether a block with a timestamp is past every accepted rule change; false if all are refused.
+    /// </summary>
     public bool IsBeyondAll(Height height, CommittedState? state, SimTime timestamp)
     {
         bool isBeyondOne = Changes.Count == 0;
@@ -129,7 +135,7 @@ public sealed class Specification
         BehaviourOf(image, height, state, atOnce);
 
     /// <summary>The rules that a node applies to a block.</summary>
-    /// <param name="image">The index of its image.</param>
+    /// <param name="image">The index of the node's image.</param>
     /// <param name="state">The protocol state that the block commits to; null if not modelled.</param>
     /// <param name="known">The beacons that the node knows.</param>
     public Behaviour BehaviourOf(int image, Height height, CommittedState? state, SealedBeacons known) =>
@@ -142,8 +148,10 @@ public sealed class Specification
     public Behaviour BehaviourOf(int image, ExecutionResult result, SealedBeacons? known = null) =>
         strategy.BehavioursOf(images[image], known ?? atOnce).Of(result.Height, result.State, result.Timestamp);
 
-    /// <summary>Whether an image supports a change: it is the change's own image, meets its boundary, or is at least as
-    /// new and handles its version.</summary>
+    /// <summary>
+    /// Whether an image supports a rule change. It does if it is the change's own image, or meets the change's version
+    /// boundary. Without a boundary, it must be at least as new and handle the change's version.
+    /// </summary>
     public bool IsNewFor(SpecifiedChange change, int image)
     {
         if (forks is not null) return forks.Schedule.IsReadyFor(change, image);
@@ -165,11 +173,13 @@ public sealed class Specification
     /// <param name="first">The lowest height that is executed after it.</param>
     public void Learn(Height first) => sporked = first;
 
-    /// <summary>Whether a change applies to a block.</summary>
+    /// <summary>Whether a rule change applies to a block.</summary>
     public bool Applies(SpecifiedChange change, Block block) =>
         standing.Contains(change) && change.Applies(block.Height, block.State, sporked, block.Timestamp);
 
-    /// <summary>The first height under a change; null if only blocks can reveal it, or if it is refused.</summary>
+    /// <summary>
+    /// The first height under a rule change; null if it is not known in advance, or the change is refused.
+    /// </summary>
     public Height? FirstOf(SpecifiedChange change) => standing.Contains(change) ? change.First(sporked) : null;
 
     /// <summary>Handles the next finalized block.</summary>
@@ -183,16 +193,18 @@ public sealed class Specification
         if (granted?.Executed(result) == true) Follow(granted);
     }
 
-    /// <summary>An execution or verification node starts with an image.</summary>
+    /// <summary>Records that an execution or verification node started with an image.</summary>
     internal void Runs(int image, SimTime at) => forks?.Runs(image, at);
 
-    /// <summary>A node has executed a height; call it before the result is judged.</summary>
+    /// <summary>Records that a node executed a height. Call it before checking the result.</summary>
     internal void Reached(Height height, SimTime at)
     {
         if (forks?.Reach(height, at) == true) Stand(Changes = forks.Changes);
     }
 
-    /// <summary>Whether the rules change there; false for a fork that a release postponed or withdrew.</summary>
+    /// <summary>
+    /// Whether a change really switches rules; false for a compiled-in fork that a release postponed or withdrew.
+    /// </summary>
     internal bool IsActivation(SpecifiedChange change) => forks?.Schedule.Activations.Contains(change) != false;
 
     private bool IsNewer(int image, SpecifiedChange change) =>
@@ -228,7 +240,7 @@ public sealed class Specification
 
 /// <summary>One execution result of a block: its executors, its correctness and the verifiers' verdicts.</summary>
 /// <param name="specified">The block's specified rules.</param>
-/// <param name="isWrong">Whether it differs from executing the whole chain as specified.</param>
+/// <param name="isWrong">Whether the result differs from executing the whole chain as specified.</param>
 /// <param name="isHeir">Whether its parent result was already incorrect.</param>
 /// <param name="wrongChunks">Which chunks are incorrect, given their own start state.</param>
 public sealed class ResultFacts(
@@ -242,13 +254,13 @@ public sealed class ResultFacts(
 
     public bool IsHeir => isHeir;
 
-    /// <summary>Whether one of its own chunks is incorrect, regardless of its parent result.</summary>
+    /// <summary>Whether one of this result's own chunks is incorrect, regardless of its parent result.</summary>
     public bool HasWrongChunk => System.Array.IndexOf(wrongChunks, true) >= 0;
 
-    /// <summary>The nodes that computed it before the block's seal was finalized.</summary>
+    /// <summary>The nodes that computed this result before the block's seal was finalized.</summary>
     public List<int> LiveExecutors { get; } = [];
 
-    /// <summary>All distinct nodes that computed it.</summary>
+    /// <summary>All distinct nodes that computed this result.</summary>
     public List<int> Executors { get; } = [];
 
     /// <summary>Approvals by chunk.</summary>
@@ -274,7 +286,7 @@ public sealed class BlockFacts(BlockId id, Height height)
 
     public Height Height => height;
 
-    /// <summary>In the order first computed.</summary>
+    /// <summary>The block's results, in the order first computed.</summary>
     public List<ResultFacts> Results { get; } = [];
 
     /// <summary>The sealed result; null while unsealed.</summary>

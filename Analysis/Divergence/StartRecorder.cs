@@ -7,7 +7,9 @@ namespace FlowSim.Analysis.Divergence;
 /// diverged until the node is repaired, even if detection comes during a later process.</remarks>
 public sealed class StartRecorder(Scene scene)
 {
-    /// <summary>A node fewer heights behind than this does not sync (module/chainsync, Tolerance).</summary>
+    /// <summary>
+    /// The sync tolerance in heights: a node that is less far behind does not sync (module/chainsync, Tolerance).
+    /// </summary>
     private const ulong Near = 10;
 
     private readonly List<OpenStart> all = [];
@@ -25,7 +27,7 @@ public sealed class StartRecorder(Scene scene)
     /// <summary>Blocks executed and chunks verified by all processes.</summary>
     public long Processed { get; private set; }
 
-    /// <summary>The outcome of every start, in order.</summary>
+    /// <summary>Every process start with its outcome, in order.</summary>
     public IReadOnlyList<ProcessStart> Closed() => all.ConvertAll(start => start.Closed());
 
     /// <summary>Whether an execution node is operational: it is online, has executed a block since its last start, and
@@ -175,7 +177,9 @@ public sealed class StartRecorder(Scene scene)
         { IsNew = facts.Before is null };
     }
 
-    /// <remarks>Rules that differ in registers cannot mislead a verifier: with or without them it approves.</remarks>
+    /// <remarks>
+    /// Rules that differ only in registers are excluded for verification nodes, which approve either way.
+    /// </remarks>
     private double ChanceOf(int node, ResultFacts facts) =>
         Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified,
             part => part.Difference != Difference.Register || scene.RoleOf(node) != Role.Verification);
@@ -210,14 +214,14 @@ internal sealed class OpenStart(ProcessStart start)
     private SimTime? repairedAt;
     private bool hasWrongHistory;
 
-    /// <summary>Whether it has diverged and is not repaired.</summary>
+    /// <summary>Whether the process has diverged and is not repaired.</summary>
     public bool IsWrong => manifest is not null && repairedAt is null;
 
     public bool HasWrongBlocks => wrong.Count > 0;
 
     public bool IsFirst => start.Class == RejoinClass.First;
 
-    /// <summary>Whether it has executed or verified anything.</summary>
+    /// <summary>Whether the process has executed or verified anything.</summary>
     public bool IsWorking => worksSince is not null;
 
     /// <summary>Records chunks executed or verified under rules other than the specified ones.</summary>
@@ -230,7 +234,7 @@ internal sealed class OpenStart(ProcessStart start)
         logOfNone += count * Sensitivity.LogOfNone(perChunk);
     }
 
-    /// <summary>The process starts from a diverged state, so it has diverged before executing anything.</summary>
+    /// <summary>Marks the process as diverged from its start, because it inherits a diverged state.</summary>
     /// <param name="head">The node's finalized height.</param>
     /// <param name="of">The process that left the state; null if that was another node's.</param>
     public void BeginsWrong(Height head, SimTime at, OpenStart? of)
@@ -239,12 +243,12 @@ internal sealed class OpenStart(ProcessStart start)
         logOfNone = double.NegativeInfinity;
     }
 
-    /// <summary>Counts an incorrect result inherited from its parent result.</summary>
+    /// <summary>Counts an incorrect result that was inherited from its parent result.</summary>
     public void Inherited() => heirs++;
 
     public void Works(SimTime at) => worksSince ??= at;
 
-    /// <summary>Records an incorrect result, whether caused by its own rules or inherited.</summary>
+    /// <summary>Records an incorrect result, whether caused by the process's own rules or inherited.</summary>
     public void Wrong(Height height, SimTime at)
     {
         manifest ??= (height.Value, at);
@@ -272,7 +276,7 @@ internal sealed class OpenStart(ProcessStart start)
 
     public void Ended(SimTime at, StopCause? by) => ended = (at, by);
 
-    /// <summary>The node executed a block correctly from a correct state.</summary>
+    /// <summary>Records that the node executed a block correctly from a correct state.</summary>
     public void Right(Height height, SimTime at)
     {
         hasWrongHistory = false;
@@ -302,6 +306,6 @@ internal sealed class OpenStart(ProcessStart start)
         RepairedAtSeconds = repairedAt?.TotalSeconds ?? double.NaN,
     };
 
-    /// <summary>Detections since the start; if none, those of the inherited diverged state.</summary>
+    /// <summary>The detections since the process started; if none, those of the inherited diverged state.</summary>
     private List<Detection> Known => detections.Count > 0 || before is null ? detections : before.Known;
 }

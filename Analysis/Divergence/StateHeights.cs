@@ -57,7 +57,7 @@ internal sealed class StateHeights(IReadOnlyList<NodeSpec> nodes)
                 executed[node] = executed[from.Index];
                 break;
             case Notice.Mended { What: Remedy.RollBack }:
-                // It may go back further, which its first execution shows.
+                // The rollback may go further back; the node's next execution reveals how far.
                 executed[node] = ulong.Min(executed[node], SealedAt(heads[node]));
                 break;
         }

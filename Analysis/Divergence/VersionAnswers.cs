@@ -51,7 +51,9 @@ public sealed class VersionAnswers
         }
     }
 
-    /// <summary>Share of queries without an agreed answer; null if there are no queries.</summary>
+    /// <summary>
+    /// The share of version queries about past blocks without an agreed answer; null without queries.
+    /// </summary>
     /// <param name="newest">The highest sealed height.</param>
     /// <param name="isUp">Selects the nodes to query.</param>
     public double? Ambiguity(Height newest, Predicate<int> isUp)

@@ -7,8 +7,10 @@ namespace FlowSim.Analysis.Divergence;
 /// is on neither side.</remarks>
 internal static class ForkPoint
 {
-    /// <summary>The executor counts of the two largest sides; an executor counts on every side that it
-    /// computed.</summary>
+    /// <summary>
+    /// The number of executors on the two largest sides of an execution fork. An executor counts on every side that it
+    /// computed.
+    /// </summary>
     public static (int Largest, int Second) Of(BlockFacts block)
     {
         (int largest, int second) = (0, 0);
@@ -230,8 +232,10 @@ public sealed class ConsistentButWrong : IOutcome
 /// seal.</remarks>
 public sealed class MissingApproval : IOutcome
 {
-    /// <summary>An assumption: a chunk's verifiers finish within seconds of each other unless they lag far
-    /// behind.</summary>
+    /// <summary>
+    /// How long a rejected chunk may wait for an approval. The assumption is that its verifiers finish within seconds
+    /// of each other, unless they lag far behind.
+    /// </summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(60);
 
     public static readonly OutcomeKind Kind = new("missing-approvals", "chunks",
