@@ -2,38 +2,42 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>What happened to a node at the beginning of a case.</summary>
+/// <summary>The event that opens a node's divergence case.</summary>
 /// <remarks>Run records store the number, so a new kind goes last.</remarks>
 public enum CaseKind : byte
 {
-    /// <summary>Its operator restarted it with another image.</summary>
+    /// <summary>The operator restarted the node with another image.</summary>
     Upgrade,
 
-    /// <summary>It crashed or was stopped, and started again with whatever image was on its disk.</summary>
+    /// <summary>The node crashed or was stopped, and restarted with whatever image was on its disk.</summary>
     Restart,
 
-    /// <summary>It started from a backup of its own disk.</summary>
+    /// <summary>The node started from a backup of its own disk.</summary>
     Restore,
 
-    /// <summary>It started from a copy of another node's disk.</summary>
+    /// <summary>The node started from a copy of another node's disk.</summary>
     Copy,
 
-    /// <summary>It bootstrapped from a root snapshot, as a new node or after losing its disk.</summary>
+    /// <summary>The node bootstrapped from a root snapshot, as a new node or after losing its disk.</summary>
     Join,
 
-    /// <summary>It was still on the old version at activation.</summary>
+    /// <summary>The node was still on the old version at activation.</summary>
     OldVersion,
 
-    /// <summary>It started with the run. Only nodes that diverge before any other case need this kind.</summary>
+    /// <summary>
+    /// The node started with the run. This kind matters only for nodes that diverge before any other case.
+    /// </summary>
     FirstStart,
 }
 
-/// <summary>One upgrade, restart, restore, copy or join of a node, or one node on the old version at activation.
+/// <summary>
+/// An occasion for a node to diverge: an upgrade, restart, restore, copy or join, or being on the old version at
+/// activation.
 /// </summary>
 /// <param name="Node">The node's name.</param>
-/// <param name="Role">Its role.</param>
-/// <param name="Kind">What happened to it.</param>
-/// <param name="Image">The image that it ran from then on.</param>
+/// <param name="Role">The node's role.</param>
+/// <param name="Kind">The event that opened the case.</param>
+/// <param name="Image">The image that the node ran from then on.</param>
 /// <param name="BeganAt">When the process started, or the new rules were activated.</param>
 public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, string Image, SimTime BeganAt)
 {
@@ -43,7 +47,7 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
     /// <summary>When the node first processed a block, or stopped itself as too old; null if it did neither.</summary>
     public SimTime? ObservedAt { get; init; }
 
-    /// <summary>When the node's next case began or the node diverged; null if neither happened.</summary>
+    /// <summary>When the node's next divergence case began or the node diverged; null if neither happened.</summary>
     public SimTime? EndedAt { get; init; }
 
     /// <summary>The period in which this case made the node use the wrong rules; null if it never did.</summary>
@@ -52,22 +56,28 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
     /// <summary>The divergence that belongs to this case; null for none.</summary>
     public NodeDivergence? Divergence { get; init; }
 
-    /// <summary>The height from which the node resumed: the executed height of an execution node, the sealed height of
-    /// a verification or access node, and otherwise the finalized height. Null in records of 0.2.0.</summary>
+    /// <summary>
+    /// The height from which the node resumed: the executed height of an execution node, the sealed height of a
+    /// verification or access node, and otherwise the finalized height. Null in records of FlowSim 0.2.0.
+    /// </summary>
     public ulong? StateHeight { get; init; }
 
-    /// <summary>Whether its image and state were old or new; null in records of 0.2.0.</summary>
+    /// <summary>Whether the node's image and state were old or new; null in records of FlowSim 0.2.0.</summary>
     public CaseGroup? Group { get; init; }
 
-    /// <summary>The period from when the node exited by itself, or ran without progress, until it resumed; null if
-    /// neither happened.</summary>
+    /// <summary>
+    /// The node's idle period: from when it exited by itself, or ran without progress, until it resumed. Null if it was
+    /// never idle.
+    /// </summary>
     public Outage? Idle { get; init; }
 
     /// <summary>Whether the node tried and failed to resume while the network stayed live.</summary>
     public bool IsStuck { get; init; }
 }
 
-/// <summary>What decides whether a restart, restore, copy or join can diverge.</summary>
+/// <summary>
+/// The combination of image and state, which decides whether a restart, restore, copy or join can diverge.
+/// </summary>
 /// <param name="IsImageNew">Whether the image has the new rules.</param>
 /// <param name="IsStateOld">Whether the node had yet to process a block from before the activation; null in a run
 /// that plans no change of the rules.</param>
@@ -77,7 +87,7 @@ public readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld);
 /// <param name="Height">The first incorrect block.</param>
 public sealed record NodeDivergence(SimTime At, ulong Height)
 {
-    /// <summary>When any node first detected it; null if none had by the end of the run.</summary>
+    /// <summary>When any node first detected the divergence; null if none had by the end of the run.</summary>
     public SimTime? DetectedAt { get; init; }
 
     public Detector DetectedBy { get; init; }
@@ -86,8 +96,10 @@ public sealed record NodeDivergence(SimTime At, ulong Height)
     public SimTime? RepairedAt { get; init; }
 }
 
-/// <summary>All cases of one run, before any window is applied, and the epoch events around them.</summary>
-/// <param name="Cases">In the order in which they began.</param>
+/// <summary>
+/// All divergence cases of one run, before any observation window is applied, with the run's epoch events.
+/// </summary>
+/// <param name="Cases">The cases, in the order in which they began.</param>
 /// <param name="Switchovers">When the first block of each new epoch was finalized.</param>
 /// <param name="FallbackAt">When the network first entered epoch fallback mode; null if it never did.</param>
 public sealed record DivergenceLog(
@@ -96,7 +108,7 @@ public sealed record DivergenceLog(
     /// <summary>When the first seal of an incorrect result was finalized; null if none was.</summary>
     public SimTime? WrongSealAt { get; init; }
 
-    /// <summary>Null in records of releases before 0.3.0.</summary>
+    /// <summary>The heights that the run reached; null in records of releases before 0.3.0.</summary>
     public ChainHeights? Heights { get; init; }
 
     /// <summary>Finalization time and sealing lag over the run; null unless an image has its own processing
@@ -120,6 +132,6 @@ public sealed record PhaseStart(ulong Epoch, EpochPhase Phase, SimTime At);
 /// <summary>A wave of a rollout, with its soak time.</summary>
 /// <param name="Rollout">The index of the rollout.</param>
 /// <param name="Wave">The index of the wave.</param>
-/// <param name="From">When it began.</param>
-/// <param name="Until">When it ended; null if the run ended first.</param>
+/// <param name="From">When the wave began.</param>
+/// <param name="Until">When the wave ended; null if the run ended first.</param>
 public sealed record WavePeriod(int Rollout, int Wave, SimTime From, SimTime? Until);

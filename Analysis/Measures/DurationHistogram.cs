@@ -10,7 +10,7 @@ public sealed class DurationHistogram
     /// <summary>Width of a bin in seconds: the resolution of every quantile.</summary>
     public const double BinSeconds = 0.001;
 
-    /// <summary>Bins below the overflow.</summary>
+    /// <summary>The number of bins, excluding the overflow.</summary>
     public const int Bins = 120_000;
 
     private long[] counts = [];
@@ -30,7 +30,7 @@ public sealed class DurationHistogram
         return histogram;
     }
 
-    /// <summary>Shortest sample; longer than the longest when there is none.</summary>
+    /// <summary>The shortest sample. Without samples, it exceeds <see cref="Longest"/>.</summary>
     public SimDuration Shortest => shortest;
 
     public SimDuration Longest => longest;
@@ -41,7 +41,7 @@ public sealed class DurationHistogram
     /// <summary>Samples beyond the last bin.</summary>
     public long Overflow { get; private set; }
 
-    /// <summary>Bins up to the last one that holds a sample.</summary>
+    /// <summary>The number of bins up to the last non-empty one.</summary>
     public int UsedBins => used;
 
     /// <summary>Samples in a bin.</summary>

@@ -46,10 +46,11 @@ public sealed record Measurement(
     /// <summary>Every process in order of its start, in runs with an upgrade.</summary>
     public IReadOnlyList<ProcessStart> Starts { get; init; } = [];
 
-    /// <summary>The upgrade's timeline; null in runs without one.</summary>
+    /// <summary>The upgrade's timeline; null without an upgrade.</summary>
     public UpgradeCourse? Upgrade { get; init; }
 
-    /// <summary>The cases that divergence rates count; null without an upgrade, and in records of earlier releases.
+    /// <summary>
+    /// The divergence cases (upgrades, restarts, ...); null without an upgrade, and in records of earlier releases.
     /// </summary>
     public DivergenceLog? Divergence { get; init; }
 
@@ -57,11 +58,15 @@ public sealed record Measurement(
     /// first quantile that is censored. Empty in records of earlier releases.</summary>
     public IReadOnlyList<int> LatencyQuantiles { get; init; } = [];
 
-    /// <summary>The blocks that a run without a pipeline finalized; null for other runs, and in records of earlier
-    /// releases.</summary>
+    /// <summary>
+    /// The number of finalized blocks in a run without a pipeline; null for other runs, and in records of earlier
+    /// releases.
+    /// </summary>
     public long? FinalizedBlocks { get; init; }
 
-    /// <summary>Hashes of the answers of a user's rules; null without such a rule, and in shards.</summary>
+    /// <summary>
+    /// Hashes of the values that user-supplied rules returned; null without such a rule, and in shards.
+    /// </summary>
     public string? RuleAnswers { get; init; }
 
     /// <summary>The time compression factor, 1 for none; null unless the caller has set it from the plan.</summary>
@@ -70,7 +75,8 @@ public sealed record Measurement(
     /// <summary>The window metrics that are 0 by construction; null if the run has no window metrics.</summary>
     internal IReadOnlyList<string>? RuledOut { get; init; }
 
-    /// <summary>The window's length and the network's size, which bound durations and node counts; null if unknown.
+    /// <summary>
+    /// The observation window's length and the network's size, which bound durations and node counts; null if unknown.
     /// </summary>
     internal (double Seconds, int Nodes)? Extent { get; init; }
 

@@ -19,48 +19,59 @@ public sealed record MetricDefinition(
     /// live dashboard; null if flow-go has none.</summary>
     public string? FlowGo { get; init; }
 
-    /// <summary>Whether it counts failures, which are usually absent.</summary>
+    /// <summary>Whether the metric counts failures, which are usually absent.</summary>
     public bool CountsCases => Criterion == Criterion.NoneIsBest;
 
-    /// <summary>Whether it is counted within a scenario's divergence window, after the run. Its estimates are means
-    /// with 95% confidence intervals, and no run record has it.</summary>
+    /// <summary>
+    /// Whether this is a window metric: computed after the run, within the scenario's divergence window. Its estimates
+    /// are means with 95% confidence intervals. Run records do not store it.
+    /// </summary>
     public bool IsOfWindow { get; internal init; }
 
     /// <summary>Whether any nonzero value indicates a failure, which reports must highlight.</summary>
     public bool IsTrouble { get => field || CountsCases; init; }
 
-    /// <summary>Whether it is an extreme value, which grows with the run's length.</summary>
+    /// <summary>Whether the metric is an extreme value, which grows with the run's length.</summary>
     public bool IsExtreme { get; init; }
 
-    /// <summary>A noun phrase of at most five words; null if answers are not built from it.</summary>
+    /// <summary>
+    /// The metric's name in result summaries, in at most five words; null if summaries do not use it.
+    /// </summary>
     public string? Headline { get; init; }
 
-    /// <summary>A noun phrase of at most five words for a metric that has no <see cref="Headline"/>.</summary>
+    /// <summary>The display name, in at most five words, of a metric without a <see cref="Headline"/>.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Whether it is one of the few metrics that answers use.</summary>
+    /// <summary>Whether this is one of the few metrics that result summaries use.</summary>
     public bool IsHeadline => Headline is not null;
 
-    /// <summary>Whether reports also give the median and the 95th percentile of its magnitude over runs.</summary>
+    /// <summary>
+    /// Whether reports also give the median and the 95th percentile of the metric's absolute value over runs.
+    /// </summary>
     public bool HasQuantiles { get; init; }
 
-    /// <summary>Whether tables omit it if no set has a value, as it rarely applies.</summary>
+    /// <summary>Whether the metric rarely applies, so that tables omit it if no set has a value.</summary>
     public bool IsOccasional { get; init; }
 
-    /// <summary>The metric that counts this one's whole class of starts; null for other metrics.</summary>
+    /// <summary>
+    /// For a metric that counts part of a class of process starts, the metric that counts the whole class; otherwise
+    /// null.
+    /// </summary>
     public MetricDefinition? Among { get; init; }
 
-    /// <summary>Its precondition beyond its meter's; null for none.</summary>
+    /// <summary>The metric's precondition, in addition to its meter's; null for none.</summary>
     public Requirement? Needs { get; init; }
 
-    /// <summary>Its name in prose.</summary>
+    /// <summary>The metric's name in prose.</summary>
     public string Called => Headline ?? Label ?? Name;
 
     /// <summary>The column heading: name and unit.</summary>
     public string Heading => $"{Name} [{Unit}]";
 
-    /// <summary>An estimate as reports show it. A mean failure count loses its confidence interval, which misses its
-    /// nominal coverage; an infinite limit remains, as it marks a censored value.</summary>
+    /// <summary>
+    /// An estimate as reports show it. A mean failure count is shown without its confidence interval, which
+    /// undercovers. An infinite limit is kept, as it marks a censored value.
+    /// </summary>
     public Estimate Reported(Estimate estimate) => !CountsCases ? estimate : estimate with
     {
         Low = double.IsInfinity(estimate.Low) ? estimate.Low : double.NaN,
@@ -91,16 +102,16 @@ public enum Good
 /// <param name="Why">Why differences within the margin do not matter.</param>
 public sealed record Criterion(Good Good, Margin Margin, string Why)
 {
-    /// <summary>For failure counts: every occurrence matters.</summary>
+    /// <summary>The criterion for failure counts: every occurrence matters.</summary>
     public static readonly Criterion NoneIsBest = Absolute(Good.Lower, 0.01, "one case in 100 runs matters");
 
-    /// <summary>For counts of neutral events.</summary>
+    /// <summary>The criterion for counts of neutral events.</summary>
     public static readonly Criterion HowOften = Relative(Good.Neither, 0.05, MarginReasons.Chosen);
 
-    /// <summary>A margin relative to the baseline.</summary>
+    /// <summary>A criterion whose margin is relative to the baseline.</summary>
     public static Criterion Relative(Good good, double share, string why) => new(good, new Margin(share, true), why);
 
-    /// <summary>A margin in the metric's unit.</summary>
+    /// <summary>A criterion whose margin is in the metric's unit.</summary>
     public static Criterion Absolute(Good good, double width, string why) => new(good, new Margin(width, false), why);
 
     /// <summary>The direction in words.</summary>
@@ -113,7 +124,7 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
         _ => throw new InvalidOperationException($"{Good} has no words"),
     };
 
-    /// <summary>The value used in comparisons.</summary>
+    /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
     public Bounded Compared(Bounded value) => Good == Good.Zero ? value.Magnitude : value;
 
     /// <summary>The censoring direction if the true value may be worse.</summary>
@@ -164,8 +175,8 @@ internal static class MarginReasons
 }
 
 /// <summary>A precondition that a run's spec must meet for a metric to be measured.</summary>
-/// <param name="Text">For instance <c>a pipeline</c>.</param>
-/// <param name="IsMet">Whether a run has it.</param>
+/// <param name="Text">The precondition in words, such as <c>a pipeline</c>.</param>
+/// <param name="IsMet">Whether a run meets the precondition.</param>
 public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 {
     public static readonly Requirement Pipeline = new("a 'pipeline'", spec => spec.Pipeline is not null);

@@ -1,9 +1,9 @@
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>Finalization time and sealing lag in one time bin. Values are sums, so bins add up to periods.</summary>
-/// <param name="Timed">Blocks that more than half of the consensus weight had first finalized in it.</param>
-/// <param name="FinalityMicroseconds">Their times from publication until then.</param>
-/// <param name="Finalized">Blocks that were first finalized in it; 0 without a pipeline.</param>
+/// <param name="Timed">Blocks whose finalization reached more than half of the consensus weight in this bin.</param>
+/// <param name="FinalityMicroseconds">The summed time from those blocks' publication to that majority.</param>
+/// <param name="Finalized">Blocks that were first finalized in this bin; 0 without a pipeline.</param>
 /// <param name="SealingLag">The finalized height minus the sealed height, summed over those blocks.</param>
 /// <param name="LastTimed">When the last timed block reached that majority; zero without any.</param>
 public readonly record struct PerformanceBin(

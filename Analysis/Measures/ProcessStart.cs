@@ -30,76 +30,88 @@ public sealed record Detection(Detector By, string Node, double AtSeconds);
 /// <summary>A range of blocks for which a process computed incorrect results, with gaps of at most ten
 /// heights.</summary>
 /// <param name="First">The lowest height.</param>
-/// <param name="Last">The highest.</param>
-/// <param name="FromSeconds">When it processed the first of them.</param>
-/// <param name="UntilSeconds">When it processed the last.</param>
+/// <param name="Last">The highest height.</param>
+/// <param name="FromSeconds">When the process handled the first of these blocks.</param>
+/// <param name="UntilSeconds">When it handled the last.</param>
 public sealed record WrongBlocks(ulong First, ulong Last, double FromSeconds, double UntilSeconds);
 
 /// <summary>A process start and its outcome until the node's next start.</summary>
 /// <param name="Image">The image's name.</param>
 /// <param name="Head">The last height that the node had finalized.</param>
-/// <param name="IsRejoin">Whether it was behind by ten heights or more, or new.</param>
+/// <param name="IsRejoin">Whether the node was new, or behind by ten heights or more.</param>
 public sealed record ProcessStart(
     RejoinClass Class, string Node, Role Role, string Image, double StartedAtSeconds, ulong Head, bool IsRejoin)
 {
-    /// <summary>When it ended; NaN if it was online at the end of the run.</summary>
+    /// <summary>When the process ended; NaN if it was online at the end of the run.</summary>
     public double EndedAtSeconds { get; init; } = double.NaN;
 
-    /// <summary>Why it ended; null if it did not.</summary>
+    /// <summary>Why the process ended; null if it did not.</summary>
     public StopCause? EndedBy { get; init; }
 
-    /// <summary>When it first executed a block or verified a chunk; NaN if it did neither. Until then it loads its
-    /// state, or catches up.</summary>
+    /// <summary>
+    /// When the process first executed a block or verified a chunk; NaN if it did neither. Until then it loads its
+    /// state, or catches up.
+    /// </summary>
     public double WorksSinceSeconds { get; init; } = double.NaN;
 
-    /// <summary>Blocks that it executed or verified under rules other than the specified ones.</summary>
+    /// <summary>Blocks that the process executed or verified under rules other than the specified ones.</summary>
     public long ExposedBlocks { get; init; }
 
-    /// <summary>Their chunks, excluding those processed on an inherited diverged state.</summary>
+    /// <summary>
+    /// The chunks of <see cref="ExposedBlocks"/>, excluding those processed on an inherited diverged state.
+    /// </summary>
     public long ExposedChunks { get; init; }
 
-    /// <summary>The probability that any of those chunks diverges, given their number.</summary>
+    /// <summary>The probability that any of the <see cref="ExposedChunks"/> diverges, given their number.</summary>
     public double ManifestChance { get; init; }
 
-    /// <summary>The first height with an incorrect result; null if none. For a process that started from a diverged
-    /// state, its initial head.</summary>
+    /// <summary>
+    /// The first height with an incorrect result; null if none. For a process that started from a diverged state, it is
+    /// the finalized height at the start.
+    /// </summary>
     public ulong? ManifestHeight { get; init; }
 
-    /// <summary>When it diverged; NaN if it did not.</summary>
+    /// <summary>When the process diverged; NaN if it did not.</summary>
     public double ManifestAtSeconds { get; init; } = double.NaN;
 
     /// <summary>Blocks with an incorrect result inherited from their parent.</summary>
     public long Heirs { get; init; }
 
-    /// <summary>The blocks with incorrect results, whether caused by its own rules or inherited.</summary>
+    /// <summary>The blocks with incorrect results, whether caused by the process's own rules or inherited.</summary>
     public IReadOnlyList<WrongBlocks> Wrong { get; init; } = [];
 
-    /// <summary>The first detection of each kind, in time order. If there is none since the start, the earlier
-    /// detections of its inherited diverged state.</summary>
+    /// <summary>
+    /// The first detection by each detector, in time order. If there is none since the start, it lists the earlier
+    /// detections of the inherited diverged state.
+    /// </summary>
     public IReadOnlyList<Detection> Detections { get; init; } = [];
 
-    /// <summary>When it was first detected; NaN if never.</summary>
+    /// <summary>When the divergence was first detected; NaN if never.</summary>
     public double DetectedAtSeconds => Detections is [var first, ..] ? first.AtSeconds : double.NaN;
 
     public Detector By => Detections is [var first, ..] ? first.By : Detector.Nobody;
 
-    /// <summary>When the node's own checker detected it; NaN if never.</summary>
+    /// <summary>When the node's own checker detected the divergence; NaN if never.</summary>
     public double CheckedAtSeconds =>
         Detections.FirstOrDefault(detection => detection.By == Detector.Checker)?.AtSeconds ?? double.NaN;
 
-    /// <summary>When the node was correct again at that height or above; NaN if never.</summary>
+    /// <summary>When the node was correct again at <see cref="ManifestHeight"/> or above; NaN if never.</summary>
     public double RepairedAtSeconds { get; init; } = double.NaN;
 
-    /// <summary>Whether it is a new node, starting from a snapshot or the root block.</summary>
+    /// <summary>Whether the node is new, starting from a snapshot or the root block.</summary>
     public bool IsNew { get; init; }
 
-    /// <summary>Whether reports list it: first starts appear only if exposed or diverged.</summary>
+    /// <summary>
+    /// Whether reports list this start. First starts appear only if they used the wrong rules or diverged.
+    /// </summary>
     public bool IsNotable => Class != RejoinClass.First || IsExposed || IsManifest;
 
     public bool IsExposed => ExposedBlocks > 0;
 
-    /// <summary>Whether it diverged: its node's state differed from the specified one, whichever process caused that,
-    /// or it misjudged a chunk.</summary>
+    /// <summary>
+    /// Whether the process diverged: it misjudged a chunk, or its node's state differed from the specified one,
+    /// whichever process caused that.
+    /// </summary>
     public bool IsManifest => ManifestHeight is not null;
 
     public bool IsUndetected => IsManifest && By == Detector.Nobody;
@@ -156,9 +168,9 @@ public enum RejoinClass : byte
 }
 
 /// <summary>Outcome counts for a subset of a run's starts.</summary>
-/// <param name="Exposed">Those that used rules other than the specified ones.</param>
-/// <param name="Manifest">Those with an incorrect result.</param>
-/// <param name="Undetected">Those whose incorrect result went undetected.</param>
+/// <param name="Exposed">Starts that used rules other than the specified ones.</param>
+/// <param name="Manifest">Starts with an incorrect result.</param>
+/// <param name="Undetected">Starts whose incorrect result went undetected.</param>
 /// <param name="Expected">The expected number of divergences given their exposed chunks: a sum of
 /// probabilities.</param>
 internal readonly record struct StartCounts(int Starts, int Exposed, int Manifest, int Undetected, double Expected)

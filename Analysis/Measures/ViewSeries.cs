@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>A run's per-view time series: every view, or every k-th of a long run.</summary>
-/// <param name="Stride">k, a power of two: the views kept are the first one plus its multiples.</param>
+/// <param name="Stride">The sampling step k, a power of two, counted from the first view.</param>
 /// <param name="Rows">The views kept, ascending.</param>
 public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows)
 {
@@ -23,7 +23,7 @@ public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows)
 public sealed record ControllerSetting(ulong View, double TargetSeconds, double MinSeconds, double MaxSeconds,
     double Kp, double Ki, double Kd, bool IsEnabled)
 {
-    /// <summary>Whether a user's rule replaces the PID law, so that there are no terms.</summary>
+    /// <summary>Whether a user's rule replaces the PID law, so that there are no PID terms.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOwnRule { get; init; }
 }
@@ -91,10 +91,14 @@ public readonly record struct ViewRow(
     /// <summary>How many nodes timed out in the view; null in records of earlier releases.</summary>
     public int? Timeouts { get; init; }
 
-    /// <summary>Whether some node left it by a timeout certificate; null in records of earlier releases.</summary>
+    /// <summary>
+    /// Whether some node left the view by a timeout certificate; null in records of earlier releases.
+    /// </summary>
     public bool? EndedByTc { get; init; }
 
-    /// <summary>The duration without nodes that left three or more views late; NaN if there were none.</summary>
+    /// <summary>
+    /// The mean view duration, excluding nodes that left three or more views late; NaN if no node was that late.
+    /// </summary>
     public double PromptDurationSeconds { get; init; } = double.NaN;
 
     /// <summary>The view's duration for the network, excluding the downtime of crashed nodes.</summary>

@@ -4,8 +4,10 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>A latency distribution with right-censored samples: waits still open when the run ended.</summary>
-/// <remarks>An open wait counts only once it exceeds the requested statistic: until then it may end on either side. So
-/// the end of a healthy run changes nothing, and the end of an unhealthy one hides nothing.</remarks>
+/// <remarks>
+/// An open wait counts only once it exceeds the requested statistic; until then it could end above or below. So waits
+/// cut off in a healthy run cause no bias, and a final stall still shows.
+/// </remarks>
 /// <param name="over">The completed waits.</param>
 public sealed class Waits(DurationHistogram over)
 {
@@ -80,7 +82,7 @@ public sealed class WaitingTimes
 {
     private const double PerSecond = 1000;
 
-    /// <summary>The change in the number of overlapping ranges at each latency, in milliseconds.</summary>
+    /// <summary>The change in the number of overlapping latency ranges at each millisecond.</summary>
     private readonly Dictionary<long, int> changes = [];
     private long total;
     private long shortestOpen = long.MaxValue;
@@ -126,7 +128,7 @@ public sealed class WaitingTimes
     }
 
     /// <summary>Several quantiles in one pass, in milliseconds, up to the first that is censored.</summary>
-    /// <param name="shares">In ascending order.</param>
+    /// <param name="shares">The quantile levels, in ascending order.</param>
     internal IReadOnlyList<int> Milliseconds(IReadOnlyList<double> shares)
     {
         List<int> found = [];
@@ -147,7 +149,7 @@ public sealed class WaitingTimes
         return found;
     }
 
-    /// <summary>The share of arrivals that wait longer; null without arrivals.</summary>
+    /// <summary>The share of arrivals that wait longer than the given time; null without arrivals.</summary>
     /// <remarks>Exact if every arrival that still waits has already waited that long.</remarks>
     public Bounded? ShareBeyond(SimDuration wait)
     {
