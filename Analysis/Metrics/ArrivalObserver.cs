@@ -167,14 +167,16 @@ public sealed class ArrivalObserver : IMeter
         + $"Covers arrivals after the warm-up and at least {patience} s before the end of the run.",
         criterion, Unfinished.UpToTheEnd, 3);
 
-    /// <summary>A block and its build time; later arrivals are not in it.</summary>
+    /// <summary>A block and its build time. Transactions that arrive later are not in the block.</summary>
     private sealed record Proposal(Block Block, SimTime Built);
 }
 
 /// <summary>The latencies of uniformly random arrivals, each included in the next block built.</summary>
 /// <remarks>The last arrivals of any run are still pending, so those within <paramref name="patience"/> of its end are
 /// excluded. Older pending arrivals count as censored, with their latency so far.</remarks>
-/// <param name="patience">A duration above the normal latency.</param>
+/// <param name="patience">
+/// The final period of the run whose arrivals are excluded; longer than the normal latency.
+/// </param>
 public sealed class RandomArrivals(SimDuration patience)
 {
     private readonly WaitingTimes waits = new();

@@ -15,8 +15,9 @@ public sealed class BlockRate(ObservedCommittee committee)
         Relative(Good.Higher, 0.01, OnePercent), Unfinished.UpToTheEnd, 4)
     { FlowGo = "consensus_compliance_finalized_blocks_per_second", Headline = "block rate" };
 
-    /// <summary>A node still waiting for its first or second block counts only after this many target view
-    /// times.</summary>
+    /// <summary>
+    /// How many target view times a node may wait for its first or second block before the wait affects its rate.
+    /// </summary>
     private const int PatienceViews = 10;
 
     private readonly long[] entered = NodeTimes.Unset(committee.Population);
@@ -74,7 +75,8 @@ public sealed class BlockRate(ObservedCommittee committee)
         return waited < PatienceSeconds ? null : blocks[node] / waited;
     }
 
-    /// <remarks>A target below the minimum view duration, as in test snapshots, cannot be met by a live chain.
+    /// <remarks>
+    /// The minimum view duration is a floor: a live chain cannot meet a lower target, as found in test snapshots.
     /// </remarks>
     private double PatienceSeconds => PatienceViews * Math.Max(committee.Epochs[0].Timing.TargetViewTimeSeconds,
         committee.CruiseControl.Enabled ? committee.CruiseControl.MinViewDuration.TotalSeconds : 0);
@@ -88,8 +90,8 @@ public static class SteadyRate
     /// after that the whole time counts, so a halted chain's rate keeps falling.</remarks>
     /// <param name="amount">The total after the first step.</param>
     /// <param name="steps">The number of steps after the first; at least one.</param>
-    /// <param name="first">When the first step was.</param>
-    /// <param name="last">When the last was.</param>
+    /// <param name="first">The time of the first step.</param>
+    /// <param name="last">The time of the last step.</param>
     /// <param name="end">When the run ended.</param>
     public static double Of(double amount, long steps, SimTime first, SimTime last, SimTime end) => Math.Min(
         amount / (last - first).TotalSeconds, amount * (steps + 1) / steps / (end - first).TotalSeconds);

@@ -103,7 +103,7 @@ public sealed class ConsensusObserver : IMeter
     {
         directory.On(entry);
         int node = entry.Node.Index;
-        // A twin's second process is not measured, but its views count as chain progress.
+        // A Byzantine twin's second process is not measured, but its views count as chain progress.
         if (entry.Notice is Notice.EnteredView ahead) halt.Enter(ahead, entry.At);
         if (!committee.Contains(node)) return;
         switch (entry.Notice)
@@ -166,7 +166,9 @@ public sealed class ConsensusObserver : IMeter
         recovery.Report(sheet, end);
     }
 
-    /// <summary>Members of the first epoch start in its first view without emitting a notice.</summary>
+    /// <summary>
+    /// Records the first view's start, as members of the first epoch enter it without emitting a notice.
+    /// </summary>
     private void BeginFirstView(RunSpec spec)
     {
         View first = directory.FirstView;
@@ -269,7 +271,7 @@ public sealed class FinalizedChain(ObservedCommittee committee)
         lastAt = at.Nanoseconds;
     }
 
-    /// <summary>The first entry into a view after the warm-up starts the first gap.</summary>
+    /// <summary>Records a view entry. The first one after the warm-up starts the first finalization gap.</summary>
     public void Entered(View view, SimTime at)
     {
         if (view.Value >= committee.FirstCounted && lastAt == NodeTimes.None) lastAt = at.Nanoseconds;
@@ -295,9 +297,9 @@ public sealed class FinalizedChain(ObservedCommittee committee)
 /// <remarks>
 /// <para>A fork is a valid result only if more nodes are Byzantine, or forget what they signed, than the protocol
 /// tolerates. Otherwise it is a FlowSim bug, and the oracle <see cref="Agreement"/> ends the run. Keeps eight bytes per
-/// height, if any node is faulty.</para>
-/// <para>A height that is finalized again, after a quorum lost its disks and no online node remembers it, is also a
-/// fork, even with the same id: without a payload, the same leader builds the same block again.</para>
+/// height, if any node is faulty.</para> <para>Finalizing a height again is also a fork, if a quorum lost its disks and
+/// no online node remembers that height. This holds even for the same block id: without a payload, the same leader
+/// builds the same block again.</para>
 /// </remarks>
 public sealed class ForkWatch
 {

@@ -97,7 +97,9 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
         if (ended > 0) sheet.Put(Integral, new Bounded(sum / ended, bound));
     }
 
-    /// <summary>Whether the run ended off schedule at this extreme, so the error may still be growing.</summary>
+    /// <summary>
+    /// Whether the run ended off schedule with its error at this extreme, so that it may still be growing.
+    /// </summary>
     private bool IsLeaving(double extreme) =>
         Math.Abs(extreme) > Recovery.BandSeconds && extreme.Equals(previousError);
 

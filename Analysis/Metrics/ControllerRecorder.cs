@@ -4,7 +4,8 @@ using FlowSim.Oracles;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Records what the controller chart needs beyond the metrics: the terms, the settings and the offline nodes.
+/// <summary>
+/// Records what the controller chart needs beyond the metrics: PID terms, settings and offline nodes.
 /// </summary>
 internal sealed class ControllerRecorder
 {
@@ -45,7 +46,7 @@ internal sealed class ControllerRecorder
         slot.DTermSum += config.Kd * observation.DerivativeSeconds;
     }
 
-    /// <summary>Some node entered a view.</summary>
+    /// <summary>Records that a node entered a view.</summary>
     public void Entered(Notice.EnteredView entry)
     {
         if (entry.ByTc) window.At(entry.View.Value - 1).EndedByTc = true;
@@ -54,13 +55,13 @@ internal sealed class ControllerRecorder
         window.At(newest).Offline = offline;
     }
 
-    /// <summary>A node sent a timeout object.</summary>
+    /// <summary>Counts a node's first timeout in a view.</summary>
     public void TimedOut(Message.Timeout timeout)
     {
         if (timeout.Tick == 0) window.At(timeout.View.Value).Timeouts++;
     }
 
-    /// <summary>A leader sent a block.</summary>
+    /// <summary>Records the leader's controller settings when it publishes a block, if they changed.</summary>
     public void Published(int leader, View view)
     {
         ControllerSetting? last = settings.Count == 0 ? null : settings[^1];
@@ -72,7 +73,7 @@ internal sealed class ControllerRecorder
         if (last is null || now != last with { View = now.View }) settings.Add(now);
     }
 
-    /// <summary>A node started, stopped or changed its parameters.</summary>
+    /// <summary>Handles a node's start, stop or parameter change.</summary>
     public void Heard(int node, Notice notice)
     {
         switch (notice)

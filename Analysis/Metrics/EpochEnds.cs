@@ -32,7 +32,7 @@ public sealed class EpochEnds(ObservedCommittee committee)
     private readonly int[] arrivals = new int[committee.PlannedEpochs];
     private readonly SimTime[] endedAt = new SimTime[committee.PlannedEpochs];
 
-    /// <summary>The epoch that a spork began; 0 without one.</summary>
+    /// <summary>The epoch that began with a spork; 0 without one.</summary>
     private int sporked;
 
     public void Incorporated(int node, View view, SimTime at)
@@ -46,8 +46,10 @@ public sealed class EpochEnds(ObservedCommittee committee)
         }
     }
 
-    /// <summary>A node bootstraps mid-chain, or again from a root below its earlier progress; it still counts once per
-    /// epoch end.</summary>
+    /// <summary>
+    /// Handles a node that bootstraps mid-chain. If its root is below its earlier progress, it still counts only once
+    /// per epoch end.
+    /// </summary>
     public void Joined(int node, Block head)
     {
         int epoch = (int)ulong.Min(head.State?.EpochCounter ?? 0, (ulong)arrivals.Length);
@@ -90,10 +92,12 @@ public sealed class EpochEnds(ObservedCommittee committee)
     }
 }
 
-/// <summary>How long before their first epoch joining nodes have caught up.</summary>
+/// <summary>Measures how early joining nodes catch up, relative to the start of their first epoch.</summary>
 public sealed class Joins
 {
-    /// <summary>A node fewer heights behind than this does not sync (module/chainsync, Tolerance).</summary>
+    /// <summary>
+    /// The sync tolerance in heights: a node that is less far behind does not sync (module/chainsync, Tolerance).
+    /// </summary>
     private const ulong Near = 10;
 
     private readonly RunSpec spec;
@@ -164,7 +168,7 @@ public sealed class Joins
 /// <summary>Optional per-node timestamps, in nanoseconds.</summary>
 public static class NodeTimes
 {
-    /// <summary>The event has not happened.</summary>
+    /// <summary>The timestamp of an event that has not happened.</summary>
     public const long None = -1;
 
     public static long[] Unset(int population)

@@ -115,7 +115,9 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
         }
     }
 
-    /// <summary>The run's schedule holds until a spork replaces it.</summary>
+    /// <summary>
+    /// An epoch's target end in seconds: from the run's schedule or, after a spork, from the epoch's setup event.
+    /// </summary>
     private ulong TargetEndOf(EpochEntry epoch) => isSporked ? epoch.Setup.TargetEndTimeSeconds
         : epoch.Counter < (ulong)spec.Epochs.Count ? spec.Epochs[(int)epoch.Counter].TargetEndTimeSeconds
         : ulong.MaxValue;
@@ -126,8 +128,10 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
         fallbackSince = null;
     }
 
-    /// <summary>Counts key share holders. A node that has not finished the DKG by now has no share, as a later key is
-    /// unsafe to use; nor has one that lost it.</summary>
+    /// <summary>
+    /// Counts key share holders. A node has no share if it lost it, or has not finished the DKG by now: a later key is
+    /// unsafe to use.
+    /// </summary>
     private void CountShares(ServiceEvent.EpochSetup setup, ulong key, SimTime now)
     {
         keys++;
@@ -227,8 +231,10 @@ public sealed class EjectionWatch
     private readonly Dictionary<NodeId, SimTime> last = [];
     private Height highest;
 
-    /// <summary>The maximum in seconds; negative if the last block came first. Null if no ejected node has a finalized
-    /// block.</summary>
+    /// <summary>
+    /// The longest ejection delay in seconds; negative if the node's last block preceded its ejection. Null if no
+    /// ejected node has a finalized block.
+    /// </summary>
     public double? Heard
     {
         get

@@ -22,7 +22,7 @@ internal sealed class GossipWatch : IMeter
     {
     }
 
-    /// <summary>No timeout ends a halt while proposals cannot be published.</summary>
+    /// <summary>Marks a halt as permanent if a proposal was too large to publish, as no timeout can end it.</summary>
     public Halt? Explain(Halt? halt) =>
         halt is { } known && Oversized?.Kind == MessageKind.Proposal ? known with { Timeout = null } : halt;
 }

@@ -68,8 +68,10 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         (finalized, finalizedAt) = (view, at);
     }
 
-    /// <remarks>Timeouts differ between nodes, as some have counted more failed views; the longest delays the
-    /// chain.</remarks>
+    /// <remarks>
+    /// Timeouts differ between nodes, as some have counted more failed views. The longest is kept, as it delays the
+    /// chain.
+    /// </remarks>
     public void Enter(Notice.EnteredView view, SimTime at)
     {
         if (!view.ByTc && view.View > certified) certified = view.View;
@@ -97,7 +99,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
             case Notice.Started:
                 if (isAwaited[node]) backAt = at;
                 isDown[node] = isAwaited[node] = false;
-                // Unless it was repaired, it reports the fork again.
+                // Clear the node's execution fork. An unrepaired node will report it again.
                 if (forkedAt[node] < finalizedAt) forkedAt[node] = null;
                 break;
         }
@@ -109,7 +111,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         var stopped = new Halt(finalizedAt, null);
         if (IsGivenUp) return stopped;
         CommittedEpoch epoch = directory.Epochs.Of(Entered) ?? directory.Epochs.Newest;
-        // These nodes exit again at every start, so waiting cannot help.
+        // Nodes that saw an execution fork exit again at every start. If the rest are no quorum, waiting cannot help.
         if (Share(epoch.Committee, node => forkedAt[node] is null || (!isDown[node] && forkedAt[node] < finalizedAt))
             * epoch.Committee.TotalWeight < epoch.Committee.WeightToCertify - 0.5) return stopped;
         SimDuration soon = directory.Spec.Parameters.Pacemaker.MinTimeout;
@@ -126,7 +128,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         if (end - from <= patience) return null;
         double inView = (end - SimTime.Max(from, enteredAt)).TotalSeconds;
         bool isInVain = Entered.Value > finalized.Value + MostViews(present);
-        // Finalizing the last block required a QC for the second view after it.
+        // The last finalization itself required a QC two views later, so only later QCs show progress.
         if (present * epoch.Committee.TotalWeight < epoch.Committee.WeightToCertify
             || inView > Timeouts * timeout.TotalSeconds || (isInVain && certified.Value <= finalized.Value + 3))
             return stopped;

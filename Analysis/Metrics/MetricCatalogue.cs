@@ -146,7 +146,9 @@ public static class FirstNames
         ["d18-ignorant-joiners"] = "outdated-joiners",
     };
 
-    /// <summary>Start classes; each has its own metrics, such as <c>rj2-exposed</c>.</summary>
+    /// <summary>
+    /// Legacy codes of process start classes. Each class has its own metrics, such as <c>rj2-exposed</c>.
+    /// </summary>
     private static readonly Dictionary<string, string> Classes = new(StringComparer.Ordinal)
     {
         ["rj1"] = "restarted-unchanged",

@@ -29,7 +29,7 @@ public sealed class ObservedCommittee
     /// <summary>Nodes in the run, followers included: the length of arrays by node index.</summary>
     public int Population => members.Length;
 
-    /// <summary>Members of the committee.</summary>
+    /// <summary>The number of committee members.</summary>
     public int Size { get; }
 
     /// <summary>How many epochs the run has at most.</summary>
@@ -40,7 +40,7 @@ public sealed class ObservedCommittee
 
     public CruiseControlConfig CruiseControl { get; }
 
-    /// <summary>First view of the run: the one after the root block, which takes the first view of its epoch.</summary>
+    /// <summary>The run's first view. It follows the root block's view, which is the first of its epoch.</summary>
     public ulong FirstView { get; }
 
     /// <summary>First view after the warm-up.</summary>

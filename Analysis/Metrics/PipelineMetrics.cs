@@ -136,7 +136,7 @@ public static class PipelineMetrics
     /// <summary>The quantile levels reported for each latency.</summary>
     public static IReadOnlyList<double> Probabilities => [0.10, 0.50, 0.90, 0.99];
 
-    /// <summary>Messages of one kind per block.</summary>
+    /// <summary>The metric of messages per block for one message kind.</summary>
     public static MetricDefinition MessagesOf(MessageKind kind) => ByKind[(int)kind];
 
     private static MetricDefinition[] Quantiles(

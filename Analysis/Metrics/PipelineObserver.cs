@@ -152,11 +152,10 @@ public sealed class SealingWatch
     private SimTime sealedAt;
     private SimTime finalizedAt;
 
-    /// <summary>How much of the current stall is due to outages of finalization.</summary>
+    /// <summary>The part of the current sealing stall that is due to finalization outages.</summary>
     private SimDuration unfinalized;
 
-    /// <summary>The longest stall of sealing that ended, of those that outages of finalization do not explain.
-    /// </summary>
+    /// <summary>The longest sealing stall that ended, excluding stalls explained by finalization outages.</summary>
     internal SimDuration LongestStall { get; private set; }
 
     /// <summary>Handles a finalized block, given its sealed height.</summary>
@@ -181,10 +180,10 @@ public sealed class SealingWatch
 
 /// <summary>How long execution pauses at the version boundaries that governance requests.</summary>
 /// <remarks>
-/// A pause begins when the highest executed height below the boundary last rises; a lagging node that repeats others'
-/// work is no progress. It ends when two nodes pass the boundary, as a seal needs two receipts. A boundary passed
-/// without a pause counts with the normal execution time. One that execution reached but two nodes never pass counts
-/// until the end of the run.
+/// A pause begins when the highest executed height below the boundary last rises. A lagging node that repeats others'
+/// work is not progress. The pause ends when two nodes pass the boundary, as a seal needs two receipts. A boundary
+/// passed without a pause counts with the normal execution time. If execution reaches a boundary but two nodes never
+/// pass it, the pause lasts until the end of the run.
 /// </remarks>
 public sealed class ExecutionPauses : IMeter
 {

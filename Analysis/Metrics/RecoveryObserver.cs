@@ -14,7 +14,7 @@ internal sealed class RecoveryObserver(SimDuration alert) : IMeter
 
     private readonly Layer sealing = new();
 
-    /// <summary>When a diagnosis found the network down.</summary>
+    /// <summary>The times at which an operators' diagnosis found the network down.</summary>
     private readonly List<SimTime> diagnoses = [];
 
     private readonly List<SimTime> steps = [];

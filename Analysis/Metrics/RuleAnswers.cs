@@ -10,7 +10,9 @@ namespace FlowSim.Analysis.Metrics;
 /// </summary>
 public sealed class RuleAnswers : IMeter, IProbe
 {
-    /// <summary>Two bytes each for the first 100,000 answers: about 1,000 views of 94 nodes.</summary>
+    /// <summary>
+    /// The size limit of the hashes: two bytes each for the first 100,000 rule results, about 1,000 views of 94 nodes.
+    /// </summary>
     private const int MostBytes = 200_000;
 
     internal static readonly MeterKind Kind = new([], (spec, _) => new RuleAnswers(spec, null))
@@ -40,10 +42,10 @@ public sealed class RuleAnswers : IMeter, IProbe
 
     internal string Text => Convert.ToBase64String([.. hashes]);
 
-    /// <summary>Simulates a run again, and compares the answers of its rules with those of an earlier run.</summary>
+    /// <summary>Simulates a run again, and compares the results of the user's rules with the earlier run's.</summary>
     /// <param name="earlier">The earlier run's <see cref="Measurement.RuleAnswers"/>.</param>
-    /// <returns>Whether all answers were compared; a long run keeps only its first ones.</returns>
-    /// <exception cref="RuleException">An answer differs.</exception>
+    /// <returns>Whether all results were compared; a long run keeps only its first ones.</returns>
+    /// <exception cref="RuleException">A rule's result differs.</exception>
     public static bool Repeat(RunSpec spec, string earlier, CancellationToken cancel)
     {
         RuleAnswers again = new(spec, Convert.FromBase64String(earlier));

@@ -19,7 +19,9 @@ public sealed class SkippedActions : IMeter
     private int skipped;
     private bool isDiagnosed;
 
-    /// <remarks>A node that a random restore took out of its version range just before the end is no deviation.
+    /// <remarks>
+    /// A version swap that is pending at the end does not count: a random restore may just have taken the node out of
+    /// its version range.
     /// </remarks>
     public void On(in TraceEvent entry)
     {

@@ -24,10 +24,10 @@ public sealed class StageLoads
     private readonly Dictionary<ulong, SimTime> executedAt = [];
     private ulong lastSealed;
 
-    /// <summary>A transaction was included in a finalized block.</summary>
+    /// <summary>Records that a transaction was included in a finalized block.</summary>
     public void Ordered(SimTime submitted, SimTime at) => loads[0].Add(submitted, at);
 
-    /// <summary>A block was first finalized, with seals up to a height.</summary>
+    /// <summary>Records a block's first finalization, and the seals up to a height.</summary>
     public void Finalized(Height height, Height newestSealed, SimTime at)
     {
         if (executedAt.TryGetValue(height.Value, out SimTime executed)) loads[1].Add(at, executed);
@@ -50,7 +50,9 @@ public sealed class StageLoads
         if (finalAt.TryGetValue(height.Value, out SimTime final)) loads[1].Add(final, at);
     }
 
-    /// <summary>Reports the loads, and marks the metrics that grow without bound behind an overloaded stage.</summary>
+    /// <summary>
+    /// Reports the loads. Metrics that grow without bound behind an overloaded stage are marked as lower bounds.
+    /// </summary>
     public void Report(MetricSheet sheet)
     {
         for (int stage = 0; stage < loads.Length; stage++)
@@ -92,7 +94,7 @@ public sealed class StageLoads
 /// <remarks>
 /// A stable stage has constant latency. At a load of 1 + x, latency grows by x seconds per second of the run, so the
 /// least-squares slope of latency over time gives the load. The slope counts only if both halves of the run show it,
-/// which excludes transient outages, and it adds up to over half a second.
+/// which excludes transient outages. The total rise must also exceed half a second.
 /// </remarks>
 public sealed class StageLoad
 {
@@ -105,7 +107,7 @@ public sealed class StageLoad
     /// <summary>Adds an item's arrival and completion times.</summary>
     public void Add(SimTime at, SimTime until) => waits.Add((at.TotalSeconds, (until - at).TotalSeconds));
 
-    /// <summary>The load: 1 for a stable stage; null with too few samples.</summary>
+    /// <summary>The load as a multiple of capacity: 1 for a stable stage; null with too few samples.</summary>
     public double? Share
     {
         get

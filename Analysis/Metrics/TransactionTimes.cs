@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="loads">Receives each transaction's finalization latency.</param>
 public sealed class TransactionTimes(StageLoads loads)
 {
-    /// <summary>Age at which a transaction counts: about three times mainnet's sealing latency.</summary>
+    /// <summary>
+    /// The age at which a transaction enters the statistics: about three times mainnet's sealing latency.
+    /// </summary>
     public static readonly SimDuration Horizon = SimDuration.FromSeconds(30);
 
     /// <summary>The upper limit of the histograms.</summary>
@@ -33,8 +35,9 @@ public sealed class TransactionTimes(StageLoads loads)
     private long refused;
     private long counted;
 
-    /// <summary>A client submitted a measured transaction; if the access node was offline, the client
-    /// retries.</summary>
+    /// <summary>
+    /// Records a measured transaction's first submission. The client retries if the access node was offline.
+    /// </summary>
     public void Submitted(TransactionId transaction, SimTime at)
     {
         var life = new Life(transaction, at);
@@ -161,10 +164,10 @@ public sealed class TransactionTimes(StageLoads loads)
 /// </remarks>
 public static class PollingClient
 {
-    /// <summary>From a response to the next request (fcl: fcl.tx's default polling rate).</summary>
+    /// <summary>The pause between a response and the next request (fcl: fcl.tx's default polling rate).</summary>
     private static readonly SimDuration Pause = SimDuration.FromMilliseconds(1_000);
 
-    /// <summary>The round-trip time: the probe's responses arrive 1.04 s apart.</summary>
+    /// <summary>The round-trip time, derived from mainnet's probe, whose responses arrive 1.04 s apart.</summary>
     private static readonly SimDuration Trip = SimDuration.FromMilliseconds(40);
 
     private static readonly SimDuration[] Looks =
@@ -173,8 +176,8 @@ public static class PollingClient
     /// <summary>When the client learns of a status; all times share one origin.</summary>
     /// <param name="accepted">When the client learns that its transaction was accepted, and begins polling.</param>
     /// <param name="final">When the access node learns that the transaction is finalized.</param>
-    /// <param name="executed">When it learns that the block is executed.</param>
-    /// <param name="status">When it has the requested status: executed, or later.</param>
+    /// <param name="executed">When the access node learns that the block is executed.</param>
+    /// <param name="status">When the access node has the requested status: executed, or later.</param>
     public static SimDuration Told(
         SimDuration accepted, SimDuration final, SimDuration executed, SimDuration status)
     {

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>View durations, local timeouts, and views ended by a TC.</summary>
 /// <remarks>
-/// The mean telescopes: each node's time from its first to its last measured view entry, divided by the views between,
+/// The mean view time is each node's time from its first to its last measured view entry, divided by the views between,
 /// including skipped ones. Nodes are weighted by views, so one that stopped early weighs little. If the last view takes
 /// longer than that mean, the mean is the total time divided by all views.
 /// </remarks>
@@ -181,7 +181,7 @@ public struct ViewSlot
     internal int LateStays;
     internal long LateStaySum;
 
-    /// <summary>Mean error e over the nodes that observed the view's block.</summary>
+    /// <summary>The mean controller error over the nodes that observed the view's block.</summary>
     public readonly double MeanError => Observations == 0 ? double.NaN : ErrorSum / Observations;
 
     /// <summary>Mean instant at which nodes observed the view's block, seconds.</summary>
@@ -203,7 +203,7 @@ public struct ViewSlot
         Offline = Entries == 0 ? null : Offline,
     };
 
-    /// <remarks>Rounding to microseconds halves its size in a record. Adding 0 turns -0 into 0.</remarks>
+    /// <remarks>Rounding to microseconds halves a PID term's size in a run record. Adding 0 turns -0 into 0.</remarks>
     private readonly double MeanTerm(double sum) =>
         Observations == 0 ? double.NaN : Math.Round(sum / Observations * 1e6) / 1e6 + 0.0;
 
@@ -242,7 +242,7 @@ public sealed class ViewWindow
     /// <summary>The oldest view in the window.</summary>
     public ulong Oldest => oldest;
 
-    /// <summary>The slot of a view; a newer view than any before moves the window.</summary>
+    /// <summary>Returns a view's slot, advancing the window if the view is new.</summary>
     public ref ViewSlot At(ulong view)
     {
         if (view < oldest)

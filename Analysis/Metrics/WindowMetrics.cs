@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>The decision metrics of an upgrade study, counted within its divergence window.</summary>
 public static class WindowMetrics
 {
-    /// <summary>The default equivalence margin of a share.</summary>
+    /// <summary>The default equivalence margin of metrics that are shares.</summary>
     internal const double ShareMargin = 0.01;
 
     public static readonly MetricDefinition Diverged = Share("diverged-execution-share", "diverged execution nodes",
@@ -45,7 +45,7 @@ public static class WindowMetrics
     /// <summary>The primary metrics of a study without <c>decides</c> or a runbook.</summary>
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
-    /// <summary>The same if its release changes only consensus rules.</summary>
+    /// <summary>The default primary metrics of a study whose release changes only consensus rules.</summary>
     public static IReadOnlyList<string> PrimaryOfRules => [Divergence.LeaderDispute.Kind.Name, Halted.Name];
 
     private static MetricDefinition Share(string name, string label, string meaning) =>
