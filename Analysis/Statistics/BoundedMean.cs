@@ -10,32 +10,36 @@ internal static class BoundedMean
 {
     private const double Tail = (1 - Estimate.Confidence) / 2;
 
-    /// <summary>The estimate; null without values.</summary>
+    /// <summary>The mean with its confidence interval; null without values.</summary>
     /// <param name="values">One value for each independent run, or pair of runs.</param>
     /// <param name="least">The smallest possible value.</param>
-    /// <param name="most">The largest.</param>
+    /// <param name="most">The largest possible value.</param>
     /// <param name="unit">Their unit.</param>
     public static Estimate? Of(IReadOnlyList<double> values, double least, double most, string unit) =>
         values.Count == 0 ? null
             : new Estimate(values.Average(), Low(values, least), High(values, most), unit, values.Count)
             { IsRange = true };
 
-    /// <summary>The lower end of the interval alone.</summary>
+    /// <summary>The lower end of the mean's confidence interval.</summary>
     public static double Low(IEnumerable<double> values, double least) =>
         0 - Upper([.. values.Select(value => -value), -least]);
 
-    /// <summary>The upper end alone.</summary>
+    /// <summary>The upper end of the mean's confidence interval.</summary>
     public static double High(IEnumerable<double> values, double most) => Upper([.. values, most]);
 
-    /// <summary>An e-value for the mean being further from the worst possible value than a limit is. Under the null
-    /// hypothesis, it ever reaches K with probability at most 1/K, whatever the distribution.</summary>
+    /// <summary>
+    /// An e-value for the mean lying beyond <c>limit</c>, on the side away from <c>worst</c>. Under the null
+    /// hypothesis, it ever reaches K with probability at most 1/K, whatever the distribution.
+    /// </summary>
     /// <remarks>It is the mean capital of three constant bets (Waudby-Smith and Ramdas 2024).</remarks>
     public static double Evidence(IReadOnlyList<double> values, double worst, double limit) =>
         ((double[])[0.2, 0.5, 0.999]).Average(stake => values.Aggregate(1.0, (capital, value) =>
             capital * (1 - stake + stake * Math.Abs(worst - value) / Math.Max(Math.Abs(worst - limit), 1e-9))));
 
-    /// <summary>The total seeds for 80% power, if the estimates hold; null if the difference is within the margin, or
-    /// needs more than <see cref="SeedsNeeded.Most"/>.</summary>
+    /// <summary>
+    /// The total seeds needed for 80% power, if the estimates hold. Null if the difference is within the margin, or
+    /// needs more than <see cref="SeedsNeeded.Most"/>.
+    /// </summary>
     /// <param name="sample">The differences so far.</param>
     /// <param name="interval">Their confidence interval.</param>
     /// <param name="margin">The equivalence margin.</param>
@@ -47,7 +51,7 @@ internal static class BoundedMean
         double error = sample.Deviation / Math.Sqrt(sample.N);
         for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Most; n += 1 + n / 50)
         {
-            // The sampling error falls with the root of n, and the weight of the added value with n.
+            // The sampling error shrinks as 1/√n, and the allowance for a missed extreme value as 1/n.
             double ratio = (double)sample.N / n, then = error * Math.Sqrt(ratio);
             double t = Math.Max(0, effect / then - 0.84);
             if (2.8 * then + Math.Max(0, width - 1.96 * error) * ratio < effect

@@ -4,22 +4,22 @@ namespace FlowSim.Analysis.Statistics;
 
 /// <summary>A rate of events per case with a 95% confidence interval whose sampling unit is the run.</summary>
 /// <remarks>
-/// Each end adds one worst-case run to the sample (all of its cases are events, or none), and takes the quantile of the
-/// beta distribution with the mean and variance that the rate has under Dirichlet weights on the runs. With one case
-/// per run, or runs of one size whose cases all go the same way, that is the Clopper-Pearson interval over runs. The
-/// added run keeps the coverage when nodes fail together in a few runs that a small sample does not contain; an
-/// interval from the sample variance alone does not.
+/// Each end adds one worst-case run to the sample, in which all cases are events, or none. It is a quantile of the beta
+/// distribution that matches the rate's mean and variance under Dirichlet weights on the runs. This equals the
+/// Clopper-Pearson interval over runs if each run has one case, or if runs are equally large and all-or-nothing. The
+/// added run keeps the coverage when nodes fail together in rare runs that a small sample misses; an interval from the
+/// sample variance alone does not.
 /// </remarks>
 internal static class ClusteredRate
 {
     private const double Tail = (1 - Estimate.Confidence) / 2;
 
-    /// <summary>The rate; null without cases. Its n is the number of runs with cases.</summary>
+    /// <summary>The event rate with its interval; null without cases. Its n is the number of runs with cases.</summary>
     /// <param name="runs">Events and cases of each run.</param>
     public static Estimate? Of(IEnumerable<(int Events, int Cases)> runs) =>
         OfSample([.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))]);
 
-    /// <summary>The same from the shares of runs that have equally many cases.</summary>
+    /// <summary>The rate and its interval from per-run shares, for runs with equally many cases.</summary>
     public static Estimate? OfShares(IEnumerable<double> shares) => OfSample([.. shares.Select(share => (share, 1.0))]);
 
     private static Estimate? OfSample((double Events, double Cases)[] sample)
@@ -27,8 +27,8 @@ internal static class ClusteredRate
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
         (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
-        // A sample can miss rare failing runs that also have more cases. So no bound is tighter than it would be if all
-        // cases went one way and the added run were the largest. Without that, coverage falls to 77%.
+        // A sample can miss rare failing runs that also have more cases. So each bound is at least as wide as for an
+        // all-or-nothing sample plus a worst-case run of the largest size. Without that, coverage falls to 77%.
         double low = rate == 0 ? 0 : Math.Min(Quantile([.. sample, (0, mean)], Tail),
             Quantile([.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)], Tail));
         double high = rate == 1 ? 1 : Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail),

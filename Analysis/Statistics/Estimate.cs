@@ -5,8 +5,8 @@ namespace FlowSim.Analysis.Statistics;
 /// <summary>A point estimate with its confidence interval (95 %; 90 % for medians) and sample size.</summary>
 /// <param name="Value">The point estimate.</param>
 /// <param name="Low">Lower bound; NaN without an interval, infinite if censoring leaves it open.</param>
-/// <param name="High">Upper bound; the same.</param>
-/// <param name="Unit">Unit of all three.</param>
+/// <param name="High">Upper bound; NaN or infinite like the lower bound.</param>
+/// <param name="Unit">The unit of the value and its bounds.</param>
 /// <param name="N">Independent runs.</param>
 public sealed record Estimate(double Value, double Low, double High, string Unit, int N)
 {
@@ -19,7 +19,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     /// <summary>Whether the interval may be asymmetric, so that both ends are printed.</summary>
     public bool IsRange { get; init; }
 
-    /// <summary>Whether runs differ though both ends of the interval are the same.</summary>
+    /// <summary>Whether the runs' values differ, even if the interval has zero width.</summary>
     public bool IsMixed { get; init; }
 
     /// <summary>The number of censored runs.</summary>
@@ -30,8 +30,10 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         ? Bounded.Of(least < Value ? double.NegativeInfinity : 0, most > Value ? double.PositiveInfinity : 0)
         : IsRange && Unfinished == 0 ? Bound.None : Bounded.Of(Low, High);
 
-    /// <summary>The smallest and largest possible sample mean, if censored values have a worst case; the interval then
-    /// covers both. Null otherwise.</summary>
+    /// <summary>
+    /// The smallest and largest possible sample mean, given the worst case of censored values; the interval covers
+    /// both. Null without such values.
+    /// </summary>
     internal (double Least, double Most)? Span { get; init; }
 
     /// <summary>False for a single run, which gives no error estimate.</summary>
@@ -55,8 +57,9 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         return new Estimate(mean, mean - half, mean + half, unit, n);
     }
 
-    /// <summary>The mean over possibly censored runs: the mean of the bounds bounds the true mean, and one side of the
-    /// interval remains valid.</summary>
+    /// <summary>
+    /// The mean over possibly censored runs. Censoring makes it a bound on the true mean, with a one-sided interval.
+    /// </summary>
     public static Estimate? OfMean(IReadOnlyList<Bounded> runs, string unit)
     {
         if (OfMean([.. runs.Select(run => run.Value)], unit) is not { } mean) return null;
@@ -71,11 +74,13 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
 
     /// <summary>The value without its interval.</summary>
     /// <param name="decimals">Digits after the point.</param>
-    /// <param name="isDifference">Whether it gets an explicit sign.</param>
+    /// <param name="isDifference">Whether a positive value gets a plus sign.</param>
     public string ToValueText(int decimals, bool isDifference = false) =>
         $"{Bounded.Sign(Bound)}{(isDifference && Value > 0 ? "+" : "")}{Text(Value, decimals)}";
 
-    /// <summary>This value minus another, as <see cref="ToValueText"/> prints both.</summary>
+    /// <summary>
+    /// Formats this value minus another, computed from the rounded values that <see cref="ToValueText"/> prints.
+    /// </summary>
     public string LessText(Estimate other, int decimals) =>
         new Bounded(Value, Bound).LessText(new Bounded(other.Value, other.Bound), decimals);
 
@@ -83,20 +88,20 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     public string ToText(int decimals) =>
         $"{ToValueText(decimals)} {IntervalText(decimals)}{UnfinishedText}";
 
-    /// <summary>The same with an explicit sign, for a difference.</summary>
+    /// <summary>Formats a difference with its sign, interval and sample size.</summary>
     public string ToSignedText(int decimals) => Bound == Bound.InPart ? "unknown"
         : $"{Bounded.Sign(Bound)}{(Value > 0 ? "+" : "")}{Text(Value, decimals)} {IntervalText(decimals)}";
 
-    /// <summary>The same without n.</summary>
+    /// <summary>Formats the value with its interval and censored runs, but without the sample size.</summary>
     /// <param name="decimals">Digits after the point.</param>
-    /// <param name="isDifference">Whether it gets an explicit sign.</param>
+    /// <param name="isDifference">Whether a positive value gets a plus sign.</param>
     public string ToBareText(int decimals, bool isDifference = false) => isDifference && Bound == Bound.InPart
         ? "unknown"
         : ToCellText(decimals, isDifference) + UnfinishedText;
 
     /// <summary>The value with its interval, and nothing else.</summary>
     /// <param name="decimals">Digits after the point.</param>
-    /// <param name="isDifference">Whether it gets an explicit sign.</param>
+    /// <param name="isDifference">Whether a positive value gets a plus sign.</param>
     public string ToCellText(int decimals, bool isDifference = false)
     {
         string value = ToValueText(decimals, isDifference);
@@ -109,7 +114,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     /// <summary>The mean to print beside a median: <c>, mean 2.45</c>, or nothing.</summary>
     /// <param name="mean">The mean; null for none.</param>
     /// <param name="decimals">Digits after the point.</param>
-    /// <param name="isDifference">Whether it gets an explicit sign.</param>
+    /// <param name="isDifference">Whether a positive mean gets a plus sign.</param>
     public static string MeanText(Bounded? mean, int decimals, bool isDifference = false) => mean is not { } known ? ""
         : $", mean {Bounded.Sign(known.Bound)}{(isDifference && known.Value > 0 ? "+" : "")}"
             + Text(known.Value, decimals);
@@ -119,7 +124,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
             ? FormattableString.Invariant($", and unknown after the halt in {Unfinished}")
         : FormattableString.Invariant($", censored in {Unfinished}");
 
-    /// <summary>For values of any magnitude, by significant digits: <c>1.24E-06 ± 3.1E-07 (n=10)</c>.</summary>
+    /// <summary>Formats a value of any magnitude by significant digits: <c>1.24E-06 ± 3.1E-07 (n=10)</c>.</summary>
     public string ToShortText(int digits)
     {
         string format = "G" + digits.ToString(CultureInfo.InvariantCulture);
@@ -147,7 +152,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         (true, true) => "[unknown]",
     };
 
-    /// <summary>A small interval must not print as zero.</summary>
+    /// <summary>Formats the interval's half-width, so that a small one does not print as zero.</summary>
     private string HalfWidthText(int decimals)
     {
         double half = HalfWidth;
@@ -202,7 +207,7 @@ public sealed record ExpectedMean(Estimate Estimate, double Expected, double Mar
         return new ExpectedMean(estimate, expected, margin, TailBeyond(slack, estimate));
     }
 
-    /// <summary>The one-sided p-value of a mean this far inside the nearer bound.</summary>
+    /// <summary>The one-sided p-value of a mean that lies <c>slack</c> inside the nearer equivalence bound.</summary>
     private static double TailBeyond(double slack, Estimate estimate)
     {
         double quantile = StudentT.InvCDF(0, 1, estimate.N - 1, (1 + Estimate.Confidence) / 2);

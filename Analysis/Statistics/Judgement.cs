@@ -41,7 +41,7 @@ public static class Judgement
             : Claim.Worse;
     }
 
-    /// <summary>The same for the mean of a count or proportion where lower is better, with its interval.</summary>
+    /// <summary>The verdict on the mean difference of a count or proportion where lower is better.</summary>
     internal static Claim OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin) =>
         !sample.HasError ? Claim.Undecided
         : sample is { Mean: 0, HasSpread: false } && difference.Span is null ? Claim.Identical
@@ -53,7 +53,7 @@ public static class Judgement
 /// <summary>A verdict: how a parameter set compares with the baseline on one metric.</summary>
 public enum Claim
 {
-    /// <summary>No seed was measured in both.</summary>
+    /// <summary>No seed was measured in both sets.</summary>
     NotMeasured,
 
     /// <summary>Censoring prevents a verdict, or some seeds were measured in only one set, which may bias the
@@ -80,7 +80,7 @@ public enum Claim
     Differs,
 }
 
-/// <summary>How frequent an event may be that a sample did not contain.</summary>
+/// <summary>Bounds the probability of an event that a sample did not contain.</summary>
 public static class Missed
 {
     /// <summary>The 95 % upper confidence bound on the probability of an event that none of these runs had.</summary>
@@ -103,7 +103,7 @@ public static class Missed
 /// this is a planning guide, not a guarantee.</remarks>
 public static class SeedsNeeded
 {
-    /// <summary>Larger sample sizes are not reported.</summary>
+    /// <summary>The largest sample size that is reported.</summary>
     public const int Most = 500;
 
     /// <summary>The one-sided normal quantile for 80 % power.</summary>
@@ -115,7 +115,7 @@ public static class SeedsNeeded
     /// <summary>The expected extreme of about forty normal differences, in standard deviations.</summary>
     private const double UsualWorst = 2.2;
 
-    /// <summary>The total seeds; null if even the maximum is too few.</summary>
+    /// <summary>The total seeds that would likely give a verdict; null if even the maximum is too few.</summary>
     /// <param name="sample">The seeds so far.</param>
     /// <param name="margin">The equivalence margin; null for none.</param>
     /// <param name="evidence">The e-value that a difference needs.</param>
@@ -142,7 +142,7 @@ public static class SeedsNeeded
         PairedSample sample, double distance, double evidence, int fewest, double badLuck)
     {
         if (!(distance > 0)) return null;
-        // Steps of 2 %: it is an estimate.
+        // Steps of 2 % suffice for an estimate.
         for (int n = fewest; n <= Most; n += 1 + n / 50)
         {
             if (Expected(n, sample, distance, badLuck) >= evidence) return n;

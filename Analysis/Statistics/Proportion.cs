@@ -41,7 +41,8 @@ public static class Proportion
 
     /// <summary>A confidence sequence: in at least 95 % of growing samples, it covers the share at every size. So it
     /// may be read after each trial.</summary>
-    /// <remarks>It keeps each share under which the trials are at least 5 % as likely as under Jeffreys' prior. At the
+    /// <remarks>
+    /// The sequence keeps each share under which the trials are at least 5 % as likely as under Jeffreys' prior. At the
     /// true share, the prior's likelihood ratio is a martingale, which Ville's inequality bounds (Robbins 1970).
     /// </remarks>
     /// <param name="successes">Trials with the outcome.</param>
@@ -86,7 +87,9 @@ public static class Proportion
 /// by chance would give zero width, so it is never narrower than Wilson's interval for independent trials.</remarks>
 public static class ClusteredProportion
 {
-    /// <summary>The share; null without trials. Its n is the number of runs with trials.</summary>
+    /// <summary>
+    /// The proportion with its interval; null without trials. Its n is the number of runs with trials.
+    /// </summary>
     /// <param name="runs">Successes and trials of each run.</param>
     public static Estimate? Of(IReadOnlyList<(int Successes, int Trials)> runs)
     {

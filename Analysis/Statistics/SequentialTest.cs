@@ -16,12 +16,16 @@ namespace FlowSim.Analysis.Statistics;
 /// </remarks>
 public static class SequentialTest
 {
-    /// <summary>The e-value needed against each end of the margin for equivalence. Each test is one-sided, so 10 has
-    /// the error rate that 20 has for a difference.</summary>
+    /// <summary>
+    /// The e-value that equivalence needs against each end of the margin. Each test is one-sided, so a threshold of 10
+    /// has the error rate of 20 in a two-sided test.
+    /// </summary>
     public const double Equivalence = 10;
 
-    /// <summary>The minimum pairs for a claim about the mean: 40 seeds miss an outcome of one run in thirteen, which
-    /// may matter, with 4 % probability.</summary>
+    /// <summary>
+    /// The minimum number of pairs for a claim about the mean. 40 seeds have a 4 % chance of missing an outcome that
+    /// occurs in one run of thirteen.
+    /// </summary>
     public const int FewestForMean = 40;
 
     /// <summary>The sign test's e-value threshold.</summary>
@@ -57,7 +61,7 @@ public static class SequentialTest
     private static bool IsMostly(PairedSample sample) =>
         IsMostly(sample.N, sample.Mean < 0 ? sample.Below : sample.Above);
 
-    /// <summary>Whether this many of n pairs are a significant majority.</summary>
+    /// <summary>Whether <c>there</c> of n pairs are a significant majority.</summary>
     internal static bool IsMostly(int n, int there) => 2 * there > n && OfSigns(n, there) >= Most;
 
     /// <summary>The end of the margin on the side of the mean.</summary>
@@ -66,7 +70,7 @@ public static class SequentialTest
     /// <summary>The e-value of n differences with the same sign.</summary>
     public static double OfSigns(int n) => OfSigns(n, n);
 
-    /// <summary>The e-value of n differences, this many with one sign.</summary>
+    /// <summary>The e-value of n differences, of which <c>there</c> have the same sign.</summary>
     public static double OfSigns(int n, int there)
     {
         double evidence = Math.ScaleB(1, n) / (n + 1);
@@ -136,10 +140,10 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
         };
     }
 
-    /// <summary>The least difference.</summary>
+    /// <summary>The smallest difference.</summary>
     public double Least { get; init; } = Mean;
 
-    /// <summary>The largest.</summary>
+    /// <summary>The largest difference.</summary>
     public double Most { get; init; } = Mean;
 
     /// <summary>Pairs whose difference is certainly negative.</summary>
@@ -148,8 +152,10 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
     /// <summary>Pairs whose difference is certainly positive.</summary>
     public int Above { get; init; }
 
-    /// <summary>Pairs with identical runs, because the difference between the sets was never triggered. They say
-    /// nothing about its effect when it is.</summary>
+    /// <summary>
+    /// Pairs whose runs are identical, because the sets' differing parameters never took effect. They carry no
+    /// information on that effect.
+    /// </summary>
     public int SameRuns { get; init; }
 
     /// <summary>The mean's censoring.</summary>
@@ -187,7 +193,9 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
 /// may take a larger share of α. No independence is needed.</remarks>
 public static class Holm
 {
-    /// <summary>Adjusted p-values in input order: a claim is significant if its own is at most α.</summary>
+    /// <summary>
+    /// Adjusted p-values in input order. A hypothesis is rejected if its adjusted p-value is at most α.
+    /// </summary>
     /// <param name="claims">p-values with their weights, which are positive.</param>
     public static double[] Adjusted(IReadOnlyList<(double P, double Weight)> claims)
     {

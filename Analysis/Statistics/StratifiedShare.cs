@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Statistics;
 
 /// <summary>The counts of one stratum.</summary>
-/// <param name="Schedules">The screened schedules in the stratum, which estimate its weight.</param>
+/// <param name="Schedules">The screened random schedules that fell in the stratum, which estimate its weight.</param>
 /// <param name="Events">Runs with the outcome.</param>
 /// <param name="Runs">All runs of the stratum, which are independent of the screened schedules.</param>
 internal sealed record StratumCount(int Schedules, int Events, int Runs)
@@ -17,7 +17,9 @@ internal static class StratifiedShare
 {
     private const double Tail = (1 - Estimate.Confidence) / 2;
 
-    /// <summary>The part of the error rate that goes to the weights, which rest on far more trials than the runs.
+    /// <summary>
+    /// The share of the error rate spent on the stratum weights. It is small, as they rest on far more trials than the
+    /// runs.
     /// </summary>
     private const double OfWeights = 0.05;
 
@@ -33,10 +35,14 @@ internal static class StratifiedShare
     public static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart) =>
         Sum(strata, isPart, Tail);
 
-    /// <summary>The total over strata whose runs include a simple random sample of all schedules.</summary>
-    /// <remarks>That sample's events are binomial whatever the strata's risks, so the upper end is its Clopper-Pearson
-    /// limit, without a penalty for strata or weights. The lower end is the higher of the stratified and the simple
-    /// limit, at half the error rate each: only stratification reveals rare outcomes.</remarks>
+    /// <summary>
+    /// The probability of the outcome over all strata, whose runs must include a simple random sample of all schedules.
+    /// </summary>
+    /// <remarks>
+    /// The simple random sample's events are binomial whatever the strata's risks. So the upper end is its
+    /// Clopper-Pearson limit, without a penalty for strata or weights. The lower end is the higher of the stratified
+    /// and the simple limit, at half the error rate each: only stratification reveals rare outcomes.
+    /// </remarks>
     /// <param name="strata">All runs.</param>
     /// <param name="ordinary">The runs whose seeds were not chosen by stratum; at least one.</param>
     public static Estimate Total(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
@@ -47,8 +53,8 @@ internal static class StratifiedShare
         return sum with { Low = Math.Min(low, sum.Value), High = Math.Max(high, sum.Value) };
     }
 
-    /// <summary>The strata without an event, of a sample that has a <see cref="Total"/>.</summary>
-    /// <remarks>Their lower end is 0 and cannot miss, which leaves 2.5% for each of two upper ends.</remarks>
+    /// <summary>The part of the <see cref="Total"/> that falls in strata with no observed event.</summary>
+    /// <remarks>The lower end is 0 and cannot miss, which leaves 2.5% for each of two upper ends.</remarks>
     public static Estimate WithoutEvent(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
     {
         Estimate sum = Sum(strata, one => one.Events == 0);
