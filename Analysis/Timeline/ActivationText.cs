@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Which rules a block's timestamp selects, in runs whose rules activate at a timestamp.</summary>
+/// <summary>Describes which rules a block's timestamp selects, in runs whose rules activate at a timestamp.</summary>
 internal sealed class ActivationText(RunSpec spec)
 {
     private readonly SpecifiedChange.FromTime[] changes = spec.Upgrade is { } upgrade && spec.HasTimestamps
@@ -12,7 +12,9 @@ internal sealed class ActivationText(RunSpec spec)
 
     private int passed;
 
-    /// <summary>A sentence about a block; null if no rule depends on its timestamp.</summary>
+    /// <summary>
+    /// A sentence on the rules that a block's timestamp selects; null if no rule depends on timestamps.
+    /// </summary>
     public string? Of(Block block) => changes.Length == 0 ? null
         : $"The block's timestamp is {TimeText.Absolute(block.Timestamp)}, so it is executed "
             + (changes.LastOrDefault(change => block.Timestamp >= change.Time) is { } active

@@ -115,7 +115,9 @@ public sealed class Explanation
             + FormattableString.Invariant($"the last of {all.Count} does at {TimeText.Since(start, all[^1].At)}."));
     }
 
-    /// <summary>When members completed a step: the first, two thirds of the weight, the last.</summary>
+    /// <summary>
+    /// Describes when committee members completed an action: the first, two thirds of the weight, and the last.
+    /// </summary>
     public static string Spread(ViewFacts facts, Func<NodeFacts, SimTime?> step, SimTime start)
     {
         IReadOnlyList<(int Node, SimTime At)> order = facts.InOrder(step);
@@ -126,7 +128,7 @@ public sealed class Explanation
             + $"the last at {TimeText.Since(start, order[^1].At)}";
     }
 
-    /// <summary>When a node was offline or paused; empty if it could act throughout the view.</summary>
+    /// <summary>Describes when a node was offline or paused; empty if it could act throughout the view.</summary>
     public static string Absence(ViewFacts facts, int node, SimTime start)
     {
         if (node < 0) return "";
@@ -201,7 +203,9 @@ public static class ProposalText
             : $"{who}, and never publishes it.";
     }
 
-    /// <summary>A leader that enters the view but builds no block may lack the parent.</summary>
+    /// <summary>
+    /// Names the newest QC of a leader that timed out without building a block, as it may have lacked the parent.
+    /// </summary>
     private static string Lacking(ViewFacts facts)
     {
         NodeFacts leader = facts[facts.Leader];
@@ -274,8 +278,9 @@ public static class VoteText
             + FormattableString.Invariant($"{facts.Committee.WeightToCertify} of {facts.Committee.TotalWeight}.");
     }
 
-    /// <summary>The votes that the next leader lacked when it built the QC, or when the first member left the
-    /// view.</summary>
+    /// <summary>
+    /// Describes the votes that the next leader lacked when it built the QC or, without a QC, when the view ended.
+    /// </summary>
     private static IEnumerable<string> Missing(ViewFacts facts)
     {
         SimTime? built = facts[facts.NextLeader].BuiltQc?.At;
@@ -308,7 +313,7 @@ public static class VoteText
 /// <summary>Describes a view's timeouts.</summary>
 public static class TimeoutText
 {
-    /// <summary>The sentences; none if no member timed out.</summary>
+    /// <summary>The sentences on a view's timeouts; none if no member timed out.</summary>
     public static IEnumerable<string> Of(ViewFacts facts, SimTime start)
     {
         IReadOnlyList<(int Node, SimTime At)> timedOut = facts.InOrder(node => node.GaveUp);
@@ -338,7 +343,7 @@ public static class TimeoutText
 /// <remarks>Measured from the leader's entry to the QC, which is the next leader's entry.</remarks>
 public static class BudgetText
 {
-    /// <summary>The sentence; null if the view has no QC.</summary>
+    /// <summary>A sentence that breaks down the view's duration; null if the view has no QC.</summary>
     public static string? Of(ViewFacts facts)
     {
         if (facts.Qc is not { } qc || facts.Published is not { } published || facts.Leader < 0) return null;

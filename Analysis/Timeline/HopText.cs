@@ -25,7 +25,7 @@ internal static class HopText
         yield return $"It reaches {facts.Directory.Name(last)} last, {Of(slowest.Path!, facts.Directory)}.";
     }
 
-    /// <summary>As in "in 3 hops, via consensus-004 and consensus-017".</summary>
+    /// <summary>Formats a gossip path, such as "in 3 hops, via consensus-004 and consensus-017".</summary>
     public static string Of(GossipPath path, NodeDirectory directory)
     {
         string[] relays = [.. path.Relays.Select(directory.Name)];

@@ -11,7 +11,7 @@ internal static class NodeText
 {
     private const int MostNames = 8;
 
-    /// <summary>Name and region.</summary>
+    /// <summary>A node's name and region.</summary>
     public static string Name(this NodeDirectory directory, int node) => node < 0
         ? "nobody"
         : $"{directory.Spec.Nodes[node].Name} ({RegionOf(directory.Spec, node)})";

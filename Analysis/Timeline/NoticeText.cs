@@ -71,7 +71,7 @@ public static class NoticeText
         _ => ProcessNotices.Of(entry.Notice, directory) ?? PipelineNotices.Of(entry, directory),
     };
 
-    /// <summary>By which certificate a node enters a view.</summary>
+    /// <summary>Names the certificate (QC or TC) by which a node enters a view.</summary>
     public static string Certificate(Notice.EnteredView entered) => FormattableString.Invariant(
         $"by the {(entered.ByTc ? "TC" : "QC")} of view {entered.View.Value - 1}");
 
@@ -92,7 +92,7 @@ public static class NoticeText
 /// <summary>Formats notices about transactions, execution, sealing and epochs.</summary>
 internal static class PipelineNotices
 {
-    /// <summary>The sentence without its subject.</summary>
+    /// <summary>Formats a notice as a sentence without its subject, the node.</summary>
     /// <exception cref="ArgumentOutOfRangeException">This kind of notice has no text.</exception>
     public static string Of(in TraceEvent entry, NodeDirectory directory) => entry.Notice switch
     {
@@ -152,7 +152,7 @@ internal static class PipelineNotices
 /// <summary>Formats notices about a node's process, image and disk.</summary>
 internal static class ProcessNotices
 {
-    /// <summary>The sentence without its subject; null when the notice is about something else.</summary>
+    /// <summary>Formats a process notice as a sentence without its subject; null for other notices.</summary>
     public static string? Of(Notice notice, NodeDirectory directory) => notice switch
     {
         Notice.Started started => started.IsRestart ? "restarts from its database" : "starts",

@@ -45,8 +45,9 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         or Notice.Submitted or Notice.StatusChanged or Notice.Pledged or Notice.Executed or Notice.Approved
         or Notice.ScriptAnswered or Notice.ScriptExecuted or Notice.Unanswered { Call.Contract: null };
 
-    /// <summary>Deduplicates notices: shared events appear for the first node only, full queues once per node and
-    /// view.</summary>
+    /// <summary>
+    /// Whether a notice is new. Shared events are listed for the first node only, full queues once per node and view.
+    /// </summary>
     private bool IsNews(in TraceEvent entry, View view) => entry.Notice switch
     {
         Notice.SealReady ready => told.Add((typeof(Notice.SealReady), ready.Seal.Result.Id.Value, 0)),
@@ -73,8 +74,10 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         };
     }
 
-    /// <summary>The wording of a step that every member takes in a view: for the first member, and for
-    /// several.</summary>
+    /// <summary>
+    /// The wording of an action that many members take in a view, such as voting: for the first member, and for
+    /// several.
+    /// </summary>
     private (string First, string Done)? Step(Notice notice) => notice switch
     {
         Notice.EnteredView entered => ($"enter the view, {NoticeText.Certificate(entered)}; the leader is "
@@ -90,11 +93,11 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
     };
 }
 
-/// <summary>Tracks how much of the committee has completed each step of a view.</summary>
+/// <summary>Tracks how much of the committee has completed each action of a view, such as entering or voting.</summary>
 /// <remarks>Old views are pruned; later events in them are not reported.</remarks>
 public sealed class Milestones(NodeDirectory directory)
 {
-    /// <summary>The result for the first member.</summary>
+    /// <summary>What <see cref="Count"/> returns for the first member.</summary>
     public const string First = "first";
 
     private const ulong Remembered = 200;
@@ -104,8 +107,10 @@ public sealed class Milestones(NodeDirectory directory)
     private ulong highest;
     private ulong forgotten;
 
-    /// <summary>Counts a member's step once. Describes who has now completed it; null unless that is a
-    /// milestone.</summary>
+    /// <summary>
+    /// Counts a member's action once. Returns a description on reaching the first member, over a third or two thirds of
+    /// the weight, or all members; otherwise null.
+    /// </summary>
     public string? Count(Notice step, View view, int member)
     {
         if (view.Value < forgotten || directory.CommitteeAt(view) is not { } committee) return null;

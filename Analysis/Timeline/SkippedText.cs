@@ -3,7 +3,7 @@ namespace FlowSim.Analysis.Timeline;
 /// <summary>Describes a skipped operator action.</summary>
 internal static class SkippedText
 {
-    /// <summary>The sentence without its subject, the node.</summary>
+    /// <summary>Formats the notice as a sentence without its subject, the node.</summary>
     public static string Of(Notice.Skipped skipped) =>
         $"skips an operator action: {Of(skipped.Action)}, because {Of(skipped.Reason)}";
 

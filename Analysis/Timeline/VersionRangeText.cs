@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Which versions may execute a block, in runs with a maximum version.</summary>
+/// <summary>Describes which versions may execute a block, in runs with a maximum version.</summary>
 internal sealed class VersionRangeText(RunSpec spec)
 {
     private readonly VersionBoundary? initial = spec.Upgrade?.Strategy.InitialRange;
@@ -17,7 +17,7 @@ internal sealed class VersionRangeText(RunSpec spec)
         beacons.AddLastOf(final, [.. payload.Seals.SelectMany(seal => seal.Result.ServiceEvents)]);
     }
 
-    /// <summary>A sentence about a block; null without a maximum version.</summary>
+    /// <summary>A sentence on the versions that may execute a block; null without a maximum version.</summary>
     public string? Of(Block block)
     {
         if (initial is null) return null;

@@ -6,16 +6,16 @@ namespace FlowSim.Analysis.Timeline;
 /// <summary>The outcome of a view.</summary>
 public enum ViewFate : byte
 {
-    /// <summary>The run ended before finalization reached it.</summary>
+    /// <summary>The run ended before finalization reached the view.</summary>
     Undecided,
 
-    /// <summary>Its block is finalized.</summary>
+    /// <summary>The view's block is finalized.</summary>
     Final,
 
-    /// <summary>It had a block, which is not on the finalized chain.</summary>
+    /// <summary>The view's block was published, but is not on the finalized chain.</summary>
     Orphaned,
 
-    /// <summary>No block of it was ever published.</summary>
+    /// <summary>No block was published in the view.</summary>
     NoBlock,
 }
 
@@ -92,21 +92,24 @@ public sealed class ViewFacts
     /// <summary>When the first member entered a later view.</summary>
     public SimTime? End => First(node => node.Left)?.At;
 
-    /// <summary>Whether a member timed out, and was still in the view after as long again when the run ended.</summary>
+    /// <summary>
+    /// Whether a member was stuck in the view at the end of the run: more time had passed since its timeout than it had
+    /// waited before it.
+    /// </summary>
     public bool IsStuck => Members.Select(node => nodes[node]).Any(node => node is
     {
         Left: null, Entered: { } entered,
         GaveUp: { } gaveUp
     } && RunEnd - gaveUp > gaveUp - entered);
 
-    /// <summary>The first member that took a step.</summary>
+    /// <summary>The first member to perform an action, such as voting; null for none.</summary>
     public (int Node, SimTime At)? First(Func<NodeFacts, SimTime?> step)
     {
         IReadOnlyList<(int Node, SimTime At)> steps = InOrder(step);
         return steps.Count == 0 ? null : steps[0];
     }
 
-    /// <summary>When the members that took a step reached a weight; null if they never did.</summary>
+    /// <summary>When the members that performed an action reached a total weight; null if they never did.</summary>
     public SimTime? Reached(Func<NodeFacts, SimTime?> step, ulong weight)
     {
         ulong sum = 0;
@@ -119,7 +122,7 @@ public sealed class ViewFacts
         return null;
     }
 
-    /// <summary>The members that took a step, by time.</summary>
+    /// <summary>The members that performed an action, in time order.</summary>
     public IReadOnlyList<(int Node, SimTime At)> InOrder(Func<NodeFacts, SimTime?> step)
     {
         var steps = new List<(int Node, SimTime At)>();
@@ -140,8 +143,8 @@ public sealed class ViewFacts
     private int LeaderOf(View view) => Directory.LeaderOf(view)?.Index ?? -1;
 }
 
-/// <summary>One member's steps in one view, and the delivery of its messages.</summary>
-/// <remarks>Null means that it never happened.</remarks>
+/// <summary>One committee member's actions in one view, and the delivery of its messages.</summary>
+/// <remarks>A null time means that the event never happened.</remarks>
 public sealed class NodeFacts
 {
     private readonly List<(SimTime From, SimTime Until)> down = [(SimTime.Zero, SimTime.Never)];
@@ -150,44 +153,44 @@ public sealed class NodeFacts
 
     public bool EnteredByTc { get; set; }
 
-    /// <summary>When it entered a later view.</summary>
+    /// <summary>When the node entered a later view.</summary>
     public SimTime? Left { get; set; }
 
     public bool LeftByTc { get; set; }
 
-    /// <summary>When it incorporated the view's block.</summary>
+    /// <summary>When the node incorporated the view's block.</summary>
     public SimTime? Incorporated { get; set; }
 
     public SimTime? Voted { get; set; }
 
     public SimTime? GaveUp { get; set; }
 
-    /// <summary>The view of its newest QC when it timed out.</summary>
+    /// <summary>The view of the node's newest QC when it timed out.</summary>
     public View KnewWhenGivingUp { get; set; }
 
-    /// <summary>When it had processed timeout objects from more than a third of the weight.</summary>
+    /// <summary>When the node had processed timeout objects from more than a third of the weight.</summary>
     public SimTime? PartialTc { get; set; }
 
-    /// <summary>The total weight of the timeout objects that it processed.</summary>
+    /// <summary>The total weight of the timeout objects that the node processed.</summary>
     public ulong TimeoutWeight { get; set; }
 
     public SimTime? Tc { get; set; }
 
     public SimTime? Finalized { get; set; }
 
-    /// <summary>The delivery of the view's proposal to it.</summary>
+    /// <summary>The delivery of the view's proposal to the node.</summary>
     public Way Proposal { get; } = new();
 
-    /// <summary>The delivery of its vote to the next leader.</summary>
+    /// <summary>The delivery of the node's vote to the next leader.</summary>
     public Way Vote { get; } = new();
 
-    /// <summary>The delivery of its vote to the view's own leader, under <c>broadcast-qc</c>.</summary>
+    /// <summary>The delivery of the node's vote to the view's own leader, under <c>broadcast-qc</c>.</summary>
     internal Way VoteToLeader { get; } = new();
 
-    /// <summary>When it built the view's QC, and from how many votes.</summary>
+    /// <summary>When the node built the view's QC, and from how many votes.</summary>
     internal (SimTime At, int Votes)? BuiltQc { get; set; }
 
-    /// <summary>When it had checked the QC that the leader broadcast.</summary>
+    /// <summary>When the node had checked the QC that the leader broadcast.</summary>
     internal SimTime? TookQc { get; set; }
 
     public void Started(SimTime at)
@@ -197,7 +200,7 @@ public sealed class NodeFacts
 
     public void Stopped(SimTime at) => down.Add((at, SimTime.Never));
 
-    /// <summary>Its last downtime that overlaps a period; null if there is none.</summary>
+    /// <summary>The node's last downtime that overlaps a period; null if there is none.</summary>
     public (SimTime From, SimTime Until)? DownDuring(SimTime from, SimTime until)
     {
         for (int i = down.Count - 1; i >= 0; i--)
@@ -214,14 +217,14 @@ public sealed class Way
 {
     public SimTime? Sent { get; set; }
 
-    /// <summary>When it arrives; null if it is lost or its receiver is offline.</summary>
+    /// <summary>When the message arrives; null if it is lost or its receiver is offline.</summary>
     public SimTime? Arrival { get; set; }
 
     public SimTime? Taken { get; set; }
 
     public bool IsLost { get; set; }
 
-    /// <summary>Its path through the gossip mesh; null if it was sent directly.</summary>
+    /// <summary>The message's path through the gossip mesh; null if it was sent directly.</summary>
     public Network.GossipPath? Path { get; set; }
 
     /// <summary>Time in transit; null if it never arrived.</summary>

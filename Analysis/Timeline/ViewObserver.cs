@@ -81,7 +81,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
         facts.LeftByTc = entered.ByTc;
     }
 
-    /// <summary>A node emits no notice for entering the view in which it starts.</summary>
+    /// <summary>Records the entry into a node's starting view, for which it emits no notice.</summary>
     private void BeginsIn(View first, NodeFacts facts, SimTime at)
     {
         if (first == view) facts.Entered ??= at;
