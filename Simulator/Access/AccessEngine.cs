@@ -11,7 +11,7 @@ namespace FlowSim.Access;
 /// was lost calls another node.</remarks>
 public sealed class AccessEngine : IEngine
 {
-    /// <summary>Size and computation limit of a node's own transaction: the defaults of a client's.</summary>
+    /// <summary>Size and computation limit of a transaction that a node sends; equal to the client defaults.</summary>
     private const long NodeCallBytes = 1_000;
     private const long NodeCallGas = 1_000;
 
@@ -30,7 +30,7 @@ public sealed class AccessEngine : IEngine
     private readonly List<Collection> arrived = [];
     private readonly List<TransactionId> refused = [];
 
-    /// <summary>Finalized blocks above the sealed one, which contain its receipts.</summary>
+    /// <summary>The finalized, unsealed blocks. They contain the receipts for the latest sealed block.</summary>
     private readonly Queue<Block> unsealed = new();
     private readonly List<NodeId> executors = [];
     private ResultId? executorsOf;
@@ -218,7 +218,7 @@ public sealed class AccessEngine : IEngine
 
     private List<NodeId> Executors()
     {
-        // No block has receipts for a result that is sealed, so one scan is enough for each seal.
+        // New blocks carry no receipts for an already sealed result, so one scan per seal is enough.
         if (executorsOf != lastSeal.Result.Id)
         {
             executorsOf = lastSeal.Result.Id;
@@ -302,7 +302,7 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
         asked.Clear();
     }
 
-    /// <remarks>The requester's timer is periodic, with a random phase per node.</remarks>
+    /// <summary>Returns the next tick of the requester's periodic timer, which has a random phase per node.</summary>
     private SimTime Next(SimTime now)
     {
         if (interval == SimDuration.Zero) return now;

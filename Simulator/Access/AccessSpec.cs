@@ -13,13 +13,17 @@ public enum ReferenceChoice : byte
 /// <summary>Who executes clients' scripts (flow-go's flag script-execution-mode).</summary>
 public enum ScriptExecution : byte
 {
-    /// <summary>Execution nodes.</summary>
+    /// <summary>Execution nodes run all scripts.</summary>
     ExecutionNodesOnly,
 
-    /// <summary>The access node, from its index. The script fails if the node's version control refuses it.</summary>
+    /// <summary>
+    /// The access node runs scripts on its own index. A script fails if the node's version control refuses it.
+    /// </summary>
     LocalOnly,
 
-    /// <summary>The access node; execution nodes run the scripts that its version control refuses.</summary>
+    /// <summary>
+    /// The access node runs scripts, and forwards to execution nodes those that its version control refuses.
+    /// </summary>
     Failover,
 }
 
@@ -39,16 +43,20 @@ public sealed record AccessSpec
     /// <summary>The reference block that clients choose. An assumption.</summary>
     public ReferenceChoice Reference { get; init; }
 
-    /// <summary>The interval between requests for finalized blocks' collections, each to one guarantor: one second
-    /// until autumn 2025. Zero requests everything at once, as since then (flow-go pull request 7926).</summary>
+    /// <summary>
+    /// The interval between collection requests, each of which goes to one guarantor. flow-go used one second until
+    /// autumn 2025. Zero requests all collections at once, as flow-go has done since (pull request 7926).
+    /// </summary>
     public SimDuration FetchInterval { get; init; }
 
     /// <summary>The longest delay before retrying a collection that a guarantor lacked (engine/common/requester:
     /// BatchInterval).</summary>
     public SimDuration RequestInterval { get; init; } = SimDuration.FromSeconds(1);
 
-    /// <summary>Half of the first collection request's timeout, which doubles as each request is sent
-    /// (engine/common/requester: RetryInitial).</summary>
+    /// <summary>
+    /// The initial retry interval for collection requests (engine/common/requester: RetryInitial). It doubles as each
+    /// request is sent, so the first timeout is twice this value.
+    /// </summary>
     public SimDuration FetchRetry { get; init; } = SimDuration.FromSeconds(4);
 
     /// <summary>The longest timeout of a collection request (module/requester: retry maximum).</summary>
@@ -73,10 +81,10 @@ public sealed record AccessSpec
 /// <summary>The arrival process of client requests.</summary>
 public enum ArrivalShape : byte
 {
-    /// <summary>At equal intervals.</summary>
+    /// <summary>Requests arrive at equal intervals.</summary>
     Constant,
 
-    /// <summary>Independent arrivals.</summary>
+    /// <summary>Requests arrive independently of each other.</summary>
     Poisson,
 
     /// <summary>Batches of simultaneous requests, with gaps between them.</summary>

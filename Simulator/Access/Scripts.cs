@@ -6,8 +6,8 @@ namespace FlowSim.Access;
 
 /// <summary>Forwards clients' scripts to execution nodes, to run at the latest sealed block.</summary>
 /// <remarks>
-/// flow-go access/rpc/backend/script_executor: execution nodes whose receipts for the block are on the chain, tried in
-/// turn.
+/// As in flow-go (access/rpc/backend/script_executor), it tries in turn the execution nodes whose receipts for that
+/// block are on chain.
 /// </remarks>
 internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
 {

@@ -13,7 +13,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     private readonly Queue<Landed> unsealed = new();
     private readonly Queue<(BlockId Block, Height Height)> executedByAge = new();
 
-    /// <summary>The blocks with transactions of the node's own clients that are not known to be executed.</summary>
+    /// <summary>The blocks that contain tracked transactions and are not yet known to be executed.</summary>
     private readonly List<Landed> unexecuted = [];
     private IdMap<bool> pending = new();
     private IdMap<Landed> awaited = new();
@@ -97,7 +97,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
             if (other.Block.Height < SilentBelow) SilentBelow = other.Block.Height;
     }
 
-    /// <summary>Reports the sealed transactions, first as executed if no receipt was seen.</summary>
+    /// <summary>Reports the transactions up to a height as sealed; as executed first, if no receipt was seen.</summary>
     private void Seal(SimTime now, Height height, Effects into)
     {
         if (height > Sealed) Sealed = height;
@@ -115,7 +115,9 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         }
     }
 
-    /// <remarks>flow-go reports no transaction as expired while an earlier collection is missing.</remarks>
+    /// <summary>
+    /// Reports expired transactions. As in flow-go, none expires while an earlier collection is missing.
+    /// </summary>
     private void Expire(SimTime now, Height finalized, Effects into)
     {
         while (byAge.TryPeek(out Transaction? oldest))
@@ -197,7 +199,7 @@ internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance)
         into.Send(next.Nodes[last.Attempt], new Message.Pipeline.Submission(next.Transaction, next.Attempt));
     }
 
-    /// <summary>Distinct cluster members, in random order.</summary>
+    /// <summary>Picks the cluster members to submit the transaction to, distinct and in random order.</summary>
     private List<NodeId> Chosen(Transaction transaction, IReadOnlyList<NodeId> cluster)
     {
         Luck.Purpose draws = chance.About(transaction.Id.Value);

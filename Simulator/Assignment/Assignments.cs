@@ -4,8 +4,9 @@ namespace FlowSim.Assignment;
 
 /// <summary>Assigns the chunks of a result to verification nodes.</summary>
 /// <remarks>
-/// flow-go module/chunks/chunk_assigner.go. Verifiers are shuffled and split into groups. When too few are left, the
-/// group is filled from the next round with verifiers not yet in it, so that their loads differ by at most one chunk.
+/// As in flow-go (module/chunks/chunk_assigner.go), verifiers are shuffled and split into one group per chunk. When too
+/// few remain, the group is filled from a new shuffle of the verifiers that are not yet in it. Verifiers' loads thus
+/// differ by at most one chunk.
 /// </remarks>
 public static class ChunkAssignment
 {
@@ -13,7 +14,7 @@ public static class ChunkAssignment
 
     /// <summary>The assigned verifiers of each chunk, as indexes into the list of eligible ones.</summary>
     /// <param name="randomSource">Randomness of the block that incorporates the result.</param>
-    /// <param name="verifiers">How many are eligible as of the executed block.</param>
+    /// <param name="verifiers">The number of verifiers eligible as of the executed block.</param>
     /// <param name="chunks">How many chunks the result has.</param>
     /// <param name="perChunk">How many verifiers a chunk gets: alpha, 3 on mainnet (model/flow/constants.go).</param>
     /// <exception cref="ArgumentException">There are fewer verifiers than a chunk needs.</exception>
@@ -36,7 +37,7 @@ public static class ChunkAssignment
             left = left[taken..];
             if (taken == perChunk) continue;
 
-            // The group's members are at the end of the array, so sample from the rest.
+            // The verifiers already in the group are at the end of the array, so sample from the rest.
             int missing = perChunk - taken;
             prg.Samples(order.AsSpan(0, verifiers - taken), missing);
             order.AsSpan(0, missing).CopyTo(group.AsSpan(taken));

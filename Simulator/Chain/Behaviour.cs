@@ -3,25 +3,29 @@ namespace FlowSim.Chain;
 /// <summary>How a chunk's outcome differs under different execution rules.</summary>
 public enum Difference : byte
 {
-    /// <summary>Another end state. A verifier with other rules reports a chunk fault.</summary>
+    /// <summary>The end state differs. A verifier with other rules reports a chunk fault.</summary>
     State,
 
-    /// <summary>Other events and the same end state. The result has another id, and a verifier with other rules
-    /// reports a chunk fault.</summary>
+    /// <summary>
+    /// The events differ, but not the end state. The result ID changes, and a verifier with other rules reports a chunk
+    /// fault.
+    /// </summary>
     Events,
 
-    /// <summary>A different end state, through different registers. A verifier with other rules touches a register that
-    /// the chunk data pack lacks, and approves.</summary>
+    /// <summary>
+    /// The end state and the registers touched differ. A verifier with other rules touches a register that the chunk
+    /// data pack lacks, and so approves the chunk.
+    /// </summary>
     Register,
 }
 
 /// <summary>The outcome of executing a chunk.</summary>
 /// <param name="End">The end state.</param>
-/// <param name="Events">Identifies its events; 0 for those of the original rules.</param>
-/// <param name="Registers">Identifies the registers that it touches; 0 for those of the original rules.</param>
+/// <param name="Events">A hash of the chunk's events; 0 under the original rules.</param>
+/// <param name="Registers">A hash of the registers touched; 0 under the original rules.</param>
 public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulong Registers = 0)
 {
-    /// <summary>Whether both have the same end state and events.</summary>
+    /// <summary>Whether this outcome and the other have the same end state and events.</summary>
     public bool Matches(ChunkOutcome other) => End == other.End && Events == other.Events;
 
     /// <summary>Whether a verifier that computes this outcome approves a chunk with the claimed outcome.</summary>
@@ -30,7 +34,7 @@ public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulo
     /// </remarks>
     public bool Approves(ChunkOutcome claimed) => Registers != claimed.Registers || Matches(claimed);
 
-    /// <summary>This outcome under different execution rules.</summary>
+    /// <summary>Returns this outcome as changed by different execution rules.</summary>
     /// <param name="difference">What the rules change.</param>
     /// <param name="key">Identifies the rules.</param>
     internal ChunkOutcome Altered(Difference difference, ulong key) => difference == Difference.Events
@@ -41,8 +45,8 @@ public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulo
 
 /// <summary>Execution rules: a model of one version of the virtual machine.</summary>
 /// <remarks>
-/// The specified behaviour has key 0. Any other differs from it only on a fraction of chunks, the same chunks at every
-/// node that runs it.
+/// The specified (correct) behaviour has key 0. Any other behaviour differs from it on a fraction of chunks, which are
+/// the same at every node that runs it.
 /// </remarks>
 /// <param name="Key">Identifies the behaviour; 0 is the specified one.</param>
 /// <param name="SensitivityPerBillion">Probability that a chunk's outcome differs, in parts per billion.</param>
@@ -56,8 +60,10 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
     /// <summary>How the outcome of an affected chunk differs.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>The component behaviours, ordered by key: just this one unless it is a sum; none for the specified
-    /// behaviour.</summary>
+    /// <summary>
+    /// The behaviours that this one combines, ordered by key. A single behaviour lists itself, and the specified
+    /// behaviour lists nothing.
+    /// </summary>
     public IReadOnlyList<Behaviour> Parts => Terms is { } terms ? [.. terms.Rest.Parts, terms.Last]
         : Key == 0 ? []
         : [this];
@@ -67,7 +73,7 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
     /// <summary>Returns itself for every block.</summary>
     Behaviour IBehaviours.Of(Height height, CommittedState? state) => this;
 
-    /// <summary>Whether the outcome of a chunk differs from the specified one's.</summary>
+    /// <summary>Whether this behaviour gives a chunk a different outcome than the specified behaviour does.</summary>
     /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="content">What the chunk executes.</param>
     public bool Differs(Luck.Purpose chance, ulong content) => Terms is { } terms
@@ -93,7 +99,7 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
 
     /// <summary>Combines this behaviour with another; each affects its own chunks. Order and repetition do not matter.
     /// </summary>
-    /// <param name="part">A behaviour that is not a sum.</param>
+    /// <param name="part">A single behaviour, not a combination.</param>
     internal Behaviour Plus(Behaviour part)
     {
         if (Key == 0) return part;

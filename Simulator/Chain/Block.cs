@@ -18,8 +18,10 @@ public sealed record Block(
     /// </summary>
     public static readonly SimDuration MinInterval = SimDuration.FromMilliseconds(1);
 
-    /// <summary>The longest time between those timestamps (max-interval). After a longer stall, timestamps lag behind
-    /// the clocks for some blocks.</summary>
+    /// <summary>
+    /// The longest time from a parent's timestamp to its child's (max-interval). After a longer stall, timestamps lag
+    /// behind the clocks for some blocks.
+    /// </summary>
     public static readonly SimDuration MaxInterval = SimDuration.FromSeconds(90);
 
     public BlockId ParentId => Qc.BlockId;
@@ -27,13 +29,17 @@ public sealed record Block(
     /// <summary>Whether it is a spork's root block: it has a parent, but no proposer.</summary>
     public bool IsSporkRoot() => Proposer.Index < 0 && Height.Value > 0;
 
-    /// <summary>Set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.</summary>
+    /// <summary>
+    /// The time set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.
+    /// </summary>
     public SimTime Timestamp { get; init; }
 
-    /// <summary>Null in runs without a leader rule. Derived from the chain, and not part of the block ID.</summary>
+    /// <summary>
+    /// The failed leaders on this block's chain; null without a leader rule. Not part of the block ID.
+    /// </summary>
     internal LeaderHistory? History { get; init; }
 
-    /// <summary>The protocol state that it commits to; null in runs without one.</summary>
+    /// <summary>The protocol state that the block commits to; null in runs without one.</summary>
     public CommittedState? State => (Payload as Payload.Main)?.State;
 
     /// <summary>Creates a child block, whose ID is a hash of its content.</summary>
@@ -118,8 +124,8 @@ public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Sig
 
     /// <summary>The content hash, for digests and random draws.</summary>
     /// <remarks>
-    /// Cached, because it hashes one bit per member. A copy made by <c>with</c> keeps the original's key, so forge
-    /// certificates with the constructor.
+    /// The hash is cached, because it covers one bit per member. A copy made by <c>with</c> keeps the original's key,
+    /// so forge certificates with the constructor.
     /// </remarks>
     public ulong Key { get; } = Mix64.Then(Mix64.Then(Mix64.Then(1, View.Value), BlockId.Value), KeyOf(Signers));
 
@@ -133,7 +139,7 @@ public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Sig
 
 /// <summary>A timeout certificate (TC): more than two thirds of the weight timed out in a view.</summary>
 /// <remarks>
-/// flow-go lists each signer's newest QC view; only the largest decides anything, so only that is kept
+/// flow-go lists each signer's newest QC view. Only the largest matters, so only that is kept here
 /// (consensus/hotstuff/README.md, TC.NewestQCViews).
 /// </remarks>
 /// <param name="View">The view that timed out.</param>
@@ -182,7 +188,7 @@ public sealed class SignerSet(int members)
         }
     }
 
-    /// <summary>The bits, 64 members a word, for digests.</summary>
+    /// <summary>The signer bitmap, 64 members per word, for digests.</summary>
     public ReadOnlySpan<ulong> Words => words;
 }
 
@@ -209,7 +215,7 @@ public abstract record Payload
     /// <param name="Receipts">Execution receipts for earlier blocks; the first receipt for a result carries the
     /// result's body.</param>
     /// <param name="Seals">Seals for earlier blocks, by ascending height.</param>
-    /// <param name="LastSeal">The latest seal as of this block: its own last one, or its parent's.</param>
+    /// <param name="LastSeal">The latest seal in this block or, if it has none, in its ancestors.</param>
     /// <param name="State">The protocol state that the block commits to; null in runs without one. flow-go's block has
     /// only its ID; here a node that checks the commitment need not store the state.</param>
     /// <param name="Signal">The newest protocol version that the proposer's software supports; 0 without version

@@ -13,15 +13,17 @@ public sealed record Transaction(
 /// <summary>The transactions of one cluster block.</summary>
 /// <param name="Id">A hash of the transactions.</param>
 /// <param name="Transactions">In the order of execution.</param>
-/// <param name="ReferenceId">The lowest reference block among them (module/builder/collection/builder.go).</param>
-/// <param name="ReferenceHeight">Its height.</param>
+/// <param name="ReferenceId">
+/// The lowest of the transactions' reference blocks (module/builder/collection/builder.go).
+/// </param>
+/// <param name="ReferenceHeight">The reference block's height.</param>
 public sealed record Collection(
     CollectionId Id, IReadOnlyList<Transaction> Transactions, BlockId ReferenceId, Height ReferenceHeight)
 {
     /// <summary>Creates a collection, whose ID is a hash of its transactions.</summary>
     /// <param name="transactions">In the order of execution.</param>
     /// <param name="referenceId">The lowest reference block; for an empty collection, one the builder chose.</param>
-    /// <param name="referenceHeight">Its height.</param>
+    /// <param name="referenceHeight">The reference block's height.</param>
     public static Collection Of(
         IReadOnlyList<Transaction> transactions, BlockId referenceId, Height referenceHeight)
     {
@@ -43,7 +45,8 @@ public sealed record Collection(
 }
 
 /// <summary>A collection guarantee: a cluster attests that it finalized a collection and will serve it.</summary>
-/// <remarks>flow-go checks only that its signers are well formed (module/validation, engine/consensus/ingestion).
+/// <remarks>
+/// flow-go checks only that a guarantee's signers are well formed (module/validation, engine/consensus/ingestion).
 /// </remarks>
 /// <param name="Collection">The guaranteed collection. flow-go's guarantee has only its ID, and a node here uses only
 /// the ID until a guarantor sends the collection. This reference keeps the collection in memory while any node can
@@ -59,7 +62,7 @@ public sealed record Guarantee(
     /// <summary>The collection's reference block.</summary>
     public BlockId ReferenceId => Collection.ReferenceId;
 
-    /// <summary>That block's height.</summary>
+    /// <summary>The height of the collection's reference block.</summary>
     public Height ReferenceHeight => Collection.ReferenceHeight;
 }
 
@@ -78,9 +81,11 @@ public abstract record ContractCall
 
     /// <summary>A DKG participant's broadcast on the contract's whiteboard (FlowDKG.cdc, postMessage).</summary>
     /// <param name="Epoch">The epoch that the key is for.</param>
-    /// <param name="About">For a complaint, the accused dealer; for an answer, the complainer.</param>
-    /// <param name="Secret">For a verification vector, represents the dealer's secret: 0 except for dealers that lost
-    /// their disks, which may deal twice.</param>
+    /// <param name="About">For a complaint, the accused dealer; for an answer to a complaint, the complainer.</param>
+    /// <param name="Secret">
+    /// Represents the dealer's secret in a verification vector. It is 0 unless the dealer lost its disk, in which case
+    /// it may deal twice.
+    /// </param>
     public sealed record DkgPost(ulong Epoch, NodeId From, DkgPostKind Kind, NodeId About, ulong Secret = 0)
         : ContractCall
     {
@@ -169,7 +174,7 @@ public abstract record ContractCall
     }
 
     /// <summary>Governance submits a prepared recovery epoch (FlowEpoch.cdc, recoverEpoch).</summary>
-    /// <param name="Event">The contract accepts it without validation, and begins that epoch.</param>
+    /// <param name="Event">The recovery event. The contract begins its epoch without validating it.</param>
     public sealed record RecoverEpoch(ServiceEvent.EpochRecover Event) : ContractCall
     {
         /// <inheritdoc cref="Recover.KeepsSchedule"/>

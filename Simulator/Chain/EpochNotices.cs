@@ -11,15 +11,19 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(32, Block.Id.Value, Before.Id, After.Id);
     }
 
-    /// <summary>A block commits to a different protocol state than the node computes: a replica rejects the block, a
-    /// follower exits (state/protocol/badger/mutator.go).</summary>
+    /// <summary>
+    /// A block commits to a different protocol state than the node computes. A replica then rejects the block, and a
+    /// follower exits (state/protocol/badger/mutator.go).
+    /// </summary>
     /// <param name="Own">The ID of the state that the node computed.</param>
     public sealed record StateMismatch(Block Block, ulong Own) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(33, Block.Id.Value, Own, 0);
     }
 
-    /// <summary>The protocol state machines' verdict on a service event that a finalized block seals.</summary>
+    /// <summary>
+    /// The protocol state machines accepted or rejected a service event that a finalized block seals.
+    /// </summary>
     /// <param name="Verdict">A value of ProtocolState's EventVerdict.</param>
     /// <param name="Fault">A value of ProtocolState's EpochEventFault.</param>
     public sealed record ServiceEventJudged(Block Block, ServiceEvent Event, byte Verdict, byte Fault) : Notice

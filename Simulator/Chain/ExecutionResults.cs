@@ -2,20 +2,20 @@ namespace FlowSim.Chain;
 
 /// <summary>One unit of a block's execution: a collection, or the system transactions at the end.</summary>
 /// <param name="Index">Position in the block.</param>
-/// <param name="Content">Identifies what is executed, the same at all nodes; determines which behaviours differ on it.
+/// <param name="Content">
+/// A hash of what is executed, equal at all nodes. It determines which execution rules give a different outcome.
 /// </param>
 /// <param name="Start">State before.</param>
 /// <param name="End">State after.</param>
 public readonly record struct Chunk(int Index, ulong Content, Commitment Start, Commitment End)
 {
-    /// <summary>Identifies its events, as <see cref="ChunkOutcome.Events"/> does.</summary>
+    /// <summary>A hash of the chunk's events; see <see cref="ChunkOutcome.Events"/>.</summary>
     public ulong Events { get; init; }
 
-    /// <summary>Identifies the registers in its chunk data pack, as <see cref="ChunkOutcome.Registers"/> does.
-    /// </summary>
+    /// <summary>A hash of the registers in the chunk data pack; see <see cref="ChunkOutcome.Registers"/>.</summary>
     internal ulong Registers { get; init; }
 
-    /// <summary>The outcome that it claims.</summary>
+    /// <summary>The outcome that the execution node claims for this chunk.</summary>
     public ChunkOutcome Outcome => new(End, Events, Registers);
 
     /// <summary>The content ID of a block's chunk.</summary>
@@ -23,7 +23,7 @@ public readonly record struct Chunk(int Index, ulong Content, Commitment Start, 
     public static ulong ContentOf(BlockId block, int index, CollectionId collection) =>
         Mix64.Then(Mix64.Then(Mix64.Then(31, block.Value), (ulong)index), collection.Value);
 
-    /// <summary>A content ID that depends only on height and chunk index.</summary>
+    /// <summary>A chunk's content ID that depends only on block height and chunk index, not on the block ID.</summary>
     internal static ulong ContentAt(Height height, int index) => Mix64.Then(Mix64.Then(31, height.Value), (ulong)index);
 }
 

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>A node: its index in the run's population. Draws use the node's stable key instead.</summary>
+/// <summary>A node's index in the run's list of nodes. Random draws use a hash of its name instead.</summary>
 public readonly record struct NodeId(int Index) : IComparable<NodeId>
 {
     public int CompareTo(NodeId other) => Index.CompareTo(other.Index);

@@ -1,6 +1,8 @@
 namespace FlowSim.Chain;
 
-/// <summary>A task that a core starts and that takes simulated time; the core is notified on completion.</summary>
+/// <summary>
+/// A task that takes simulated time. The node's state machine starts it and is notified on completion.
+/// </summary>
 public abstract record Job
 {
     private Job()

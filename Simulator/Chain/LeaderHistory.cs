@@ -1,12 +1,16 @@
 namespace FlowSim.Chain;
 
-/// <summary>The failed leaders of a block's chain. Only runs with a leader rule have it.</summary>
-/// <remarks>Like the protocol state, it is derived from the block's ancestors and stored with the block, so that
-/// restarts, backups and snapshots preserve it. A spork's root has none.</remarks>
+/// <summary>
+/// The leaders that failed to get a block onto this block's chain. Kept only in runs with a leader rule.
+/// </summary>
+/// <remarks>
+/// Like the protocol state, the history is derived from the block's ancestors and stored with the block, so that
+/// restarts, backups and snapshots preserve it. A spork's root has none.
+/// </remarks>
 /// <param name="Basis">The failures used to select this block's leader: its parent's <paramref name="Final"/>.</param>
-/// <param name="Final">As of the newest ancestor that every node with this block has finalized.</param>
-/// <param name="OfParent">As of the parent.</param>
-/// <param name="Own">As of this block.</param>
+/// <param name="Final">The failures as of the newest ancestor that every node with this block has finalized.</param>
+/// <param name="OfParent">The failures as of the parent.</param>
+/// <param name="Own">The failures as of this block.</param>
 internal sealed record LeaderHistory(
     FailedLeaders Basis, FailedLeaders Final, FailedLeaders OfParent, FailedLeaders Own)
 {
@@ -18,7 +22,7 @@ internal sealed record LeaderHistory(
 
 /// <summary>The leaders whose views are missing from a chain.</summary>
 /// <param name="AsOf">The height of the chain's last block.</param>
-/// <param name="Records">One per node that ever failed. Shared between blocks, and never changed.</param>
+/// <param name="Records">One record per node that ever failed. Shared between blocks, and never changed.</param>
 internal sealed record FailedLeaders(Height AsOf, (NodeId Node, LeaderFailures Failures)[] Records)
 {
     public static readonly FailedLeaders None = new(default, []);
@@ -38,8 +42,10 @@ internal sealed record FailedLeaders(Height AsOf, (NodeId Node, LeaderFailures F
 }
 
 /// <summary>What the finalized chain shows of one leader's failed views.</summary>
-/// <param name="Count">How many of its views failed. Of consecutive failed views, only the last one counts: the view
-/// before it may have lost its votes to that leader.</param>
-/// <param name="LastView">The last of them; 0 if there is none.</param>
+/// <param name="Count">
+/// The number of failed views. In a series of consecutive failed views only the last counts, as the preceding view may
+/// have failed because its votes went to this leader.
+/// </param>
+/// <param name="LastView">The latest failed view; 0 if there is none.</param>
 /// <param name="HasVotedSince">Whether the node has signed a QC of a later view.</param>
 public readonly record struct LeaderFailures(int Count, ulong LastView, bool HasVotedSince);

@@ -2,9 +2,9 @@ namespace FlowSim.Chain;
 
 /// <summary>One node's finalized chain, which it can serve to peers. It survives restarts.</summary>
 /// <remarks>
-/// All ledgers share one archive. If a node finalizes a block that conflicts with the archive, which requires more than
-/// one third to be Byzantine, its ledger continues on its own branch. Orphaned blocks are dropped at finalization;
-/// flow-go keeps them, but no node requests them.
+/// All ledgers share one archive of blocks. A ledger continues on a private branch if its node finalizes a conflicting
+/// block, which requires more than one third to be Byzantine. Orphaned blocks are dropped at finalization; flow-go
+/// keeps them, but no node requests them.
 /// </remarks>
 public sealed class Ledger(Archive archive)
 {
@@ -23,10 +23,10 @@ public sealed class Ledger(Archive archive)
     /// <summary>The node's finalized height.</summary>
     public Height Height { get; private set; } = archive.Root;
 
-    /// <summary>The last height on the common chain.</summary>
+    /// <summary>The last height at which this ledger agrees with the shared archive.</summary>
     private Height Common => branch is null ? Height : new Height(branchStart.Value - 1);
 
-    /// <summary>An independent copy, for another disk.</summary>
+    /// <summary>Creates an independent copy of the ledger, for another disk.</summary>
     public Ledger Copy()
     {
         if (!isDiscarded) archive.Admit(Common);
@@ -77,8 +77,8 @@ public sealed class Ledger(Archive archive)
 
 /// <summary>The finalized blocks of a run, kept once for all nodes.</summary>
 /// <remarks>
-/// In flow-go every node stores them. Here they are content-addressed, immutable and appended by the first node to
-/// finalize them. A node reads them only through its <see cref="Ledger"/>, which hides blocks that it has not
+/// In flow-go every node stores the blocks. Here they are content-addressed, immutable and appended by the first node
+/// to finalize them. A node reads them only through its <see cref="Ledger"/>, which hides blocks that it has not
 /// finalized. Blocks are pruned far below the sealed height of the slowest node that may run again.
 /// </remarks>
 public sealed class Archive
@@ -92,7 +92,7 @@ public sealed class Archive
     private ulong lowest;
     private int slowest;
 
-    /// <param name="root">Trusted and final at every node.</param>
+    /// <param name="root">The root block, trusted and final at every node.</param>
     /// <param name="ledgers">How many ledgers begin at the root.</param>
     public Archive(Block root, int ledgers)
     {
@@ -150,7 +150,7 @@ public sealed class Archive
         while (readers[slowest] == 0) slowest++;
         if (slowest < 2 * Margin) return;
 
-        // Snapshots and sporks read the chain from the last sealed block on.
+        // Keep the blocks from the last sealed one on: snapshots and sporks read them.
         ulong needed = (proposals[slowest].Block.Payload as Payload.Main)?.LastSeal.Height.Value
             ?? lowest + (ulong)slowest;
         if (needed < lowest + (2 * Margin)) return;
@@ -169,8 +169,10 @@ public sealed class Archive
 /// snapshot carries only the latest version beacon.
 /// </remarks>
 /// <param name="Segment">From the last sealed block up to the finalized head.</param>
-/// <param name="Beacons">Version beacons sealed as of the head, with their sealing heights: the latest one, or none or
-/// all if the run is so configured.</param>
+/// <param name="Beacons">
+/// The version beacons sealed as of the head, with their sealing heights. Normally only the latest; a run can be
+/// configured to carry none or all.
+/// </param>
 public sealed record Snapshot(
     IReadOnlyList<Block> Segment, IReadOnlyList<(ServiceEvent.VersionBeacon Beacon, Height SealedAt)> Beacons)
 {
@@ -184,7 +186,7 @@ public sealed record Snapshot(
 }
 
 /// <summary>The protocol state that a block commits to, without its transition rules.</summary>
-/// <remarks>It includes the block's own effects. Absent in runs without a protocol state.</remarks>
+/// <remarks>The state includes the block's own effects. Absent in runs without a protocol state.</remarks>
 public abstract record CommittedState
 {
     /// <summary>The content hash, which the block commits to.</summary>

@@ -10,12 +10,13 @@ public abstract partial record Message
     {
     }
 
-    /// <summary>Does not copy cached values: a copy's content, and so its key, may differ.</summary>
+    /// <summary>Copies a message without its cached values, as the copy's content and hash may differ.</summary>
     protected Message(Message original)
     {
     }
 
-    /// <summary>The epoch against which it last passed validation; receivers with the same epoch skip validation.
+    /// <summary>
+    /// The epoch in which this message last passed validation. Receivers with that epoch skip validation.
     /// </summary>
     internal object? FoundValidBy { get; set; }
 
@@ -31,28 +32,28 @@ public abstract partial record Message
     /// <summary>The kind, cached to avoid a virtual call per receiver.</summary>
     internal MessageKind CachedKind => kind ??= Kind;
 
-    /// <summary>Whether it uses gRPC rather than the authenticated peer-to-peer network.</summary>
+    /// <summary>Whether the message uses gRPC rather than the authenticated peer-to-peer network.</summary>
     public bool IsCall => Kind is MessageKind.Submission or MessageKind.Acceptance or MessageKind.ScriptRequest
         or MessageKind.ScriptResponse or MessageKind.NodeCall or MessageKind.ContractQuery
         or MessageKind.ContractAnswer or MessageKind.SnapshotRequest or MessageKind.SnapshotResponse;
 
     /// <summary>Identifies the message in random draws, by kind, view and attempt.</summary>
     /// <remarks>
-    /// It excludes the content, so that two parameter sets whose certificates differ still get the same network draws.
-    /// A retry gets a new value.
+    /// The value excludes the content, so that two parameter sets whose certificates differ still get the same network
+    /// draws. A retry gets a new value.
     /// </remarks>
     public abstract ulong Occasion { get; }
 
     /// <summary>How many signatures the receiver verifies, including two per certificate.</summary>
     public virtual int Signatures => 0;
 
-    /// <summary>Two messages are equal when kind and content are; whether a key was computed does not matter.</summary>
+    /// <summary>Compares messages by type and content, ignoring cached values.</summary>
     public virtual bool Equals(Message? other) => other is not null && EqualityContract == other.EqualityContract;
 
     public override int GetHashCode() => unchecked((int)Key);
 
     /// <summary>A block proposal; the proposer's signature counts as its vote.</summary>
-    /// <param name="LastViewTc">The previous view's TC, exactly when the block's QC is not for that view.</param>
+    /// <param name="LastViewTc">The previous view's TC; null if the block's QC is for that view.</param>
     public sealed record Proposal(Block Block, TimeoutCertificate? LastViewTc) : Message
     {
         public override MessageKind Kind => MessageKind.Proposal;
@@ -95,7 +96,7 @@ public abstract partial record Message
     /// <summary>A timeout object: the signer has timed out in a view.</summary>
     /// <param name="View">The view that timed out.</param>
     /// <param name="NewestQc">The newest QC the signer knows.</param>
-    /// <param name="LastViewTc">The previous view's TC, exactly when the newest QC is not for that view.</param>
+    /// <param name="LastViewTc">The previous view's TC; null if the newest QC is for that view.</param>
     /// <param name="Signer">The node that timed out.</param>
     /// <param name="Tick">Counts rebroadcasts; not part of equality between timeout objects in flow-go.</param>
     public sealed record Timeout(
@@ -126,7 +127,7 @@ public abstract partial record Message
         public override ulong Occasion => Mix64.Then(8, Nonce);
     }
 
-    /// <summary>The response of a peer that is ahead.</summary>
+    /// <summary>Answers a sync request; sent by a peer whose finalized height is greater.</summary>
     /// <param name="Height">Its finalized height.</param>
     /// <param name="Nonce">The request's nonce.</param>
     public sealed record SyncResponse(Height Height, ulong Nonce) : Message
@@ -170,7 +171,7 @@ public abstract partial record Message
         public override ulong Occasion => Mix64.Then(11, Nonce);
     }
 
-    /// <summary>The blocks of a range or batch request that the sender has.</summary>
+    /// <summary>Answers a range or batch request with those requested blocks that the sender has.</summary>
     /// <param name="Proposals">The blocks as they were proposed, in ascending height for a range.</param>
     /// <param name="Nonce">The request's nonce.</param>
     public sealed record BlockResponse(IReadOnlyList<Proposal> Proposals, ulong Nonce) : Message
@@ -233,11 +234,15 @@ public enum MessageKind : byte
 /// <summary>Groups of message kinds.</summary>
 internal static class MessageKinds
 {
-    /// <summary>Whether a replica or follower of the main chain reads it, and not the engine of a role.</summary>
+    /// <summary>
+    /// Whether this kind is handled by the main chain's replica or follower, rather than by a role's engine.
+    /// </summary>
     public static bool IsOfMainChain(this MessageKind kind) =>
         kind is <= MessageKind.BlockResponse or MessageKind.Certificate;
 
-    /// <summary>Whether its delivery may be deferred. The digest then covers only the deliveries that had effects.
+    /// <summary>
+    /// Whether the simulator may defer delivering this kind. For such kinds, the trace digest covers only the
+    /// deliveries that had effects.
     /// </summary>
     public static bool MayBeDeferred(this MessageKind kind) =>
         kind is MessageKind.Timeout or MessageKind.Receipt or MessageKind.Pledge;

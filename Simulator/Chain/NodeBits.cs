@@ -5,7 +5,9 @@ namespace FlowSim.Chain;
 /// <summary>A set of nodes as one bit each. A mutable struct; the default is empty.</summary>
 internal struct NodeBits
 {
-    /// <summary>The first member's word is stored inline: nodes of one role have adjacent indices, and often share it.
+    /// <summary>
+    /// The 64-bit word that holds the first member, stored inline. Nodes of one role have adjacent indices, so they
+    /// often fit in this word.
     /// </summary>
     private ulong near;
     private int nearWord;
@@ -23,7 +25,7 @@ internal struct NodeBits
         ? (near >> node.Index & 1) != 0
         : words is { } all && unchecked((uint)word < (uint)all.Length) && (all[word] >> node.Index & 1) != 0;
 
-    /// <summary>Adds a node; false if it was there.</summary>
+    /// <summary>Adds a node; false if it was already present.</summary>
     public bool Add(NodeId node)
     {
         int word = node.Index >> 6;

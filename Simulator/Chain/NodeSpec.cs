@@ -10,15 +10,17 @@ namespace FlowSim.Chain;
 /// <param name="HasBeaconKey">Whether it holds a random-beacon key share for the epoch.</param>
 /// <param name="TwinOf">Another node with the same identity, so that the pair equivocates unknowingly.</param>
 /// <param name="FirstEpoch">The first epoch that it is planned to be a member of, counted from the run's first.</param>
-/// <param name="LastEpoch">The last one.</param>
+/// <param name="LastEpoch">The last epoch that it is planned to be a member of.</param>
 public sealed record NodeSpec(
     string Name, Role Role, ulong Weight, int Region, string Operator, bool HasBeaconKey = true,
     string? TwinOf = null, int FirstEpoch = 0, int LastEpoch = int.MaxValue)
 {
-    /// <summary>Whether it is configured as a consensus participant, in some epoch, under its own identity.</summary>
+    /// <summary>
+    /// Whether this is a consensus node with weight, in any epoch, that does not share another's identity.
+    /// </summary>
     public bool IsParticipant => this is { Role: Role.Consensus, Weight: > 0, TwinOf: null };
 
-    /// <summary>Whether it is planned to be in the consensus committee of an epoch.</summary>
+    /// <summary>Whether the node is planned to be in the consensus committee of an epoch.</summary>
     public bool IsMemberIn(int epoch) => IsParticipant && FirstEpoch <= epoch && epoch <= LastEpoch;
 
     /// <summary>The hashes of the names, which identify the nodes in random draws.</summary>
@@ -36,7 +38,9 @@ public sealed record NodeSpec(
         return keys;
     }
 
-    /// <summary>The identity under which each node signs: its own, or its twin's.</summary>
+    /// <summary>
+    /// The identity under which each node signs: its own or, for a twin, that of the node it duplicates.
+    /// </summary>
     /// <exception cref="ArgumentException">A twin's original is unknown, or is itself a twin.</exception>
     public static NodeId[] Identities(IReadOnlyList<NodeSpec> nodes)
     {
@@ -63,7 +67,9 @@ public readonly record struct Audience(int Index)
 {
     public static readonly Audience Everyone;
 
-    /// <summary>The number of audiences that precede the clusters'.</summary>
+    /// <summary>
+    /// The number of fixed multicast groups (all nodes, and one per role). Cluster groups follow them.
+    /// </summary>
     public const int Fixed = 6;
 
     public static Audience Of(Role role) => new((int)role);

@@ -14,7 +14,9 @@ public sealed class NoticeTable<T>(IReadOnlyList<T> listeners, Func<int, Type, b
         ? frequent[index] ??= Select(notice.GetType())
         : ForRare(notice.GetType());
 
-    /// <remarks>A type moves ahead at each use, so the scan is short.</remarks>
+    /// <summary>
+    /// Looks up the listeners for a rare notice type. Each use moves the type up the list, to keep scans short.
+    /// </summary>
     private T[] ForRare(Type type)
     {
         int place = 0;
@@ -40,7 +42,8 @@ public static class FrequentNotices
 
     internal static int Count => Types.Length;
 
-    /// <summary>Whether a listener receives a type: it gets all rare types, and the frequent ones that it needs.
+    /// <summary>
+    /// Whether a listener receives a notice type: it gets all rare types, and the frequent ones that it needs.
     /// </summary>
     /// <param name="needed">The frequent types that it needs; null for all.</param>
     /// <param name="type">The type of a notice.</param>

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>A trace event that a node reports. All observation uses these; no node reads them.</summary>
+/// <summary>A trace event that a node reports. Notices feed all metrics and checks; no node reads them.</summary>
 public abstract partial record Notice
 {
     private Notice()
@@ -100,7 +100,9 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(10, Tc.View.Value, Tc.NewestQc.View.Value, Tc.Key);
     }
 
-    /// <summary>The block-time controller took an observation (flow-go consensus_cruisectl_*).</summary>
+    /// <summary>
+    /// The block-time controller observed a block and updated its output (flow-go consensus_cruisectl_*).
+    /// </summary>
     /// <param name="Observation">The block observed and the controller's terms.</param>
     public sealed record ControllerUpdated(ControllerObservation Observation) : Notice
     {
@@ -141,8 +143,10 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(171, (ulong)Kind, (ulong)Bytes, 0);
     }
 
-    /// <summary>The node publishes on a topic whose mesh is partitioned between members that could reach each other,
-    /// and no heartbeat will repair it. The event loop reports this once per topic.</summary>
+    /// <summary>
+    /// The node publishes on a gossip topic whose mesh is split, although its members could reach each other. No
+    /// heartbeat will repair the split. The event loop reports this once per topic.
+    /// </summary>
     /// <param name="Topic">flow-go's name of the channel.</param>
     public sealed record MeshSplit(string Topic) : Notice
     {

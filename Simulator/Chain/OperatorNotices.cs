@@ -3,7 +3,7 @@ namespace FlowSim.Chain;
 /// <summary>Which part of an upgrade plan an operator action comes from.</summary>
 public enum ActionKind : byte
 {
-    /// <summary>An entry in the plan's list of acts.</summary>
+    /// <summary>An entry in the upgrade plan's list of one-off actions (acts).</summary>
     Act,
 
     /// <summary>A node's step in a rollout.</summary>
@@ -12,10 +12,10 @@ public enum ActionKind : byte
     /// <summary>The installation of a release at a node that stopped as outdated.</summary>
     Release,
 
-    /// <summary>A whole recovery, before its diagnosis has determined each node's steps.</summary>
+    /// <summary>An incident recovery as a whole, before the diagnosis has assigned steps to nodes.</summary>
     Recovery,
 
-    /// <summary>A step of a recovery at one node.</summary>
+    /// <summary>A step of an incident recovery at one node.</summary>
     RecoveryStep,
 
     /// <summary>The start of a node that is down.</summary>
@@ -23,13 +23,15 @@ public enum ActionKind : byte
 
     Spork,
 
-    /// <summary>Under a maximum version: the installation of an image that a stopped node's next block allows.
+    /// <summary>
+    /// The installation of an image within the version range of a stopped node's next block. Used only when boundaries
+    /// have a maximum version.
     /// </summary>
     VersionSwap,
 }
 
 /// <summary>Something that an operator is to do at a node.</summary>
-/// <param name="Kind">Where it comes from.</param>
+/// <param name="Kind">The part of the upgrade plan that it comes from.</param>
 /// <param name="Entry">The index of its act, rollout, release or recovery.</param>
 /// <param name="Step">The index of its wave or recovery step.</param>
 public readonly record struct OperatorAction(ActionKind Kind, int Entry = 0, int Step = 0);
@@ -43,28 +45,30 @@ public enum SkipReason : byte
     /// <summary>The node is down already.</summary>
     NodeDown,
 
-    /// <summary>The node, or the source of a copy, has never run or has not joined.</summary>
+    /// <summary>The node, or the node whose disk is to be copied, has never run or has not joined.</summary>
     NoData,
 
     /// <summary>A fault keeps the node down.</summary>
     HeldDown,
 
-    /// <summary>The operator follows a later rollout, release, recovery or act.</summary>
+    /// <summary>A later rollout, release, recovery or action has superseded this one.</summary>
     Superseded,
 
-    /// <summary>The image on the node's disk is sufficient, or newer.</summary>
+    /// <summary>The image already installed on the node is sufficient, or newer.</summary>
     ImageOnDisk,
 
-    /// <summary>The rollout's gate has closed.</summary>
+    /// <summary>The rollout was halted by its gate, the health check between waves.</summary>
     GateClosed,
 
-    /// <summary>Nodes that the rollout stopped remain offline, and its offline limit is reached.</summary>
+    /// <summary>
+    /// The rollout has reached its limit of offline nodes, and the nodes that it stopped remain offline.
+    /// </summary>
     OfflineLimit,
 
     /// <summary>The node has neither failed nor been given another image, so it is not rolled back.</summary>
     NothingToRollBack,
 
-    /// <summary>No migration arose that the operator could forget.</summary>
+    /// <summary>The operator was to forget a database migration, but none was needed.</summary>
     NoMigration,
 
     /// <summary>The chain resumed before the diagnosis was complete.</summary>

@@ -18,8 +18,10 @@ public abstract partial record Message
             _ => throw new UnreachableException(),
         };
 
-        /// <remarks>Clusters have no random beacon, so votes and certificates have one signature instead of two.
-        /// </remarks>
+        /// <summary>
+        /// The signatures to verify. Clusters have no random beacon, so votes and certificates have one signature
+        /// instead of two.
+        /// </summary>
         public override int Signatures => (Inner.Signatures + 1) / 2;
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(50, (ulong)Cluster.Index), Inner.Key);
@@ -30,12 +32,12 @@ public abstract partial record Message
 
     /// <summary>Messages about transactions, execution, verification and sealing.</summary>
     /// <remarks>
-    /// Sizes are assumptions where flow-go's types do not give them. Their processing time is unpublished; it is below
-    /// a millisecond and spread over several workers, so it is modelled as zero.
+    /// Sizes are assumptions where flow-go's types do not give them. Processing times are unpublished and modelled as
+    /// zero: they are below a millisecond and spread over several workers.
     /// </remarks>
     public abstract partial record Pipeline : Message
     {
-        /// <summary>A hash, bytes (model/flow/identifier.go).</summary>
+        /// <summary>The size of a hash, in bytes (model/flow/identifier.go).</summary>
         private protected const long Hash = 32;
 
         /// <summary>Addressing, signature and framing of a small message, bytes. An assumption.</summary>

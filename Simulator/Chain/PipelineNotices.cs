@@ -134,18 +134,18 @@ public enum TransactionStatus : byte
     /// <summary>Accepted by a collection node; the access node knows of no finalized block that includes it.</summary>
     Pending = 1,
 
-    /// <summary>In a finalized block, its collection known.</summary>
+    /// <summary>The transaction is in a finalized block, and the access node has its collection.</summary>
     Finalized,
 
     /// <summary>Finalized and executed by some execution node.</summary>
     Executed,
 
-    /// <summary>The seal of its block is finalized.</summary>
+    /// <summary>The seal of the transaction's block is finalized.</summary>
     Sealed,
 
-    /// <summary>Its reference block is too old for inclusion in any future block.</summary>
+    /// <summary>The transaction's reference block is too old for any future block to include it.</summary>
     Expired,
 
-    /// <summary>None of the collection nodes tried has accepted it.</summary>
+    /// <summary>None of the collection nodes tried has accepted the transaction.</summary>
     Refused,
 }

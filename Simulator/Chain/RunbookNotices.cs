@@ -9,7 +9,7 @@ public enum IncidentCause : byte
     /// <summary>Execution nodes executed blocks with the wrong version, and the network is down.</summary>
     WrongVersion,
 
-    /// <summary>The release crashes, or its results differ where they must not.</summary>
+    /// <summary>The release crashes, or computes different results where it must not.</summary>
     FaultyRelease,
 
     /// <summary>Execution nodes agree, but verification nodes refuse an unsealed result.</summary>
@@ -18,7 +18,7 @@ public enum IncidentCause : byte
     /// <summary>Nodes are offline.</summary>
     OfflineNodes,
 
-    /// <summary>The network is down for none of these reasons.</summary>
+    /// <summary>The network is down, and no other cause applies.</summary>
     Unknown,
 
     /// <summary>Repairs have not ended the outage.</summary>
@@ -28,8 +28,8 @@ public enum IncidentCause : byte
 /// <content>What operators decide when they follow the runbook.</content>
 public abstract partial record Notice
 {
-    /// <summary>A diagnosis has found something to repair, and the steps for its cause begin.</summary>
-    /// <param name="Cause">What it found.</param>
+    /// <summary>Operators have diagnosed the cause of an incident, and begin the runbook steps for it.</summary>
+    /// <param name="Cause">The diagnosed cause.</param>
     /// <param name="IsOutage">Whether the network is down.</param>
     public sealed record Diagnosed(IncidentCause Cause, bool IsOutage) : Notice
     {

@@ -162,12 +162,14 @@ public readonly record struct ShareHolder(NodeId Id, int Index);
 /// <param name="Version">Semantic version, in the contract's format.</param>
 public readonly record struct VersionBoundary(Height Height, string Version)
 {
-    /// <summary>The highest version that may execute or verify from there on: a major and minor number such as
-    /// <c>0.42</c>, or a whole version; null for no limit, as in flow-go.</summary>
-    /// <remarks>Nodes enforce it only under a strategy with an initial maximum.</remarks>
+    /// <summary>
+    /// The highest version that may execute or verify from this height on, as major and minor (<c>0.42</c>) or as a
+    /// full version. Null means no limit, as in flow-go.
+    /// </summary>
+    /// <remarks>Nodes enforce the maximum only if the upgrade strategy sets an initial maximum.</remarks>
     public string? MaxVersion { get; init; }
 
-    /// <summary>Whether the maximum is a whole version, which also excludes later patches and pre-releases.</summary>
+    /// <summary>Whether the maximum is a full version, which also excludes later patches and pre-releases.</summary>
     public bool HasExactMax() => MaxVersion.AsSpan().Count('.') > 1;
 
     /// <summary>The maximum as the end of a range: <c>0.42.x</c> or <c>0.42.1</c>; null without one.</summary>
@@ -197,10 +199,12 @@ public readonly record struct EpochTiming(
     /// targetViewTime).</summary>
     public double TargetViewTimeSeconds => (double)TargetDurationSeconds / Views;
 
-    /// <summary>The target end as a signed number: negative if it had passed when the run began.</summary>
+    /// <summary>
+    /// The target end time in seconds, as a signed number: negative if it had passed when the run began.
+    /// </summary>
     public long TargetEnd => unchecked((long)TargetEndTimeSeconds);
 
-    /// <summary>Views left when a block of the given view appears; that view itself is among them.</summary>
+    /// <summary>The number of views left in the epoch, including the given view.</summary>
     public ulong ViewsRemaining(View view) => unchecked(FinalView.Value + 1 - view.Value);
 
     /// <summary>Time until the planned end, negative after it. It saturates on overflow, as in Go.</summary>
@@ -212,8 +216,8 @@ public readonly record struct EpochTiming(
 
     /// <summary>This epoch, extended by epoch fallback mode (state/protocol/inmem/epoch.go).</summary>
     /// <remarks>
-    /// Duration and end grow by the added views at the old view time, in Go's float64 cut to whole seconds.
-    /// A final view before the old one wraps around as Go's uint64 does.
+    /// Duration and end time grow by the added views times the old view time, computed in float64 and truncated to
+    /// seconds, as in Go. A final view before the old one wraps around like Go's uint64.
     /// </remarks>
     public EpochTiming Extended(View newFinalView)
     {

@@ -3,19 +3,19 @@ namespace FlowSim.Chain;
 /// <summary>Why a process is down.</summary>
 public enum StopCause : byte
 {
-    /// <summary>An injected fault stopped it.</summary>
+    /// <summary>An injected fault stopped the process.</summary>
     Fault,
 
-    /// <summary>Its operator stopped it.</summary>
+    /// <summary>The node's operator stopped the process.</summary>
     Plan,
 
-    /// <summary>It crashed.</summary>
+    /// <summary>The process crashed.</summary>
     Crash,
 
-    /// <summary>It exited on an unrecoverable error.</summary>
+    /// <summary>The process exited on an unrecoverable error.</summary>
     Failure,
 
-    /// <summary>It exited because its software does not support the required version.</summary>
+    /// <summary>The process exited because its software does not support the required version.</summary>
     Outdated,
 }
 
@@ -27,13 +27,17 @@ public enum Remedy : byte
     RollBack,
 
     /// <summary>A verification node discards its verdicts on unsealed results, and verifies its chunks again.</summary>
-    /// <remarks>flow-go has no tool for that. The node takes the lowest heights first, which also frees chunk workers
-    /// that wait for the data of results that were rolled back.</remarks>
+    /// <remarks>
+    /// flow-go has no tool for this remedy. The node verifies the lowest heights first. That also frees chunk workers
+    /// that are waiting for data of rolled-back results.
+    /// </remarks>
     VerifyAgain,
 
     /// <summary>A consensus node deletes its evidence of an execution fork (cmd/util/cmd/remove-execution-fork).
     /// </summary>
-    /// <remarks>A node without evidence needs the restart too: it may hold both seals in memory.</remarks>
+    /// <remarks>
+    /// A node without such evidence must restart too, as it may hold both conflicting seals in memory.
+    /// </remarks>
     ClearForkEvidence,
 
     /// <summary>A consensus node seals old results without approvals from now on (emergency-sealing-active).</summary>
@@ -79,7 +83,9 @@ public abstract partial record Notice
     /// <param name="Lost">The node's finalized height before the restore.</param>
     public sealed record Restored(Height Head, Height Lost) : Notice
     {
-        /// <summary>The number of the node's backup; null for another node's disk or a spork's root.</summary>
+        /// <summary>
+        /// The number of the backup that was restored; null if the source is another node's disk or a spork's root.
+        /// </summary>
         /// <remarks>A backup from before an earlier restore can be ahead of the disk that it replaces.</remarks>
         public int? Backup { get; init; }
 
@@ -142,7 +148,10 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(70, Boundary.Value, 0, 0);
     }
 
-    /// <summary>Under a maximum version: the process exits instead of executing or verifying a block.</summary>
+    /// <summary>
+    /// The process exits instead of executing or verifying a block, because its image is outside the block's version
+    /// range. Occurs only when boundaries have a maximum version.
+    /// </summary>
     /// <param name="Height">The block's height.</param>
     /// <param name="InForce">The boundary whose version range the image is outside of.</param>
     /// <param name="IsTooNew">Whether the image is above the maximum; else it is below the minimum.</param>
@@ -164,7 +173,9 @@ public abstract partial record Notice
 
     /// <summary>A spork: all nodes are offline and will restart from a new root. Reported at the node whose chain the
     /// root extends.</summary>
-    /// <param name="Root">The new root, finalized at all nodes. Its last seal is the last one before the spork.</param>
+    /// <param name="Root">
+    /// The new root block, finalized at all nodes. Its latest seal is the last seal before the spork.
+    /// </param>
     public sealed record Sporked(Block Root) : Notice
     {
         /// <summary>The lowest height that is executed after the spork.</summary>

@@ -4,7 +4,7 @@ namespace FlowSim.Clusters;
 
 /// <summary>A member's cluster chain: builds collections from pending transactions, and guarantees the finalized ones.
 /// </summary>
-/// <remarks>module/finalizer/collection/finalizer.go, engine/collection/pusher.</remarks>
+/// <remarks>Models flow-go's module/finalizer/collection/finalizer.go and engine/collection/pusher.</remarks>
 public sealed class ClusterChain : IChainListener
 {
     private readonly ClusterId cluster;
@@ -13,7 +13,7 @@ public sealed class ClusterChain : IChainListener
     private readonly Mempool mempool;
     private readonly ClusterTree tree = new();
 
-    /// <param name="main">The node's stored collections.</param>
+    /// <param name="main">The node's index of the main chain.</param>
     /// <param name="disk">The node's persisted state of this chain.</param>
     public ClusterChain(
         ClusterId cluster, ClusterCommons commons, MainChain main, CollectionStore store, SeatDisk disk)
@@ -122,7 +122,7 @@ public sealed class ClusterTree
 }
 
 /// <summary>The transactions of a cluster's finalized blocks, kept until they expire to detect duplicates.</summary>
-/// <remarks>state/cluster/badger/mutator.go looks them up on disk, so they survive restarts.</remarks>
+/// <remarks>The history survives restarts, as flow-go reads it from disk (state/cluster/badger/mutator.go).</remarks>
 public sealed class ClusterHistory
 {
     private readonly PriorityQueue<Transaction, ulong> byReference = new();
@@ -155,9 +155,9 @@ public sealed class ClusterHistory
 
 /// <summary>Builds cluster payloads from pending transactions, and validates those of other members.</summary>
 /// <remarks>
-/// module/builder/collection/builder.go and state/cluster/badger/mutator.go. Only honest builders observe the
-/// collection limits; validation does not check them. It uses the locally finalized main chain, so a lagging node drops
-/// cluster blocks that reference later blocks, and requests them again later.
+/// See flow-go's module/builder/collection/builder.go and state/cluster/badger/mutator.go. Only honest builders observe
+/// the collection limits; validation does not check them. Validation uses the locally finalized main chain, so a
+/// lagging node drops cluster blocks that reference later blocks, and requests them again later.
 /// </remarks>
 /// <param name="spec">The limits.</param>
 /// <param name="epoch">The cluster's epoch.</param>
@@ -245,7 +245,9 @@ public sealed class CollectionPayloads(
         || (transaction.ReferenceHeight <= main.Finalized.Height
             && !main.IsFinal(transaction.ReferenceId, transaction.ReferenceHeight));
 
-    /// <summary>The lowest block that a transaction may refer to and still be included in time.</summary>
+    /// <summary>
+    /// The lowest reference height that a transaction may have and still be included before it expires.
+    /// </summary>
     private Height Oldest()
     {
         ulong life = spec.TransactionExpiry - spec.BuilderExpiryBuffer;
@@ -256,7 +258,7 @@ public sealed class CollectionPayloads(
 }
 
 /// <summary>A FIFO pool of pending transactions; when full, it evicts the oldest.</summary>
-/// <remarks>module/mempool/herocache/transactions.go. It is lost on restart.</remarks>
+/// <remarks>Models flow-go's module/mempool/herocache/transactions.go. The pool is lost on restart.</remarks>
 /// <param name="limit">The capacity, in transactions.</param>
 public sealed class Mempool(int limit)
 {

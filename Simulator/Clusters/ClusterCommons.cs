@@ -4,7 +4,8 @@ using FlowSim.Sync;
 
 namespace FlowSim.Clusters;
 
-/// <summary>What the collection nodes of a run share: the plan, the parameters, and the archives of the clusters.
+/// <summary>
+/// State shared by a run's collection nodes: cluster assignment, parameters and each cluster's block archive.
 /// </summary>
 public sealed class ClusterCommons
 {
@@ -52,8 +53,10 @@ public sealed class ClusterCommons
     /// <summary>Whether members refuse to vote for an ejected member's blocks.</summary>
     public bool HeedsEjections { get; }
 
-    /// <summary>The clusters' consensus parameters. Their static proposal timer is modelled as a disabled controller's
-    /// fallback delay.</summary>
+    /// <summary>
+    /// The clusters' consensus parameters. The fixed proposal delay is modelled as the fallback delay of a disabled
+    /// block-time controller.
+    /// </summary>
     public Parameters Parameters { get; }
 
     /// <summary>Creates a node's empty ledger for a cluster. Call it once per node.</summary>
@@ -101,14 +104,16 @@ public sealed class ClusterCommons
     }
 }
 
-/// <summary>Caches wrapped notices, which a cluster's members report in succession, to save allocations.</summary>
+/// <summary>
+/// Caches cluster-wrapped notices to save allocations, as members report the same notice one after another.
+/// </summary>
 /// <remarks>Sharing is safe: notices are immutable, and members never run concurrently.</remarks>
 internal sealed class ClusterWords(ClusterId cluster)
 {
     private readonly Notice.OfCluster?[] recent = new Notice.OfCluster?[3];
     private int next;
 
-    /// <summary>Buffers a replica's effects while they are translated; empty between steps.</summary>
+    /// <summary>Buffers a replica's effects until they are wrapped for the cluster; empty between inputs.</summary>
     public Effects Meant { get; } = new();
 
     /// <summary>Wraps a notice as a cluster notice.</summary>

@@ -72,7 +72,7 @@ public sealed class ClusterPlan
         return epoch;
     }
 
-    /// <summary>The epoch of a block: its protocol state's, if it has one.</summary>
+    /// <summary>The epoch of a block: from its protocol state if it has one, otherwise from its view.</summary>
     public int EpochOf(Block block) => block.State is { } state
         ? (int)ulong.Min(state.EpochCounter, (ulong)epochs.Count - 1)
         : EpochOf(block.View);

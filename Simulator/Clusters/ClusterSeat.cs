@@ -5,7 +5,7 @@ namespace FlowSim.Clusters;
 
 /// <summary>A node's consensus replica in one cluster, with its messages wrapped as cluster messages.</summary>
 /// <remarks>
-/// The replica's broadcasts go to the cluster's members, and to the replica itself at once, bypassing the network.
+/// The replica's broadcasts go to the cluster's members. Its own copy is delivered at once, bypassing the network.
 /// </remarks>
 public sealed class ClusterSeat
 {
@@ -122,9 +122,10 @@ public sealed class ClusterSeat
 
 /// <summary>A node's cluster replicas: the current epoch's and, for a while, the previous epoch's.</summary>
 /// <remarks>
-/// engine/collection/epochmgr/engine.go: an epoch's clusters start when its first block is finalized, and stop once all
-/// their transactions have expired after its last block. A node has timers for only two clusters: if epochs are shorter
-/// than the transaction expiry, a cluster stops early, when the second epoch after its own begins.
+/// As in flow-go (engine/collection/epochmgr/engine.go), an epoch's clusters start when its first block is finalized.
+/// They stop after its last block, once all their transactions have expired. A node here has timers for only two
+/// clusters. So if epochs are shorter than the transaction expiry, a cluster stops early, when the second epoch after
+/// its own begins.
 /// </remarks>
 public sealed class Seats
 {
@@ -167,7 +168,7 @@ public sealed class Seats
         return null;
     }
 
-    /// <summary>Whether this node will never run a cluster of an epoch again.</summary>
+    /// <summary>Whether this node is permanently done with the clusters of the given epoch.</summary>
     public bool AreOver(int epoch)
     {
         foreach (ClusterSeat seat in Current)
@@ -229,8 +230,11 @@ public sealed record SeatDisk(ClusterId Cluster, Disk Chain, Ledger Ledger, Clus
 /// <param name="Seats">The states of its cluster replicas, oldest first.</param>
 public sealed partial record CollectionDisk(MainChain Main, CollectionStore Store, IReadOnlyList<SeatDisk> Seats);
 
-/// <summary>Looks up ejections for a cluster block, as of its reference block on the main chain.</summary>
-/// <remarks>consensus/hotstuff/committees/cluster_committee.go. Ejected members still count in the epoch's committee.
+/// <summary>
+/// Tells whether a cluster member is ejected, as of a cluster block's reference block on the main chain.
+/// </summary>
+/// <remarks>
+/// Ejected members still count in the epoch's committee (consensus/hotstuff/committees/cluster_committee.go).
 /// </remarks>
 internal sealed class ClusterStandings(MainChain main) : IStandings
 {

@@ -59,24 +59,24 @@ public sealed record ClusterSpec
 
 /// <summary>How collections shrink when sealing falls behind finalization.</summary>
 /// <remarks>
-/// flow-go module/builder/collection/rate_limiter.go: the size halves stepwise between two lags. By default the first
-/// step coincides with the maximum lag, so collections have full size below that lag and are empty from it on.
+/// As in flow-go (module/builder/collection/rate_limiter.go), the size halves in steps between the minimum and maximum
+/// lag. By default the first step falls on the maximum lag, so collections go from full size straight to empty there.
 /// </remarks>
 public sealed record SealingThrottle
 {
     /// <summary>flow-go's defaults (module/updatable_configs/collection_configs.go).</summary>
     public static readonly SealingThrottle FlowGo = new();
 
-    /// <summary>Up to this lag, in heights, collections are full.</summary>
+    /// <summary>The sealing lag, in heights, up to which collections have their full size.</summary>
     public ulong MinLag { get; init; } = 300;
 
-    /// <summary>From this lag on they have the smallest size.</summary>
+    /// <summary>The sealing lag, in heights, from which collections have the minimum size.</summary>
     public ulong MaxLag { get; init; } = 600;
 
-    /// <summary>Heights of lag per halving.</summary>
+    /// <summary>The additional sealing lag, in heights, that halves the collection size.</summary>
     public ulong HalvingInterval { get; init; } = 300;
 
-    /// <summary>The smallest size, transactions.</summary>
+    /// <summary>The minimum collection size, in transactions.</summary>
     public int MinSize { get; init; }
 
     /// <summary>How many transactions a collection may have.</summary>

@@ -5,7 +5,7 @@ namespace FlowSim.Clusters;
 
 /// <summary>A collection node: ingests transactions, batches them into collections with its cluster, and serves
 /// collections.</summary>
-/// <remarks>engine/collection.</remarks>
+/// <remarks>Models flow-go's engine/collection.</remarks>
 public sealed class CollectionEngine : IEngine
 {
     private readonly ClusterSpec spec;
@@ -155,7 +155,10 @@ public sealed class IngestRules(ClusterSpec spec, MainChain main)
 }
 
 /// <summary>Forwards submitted transactions to members of the responsible cluster.</summary>
-/// <remarks>engine/collection/ingest: to redundancy + 1 random members, or to all in a smaller cluster.</remarks>
+/// <remarks>
+/// As in flow-go's engine/collection/ingest, a transaction goes to redundancy + 1 random members, or to all in a
+/// smaller cluster.
+/// </remarks>
 /// <param name="self">The node.</param>
 /// <param name="redundancy">Recipients beyond the first.</param>
 /// <param name="draws">The node's random draws.</param>

@@ -102,7 +102,9 @@ public sealed class MainChain
         return null;
     }
 
-    /// <summary>Whether a block is finalized here. One too old to look up counts as finalized: others built on it.
+    /// <summary>
+    /// Whether this node has finalized a block. A block too old to look up counts as finalized, as other nodes built on
+    /// it.
     /// </summary>
     public bool IsFinal(BlockId id, Height height) => height == Finalized.Height ? Finalized.Id == id
         : height < Finalized.Height && (At(height) is not { } final || final.Id == id);

@@ -9,13 +9,13 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     /// <summary>Whether a message may never arrive, so that its receiver may lack blocks afterwards.</summary>
     public abstract bool MayLose { get; }
 
-    /// <summary>Whether no message arrives.</summary>
+    /// <summary>Whether the fault drops every affected message.</summary>
     public virtual bool LosesAll => false;
 
     /// <summary>The name of the random stream for this kind of fault.</summary>
     public virtual string Draws => GetType().Name;
 
-    /// <summary>Whether the arrival of a message's first copy depends on a draw.</summary>
+    /// <summary>Whether the fault delays a message's first copy by a random amount.</summary>
     internal bool DelaysAtRandom => !LosesAll && this is not (Slow or Duplicate);
 
     /// <summary>Whether a message is exposed to this fault.</summary>
@@ -44,8 +44,9 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
 
         public override string Draws => "loss of a packet";
 
-        /// <remarks>Each lost attempt adds a timeout: initially 1.5 round trips, at least 200 ms, then doubling.
-        /// </remarks>
+        /// <summary>
+        /// Delays a message by one timeout per lost attempt: first 1.5 round trips (at least 200 ms), then doubling.
+        /// </summary>
         public override Copies Strike(in Exposed message, Copies copies)
         {
             SimTime arrival = copies.First;
@@ -109,8 +110,8 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
 }
 
 /// <summary>The arrival times of a message's copies.</summary>
-/// <param name="First">The first copy; <see cref="SimTime.Never"/> if it is lost.</param>
-/// <param name="Second">A second copy; never if there is none.</param>
+/// <param name="First">When the first copy arrives; <see cref="SimTime.Never"/> if it is lost.</param>
+/// <param name="Second">When a duplicate arrives; never if there is none.</param>
 public readonly record struct Copies(SimTime First, SimTime Second);
 
 /// <summary>The inputs of a link fault for one message.</summary>
@@ -119,7 +120,7 @@ public readonly record struct Copies(SimTime First, SimTime Second);
 /// <param name="Chance">The random draws for this message and kind of fault.</param>
 public readonly record struct Exposed(SimTime Departure, SimDuration Latency, Luck.Purpose Chance)
 {
-    /// <summary>A Bernoulli trial.</summary>
+    /// <summary>Draws whether an event with the given probability happens to this message.</summary>
     /// <param name="attempt">The trial's index for this message.</param>
     /// <param name="chancePerMillion">Its probability, in millionths.</param>
     public bool Happens(ulong attempt, long chancePerMillion) =>

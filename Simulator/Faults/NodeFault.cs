@@ -3,7 +3,7 @@ namespace FlowSim.Faults;
 /// <summary>A fault at nodes during a period.</summary>
 public abstract record NodeFault(Window During, NodeSet Nodes)
 {
-    /// <summary>Its effect on each node while it lasts.</summary>
+    /// <summary>What the fault does to each affected node while it lasts.</summary>
     /// <remarks>The event loop and the invariant checks use this, never the fault's type.</remarks>
     public abstract Impairment Effect { get; }
 
@@ -75,9 +75,12 @@ public enum DiskLoss : byte
     Everything,
 }
 
-/// <summary>Random, independent node outages, as in every real network. A run's plan ignores them.</summary>
-/// <remarks>They are not a <see cref="NodeFault"/>: nothing waits for them to end, and they do not postpone the
-/// liveness checks.</remarks>
+/// <summary>
+/// Random, independent node outages, as in every real network. They are background noise, not planned faults.
+/// </summary>
+/// <remarks>
+/// Unlike a <see cref="NodeFault"/>, they do not postpone the liveness checks, and nothing waits for them to end.
+/// </remarks>
 /// <param name="Nodes">The affected nodes.</param>
 /// <param name="Every">A node's mean uptime between outages.</param>
 /// <param name="Lasting">How long it is down.</param>
@@ -119,10 +122,10 @@ public readonly record struct Window(SimTime From, SimTime Until)
     public bool Contains(SimTime at) => From <= at && at < Until;
 }
 
-/// <summary>The voting weight that remains connected during faults.</summary>
+/// <summary>Computes how much voting weight remains connected during faults.</summary>
 public static class Reach
 {
-    /// <summary>The greatest weight whose messages can reach a single online member.</summary>
+    /// <summary>The largest total weight of online members whose messages all reach one online member.</summary>
     /// <param name="members">A committee.</param>
     /// <param name="nodeFaults">The active node faults.</param>
     /// <param name="linkFaults">The active link faults; delays and partial loss do not block votes.</param>

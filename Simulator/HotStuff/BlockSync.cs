@@ -11,8 +11,10 @@ namespace FlowSim.HotStuff;
 public sealed record SyncStart(SyncConfig Config, Ledger Ledger, Peers Peers, SimDuration Elapsed);
 
 /// <summary>Requests missing blocks from peers and serves their requests.</summary>
-/// <remarks>flow-go engine/common/synchronization. Its queues of 500 requests and 500 responses never fill here,
-/// because handling takes no time. Received blocks are validated one by one, like broadcast proposals.</remarks>
+/// <remarks>
+/// Models flow-go's engine/common/synchronization. That engine's queues of 500 requests and 500 responses never fill
+/// here, because handling takes no time. Received blocks are validated one by one, like broadcast proposals.
+/// </remarks>
 public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> unfinalized)
 {
     private readonly SyncConfig config = start.Config;
@@ -84,7 +86,7 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         }
     }
 
-    /// <remarks>Both ends are inclusive, so a range can hold MaxSize + 1 blocks.</remarks>
+    /// <summary>Returns the requested finalized blocks. Both ends are inclusive, so there can be MaxSize + 1.</summary>
     private List<Message.Proposal> InRange(Message.RangeRequest request)
     {
         List<Message.Proposal> found = [];
@@ -121,6 +123,6 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         foreach (NodeId peer in chosen.Items()) into.Send(peer, message);
     }
 
-    /// <summary>Unique per request, even across restarts of the node.</summary>
+    /// <summary>Returns a request nonce that is unique even across restarts of the node.</summary>
     private ulong NextNonce() => Mix64.Then(unchecked((ulong)startedAt.Nanoseconds), ++requests);
 }

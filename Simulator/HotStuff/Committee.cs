@@ -107,7 +107,7 @@ public sealed class Committee
         return new Committee(seats, nodes.Count, hasBeacon: false);
     }
 
-    /// <summary>The same committee with another quorum.</summary>
+    /// <summary>A copy of this committee with another quorum.</summary>
     /// <remarks>For tests only: shows that a wrong quorum is detected.</remarks>
     internal Committee WithWeightToCertify(ulong weight) => new(this) { WeightToCertify = weight };
 
@@ -145,9 +145,9 @@ public static class Quorum
 
 /// <summary>Leader selection: an independent weighted draw for each view of an epoch.</summary>
 /// <remarks>
-/// All views share one random stream, so a view's leader needs all earlier draws; they are made lazily and cached, two
-/// bytes each. The epoch's end is therefore not needed, and an extension continues the stream (flow-go
-/// committees/leader/leader_selection.go redraws a longer range with the same prefix).
+/// All views share one random stream, so a view's leader depends on all earlier draws. Draws are made lazily and
+/// cached, two bytes each, so the epoch's end need not be known. An epoch extension continues the stream; flow-go
+/// redraws a longer range with the same prefix (committees/leader/leader_selection.go).
 /// </remarks>
 public sealed class LeaderSelection : ILeaders
 {

@@ -9,7 +9,9 @@ internal sealed class Compliance(
     Forks forks, Validator validator, BlockSync? sync, IPayloads? payloads,
     Action<SimTime, Message.Proposal, Effects> incorporate, bool defersValidation)
 {
-    /// <summary>Proposals further above the finalized view are dropped (module/compliance/config.go).</summary>
+    /// <summary>
+    /// Proposals more than this many views above the finalized view are dropped (module/compliance/config.go).
+    /// </summary>
     private const ulong MostViewsAhead = 100_000;
 
     private readonly PendingBlocks<Cached> pending = new();
@@ -18,7 +20,9 @@ internal sealed class Compliance(
     /// <summary>Whether a block is below the finalized view or already in the tree.</summary>
     public bool IsPassed(Block block) => block.View < forks.FinalizedView || forks.Find(block.Id) is not null;
 
-    /// <summary>How to handle the proposal of a block that is neither stale nor incorporated.</summary>
+    /// <summary>
+    /// Whether the proposal of a new block is ignored as already cached, cached at once, or validated.
+    /// </summary>
     public Worth WorthOf(Block block) => pending.Contains(block.Id) ? Worth.Nothing
         : defersValidation && LacksParent(block) ? Worth.Caching
         : Worth.Reading;
@@ -36,7 +40,10 @@ internal sealed class Compliance(
     /// <summary>Drops cached proposals up to the finalized view.</summary>
     public void PruneUpTo(View finalized) => pending.PruneUpTo(finalized);
 
-    /// <remarks>Each goes to the head of the queue, so they are released in reverse arrival order.</remarks>
+    /// <summary>
+    /// Queues a block's cached children for validation. Each is put at the head of the queue, so they are pushed in
+    /// reverse arrival order.
+    /// </summary>
     private void ReleaseChildren(BlockId parent, Effects into)
     {
         if (!pending.TryTakeChild(parent, out Cached? child)) return;
@@ -89,8 +96,10 @@ internal sealed class Compliance(
     private sealed record Cached(NodeId From, Message.Proposal Proposal);
 }
 
-/// <summary>Items whose block's parent is not known yet, by parent (flow-go engine/consensus/compliance).</summary>
-/// <remarks>A node that was offline for a day holds over a thousand, so no operation scans them all.</remarks>
+/// <summary>
+/// Caches items for blocks whose parent is still unknown, keyed by parent ID (flow-go engine/consensus/compliance).
+/// </summary>
+/// <remarks>A node that was offline for a day caches over a thousand blocks, so no operation scans them all.</remarks>
 public sealed class PendingBlocks<T>
     where T : class
 {
@@ -158,10 +167,10 @@ internal sealed class UnfinalizedProposals
     private Entry[] entries = new Entry[4];
     private int count;
 
-    /// <summary>The lowest view among them; the maximum value if empty.</summary>
+    /// <summary>The lowest view of the stored proposals; the maximum value if there are none.</summary>
     public View Lowest { get; private set; } = new(ulong.MaxValue);
 
-    /// <summary>In the order in which they were added.</summary>
+    /// <summary>The stored proposals, in insertion order.</summary>
     public ReadOnlySpan<Entry> All => entries.AsSpan(0, count);
 
     public void Add(Message.Proposal proposal)
@@ -172,7 +181,7 @@ internal sealed class UnfinalizedProposals
         if (block.View < Lowest) Lowest = block.View;
     }
 
-    /// <summary>A linear search, as there are few.</summary>
+    /// <summary>Finds a block's proposal by linear search, as there are few.</summary>
     public Message.Proposal? Find(BlockId id)
     {
         foreach (ref readonly Entry entry in All)
@@ -198,9 +207,9 @@ internal sealed class UnfinalizedProposals
         while (count > kept) entries[--count] = default;
     }
 
-    /// <summary>A copy for the disk.</summary>
+    /// <summary>Copies the proposals, to persist them.</summary>
     public IReadOnlyList<Message.Proposal> ToList() => Array.ConvertAll(All.ToArray(), entry => entry.Proposal);
 
-    /// <summary>Copies id and view, so that a search dereferences no block.</summary>
+    /// <summary>A proposal with its block's ID and view inline, so that a search dereferences no block.</summary>
     internal readonly record struct Entry(Message.Proposal Proposal, BlockId Id, View View);
 }

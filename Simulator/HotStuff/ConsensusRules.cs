@@ -2,7 +2,9 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.HotStuff;
 
-/// <summary>Consensus rules of the main chain that flow-go does not have. Voting and locking never change.</summary>
+/// <summary>
+/// Experimental consensus rules for the main chain, absent from flow-go. None changes voting or locking.
+/// </summary>
 public sealed record ConsensusRules
 {
     /// <summary>flow-go's unmodified rules.</summary>
@@ -17,13 +19,13 @@ public sealed record ConsensusRules
     /// <summary>Leader reputation: the number of views for which a failed leader is skipped; 0 for none.</summary>
     public ulong LeaderPenalty { get; init; }
 
-    /// <summary>An <see cref="ILeaderRule"/>, which takes precedence over reputation.</summary>
+    /// <summary>A user's <see cref="ILeaderRule"/> for leader selection; it takes precedence over reputation.</summary>
     public UserRule? Leaders { get; init; }
 
-    /// <summary>An <see cref="IViewTimeRule"/>.</summary>
+    /// <summary>A user's <see cref="IViewTimeRule"/>, which replaces the block-time controller's PID law.</summary>
     public UserRule? Controller { get; init; }
 
-    /// <summary>An <see cref="ITimeoutRule"/>.</summary>
+    /// <summary>A user's <see cref="ITimeoutRule"/>, which sets the view timeouts.</summary>
     public UserRule? Timeouts { get; init; }
 
     /// <summary>When these rules take effect; null for as soon as a node runs them.</summary>
@@ -39,7 +41,9 @@ public sealed record ConsensusRules
 
     internal bool HasUserRule => (Leaders ?? Controller ?? Timeouts) is not null;
 
-    /// <summary>The rules in force in a view, according to the protocol state of its block or an ancestor.</summary>
+    /// <summary>
+    /// The rules in force in a view. The protocol state of the given block decides whether they are activated.
+    /// </summary>
     internal ConsensusRules In(View view, Block asOf) =>
         Activation is null || (asOf.State as KeyValueSnapshot)?.VersionAt(view) >= Activation.Version
             ? this

@@ -15,10 +15,12 @@ public enum ProposalTiming : byte
 
 /// <summary>The block-time controller: steers the epoch's end to its planned time by delaying
 /// proposals.</summary>
-/// <remarks>A PID controller with a leaky integral, as in flow-go's cruisectl/block_time_controller.go. Its filters
-/// start at zero and survive epoch changes and periods of being disabled. Each accepted block counts once, however many
-/// views it skips. Limits apply when a block is observed. Its only clock is the arrival time that the caller passes;
-/// flow-go stamps a block when it is queued.</remarks>
+/// <remarks>
+/// A PID controller with a leaky integral, as in flow-go's cruisectl/block_time_controller.go. Its filters start at
+/// zero, and keep their state across epochs and while it is disabled. Each accepted block counts once, however many
+/// views it skips. The view duration limits are applied when a block is observed. The only clock is the arrival time
+/// that the caller passes; flow-go stamps a block when it is queued.
+/// </remarks>
 public sealed class CruiseControl
 {
     private const double NanosecondsPerSecond = 1e9;
@@ -71,7 +73,10 @@ public sealed class CruiseControl
         }
     }
 
-    /// <summary>Replaces the PID law, so that observations have NaN for its three terms; null for flow-go's.</summary>
+    /// <summary>
+    /// A user's rule that replaces the PID law; null for flow-go's law. With a rule, observations report NaN for the
+    /// three PID terms.
+    /// </summary>
     internal GuardedRule<IViewTimeRule>? Rule { get; set; }
 
     public EpochTiming CurrentEpoch { get; private set; }
@@ -80,7 +85,7 @@ public sealed class CruiseControl
 
     public ProposalTiming Timing { get; private set; }
 
-    /// <summary>The view of the last accepted block, at first the view at start.</summary>
+    /// <summary>The view of the last observed block; initially the view at startup.</summary>
     public View LastObservedView { get; private set; }
 
     /// <summary>Observes a block. Returns null if it is not newer than the last one, or the controller is disabled.
@@ -174,7 +179,7 @@ public sealed class CruiseControl
         NextEpoch = null;
     }
 
-    /// <remarks>Go's Duration.Seconds: whole seconds and the rest are converted separately.</remarks>
+    /// <summary>Converts to seconds like Go's Duration.Seconds: whole seconds and the remainder separately.</summary>
     private static double GoSeconds(SimDuration duration) =>
         duration.Nanoseconds / SimDuration.NanosecondsPerSecond
         + duration.Nanoseconds % SimDuration.NanosecondsPerSecond / NanosecondsPerSecond;
@@ -186,10 +191,13 @@ public sealed class CruiseControl
 /// <summary>When a leader's controller observes the leader's own block.</summary>
 public enum OwnBlockObservation : byte
 {
-    /// <summary>At publication, just as other blocks are observed on arrival.</summary>
+    /// <summary>The leader observes its block at publication, as it observes other blocks on arrival.</summary>
     AtPublication,
 
-    /// <summary>When it is built, before its publication time: flow-go before pull requests 6379 and 6392.</summary>
+    /// <summary>
+    /// The leader observes its block when building it, before publication, as flow-go did before pull requests 6379 and
+    /// 6392.
+    /// </summary>
     AtConstruction,
 }
 

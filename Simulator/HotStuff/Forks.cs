@@ -11,7 +11,7 @@ public sealed class Forks
     private Block? certifiedChild;
     private QuorumCertificate? certifyingQc;
 
-    /// <param name="root">Trusted and final.</param>
+    /// <param name="root">The root block, trusted and final.</param>
     /// <param name="constants">The finalization rule; flow-go's by default.</param>
     public Forks(Block root, SafetyConstants? constants = null)
     {
@@ -95,8 +95,10 @@ public sealed class Forks
         into.Add(new ForksEvent(ForksChange.Incorporated, block));
     }
 
-    /// <remarks>flow-go checks neither the QC nor the parent of a block at the finalized view, since a root may have
-    /// none. A parent below that view is pruned, so it cannot be required.</remarks>
+    /// <summary>
+    /// Checks that a block extends a known parent. As in flow-go, a block at the finalized view is not checked, since a
+    /// root may have no QC or parent. A parent below that view is pruned, and so not required.
+    /// </summary>
     private void EnsureExtends(Block block)
     {
         if (block.View == FinalizedView) return;
@@ -109,7 +111,7 @@ public sealed class Forks
             throw new ArgumentException("a block's QC and its parent must be of one view", nameof(block));
     }
 
-    /// <remarks>A stored child carries a QC for its parent, so this detects two certified blocks in one view.</remarks>
+    /// <summary>Throws if another block of the QC's view is certified, that is, has a stored child.</summary>
     private void EnsureNoRival(QuorumCertificate qc)
     {
         foreach (Vertex vertex in Vertices)
@@ -136,9 +138,11 @@ public sealed class Forks
         Prune();
     }
 
-    /// <summary>A newly finalized block must descend from the previous one.</summary>
-    /// <remarks>flow-go skips the check if both have the same view: a conflicting block then silently replaces a
-    /// childless root.</remarks>
+    /// <summary>Checks that a newly finalized block descends from the previously finalized one.</summary>
+    /// <remarks>
+    /// flow-go skips the check if both blocks have the same view, so a conflicting block then silently replaces a
+    /// childless root.
+    /// </remarks>
     private void EnsureDescends(Block newest)
     {
         Block at = newest;
@@ -160,7 +164,9 @@ public sealed class Forks
         while (count > kept) vertices[--count] = default;
     }
 
-    /// <remarks>Searches backwards: there are few unfinalized blocks, and callers want the newest.</remarks>
+    /// <summary>
+    /// Finds a block's index, newest first: there are few blocks, and callers mostly want the newest.
+    /// </summary>
     private int IndexOf(BlockId id)
     {
         for (int i = count - 1; i >= 0; i--)
@@ -174,7 +180,10 @@ public sealed class Forks
     private Block Known(BlockId id) =>
         Find(id) ?? throw new InvalidOperationException("a block of the tree has lost its parent");
 
-    /// <remarks>A block at the finalized view never counts as a child, whatever its QC.</remarks>
+    /// <summary>
+    /// Stores a block and marks its parent as having a child. A block at the finalized view marks no parent, whatever
+    /// its QC.
+    /// </summary>
     private void Store(Block block)
     {
         int parent = block.View > FinalizedView ? IndexOf(block.ParentId) : -1;
@@ -186,7 +195,7 @@ public sealed class Forks
     private static ByzantineThresholdExceededException Byzantine(string what, View view) =>
         new(string.Create(CultureInfo.InvariantCulture, $"view {view.Value}: {what}"));
 
-    /// <summary>Copies id and view, so that a search dereferences no block.</summary>
+    /// <summary>A block with its ID and view inline, so that a search dereferences no block.</summary>
     private record struct Vertex(Block Block, BlockId Id, View View, bool HasChild);
 }
 
@@ -224,5 +233,7 @@ public sealed class MissingBlockException(View view, BlockId id) : Exception(str
     public BlockId Id { get; } = id;
 }
 
-/// <summary>More than a third of the weight must be Byzantine; flow-go's node stops.</summary>
+/// <summary>
+/// Thrown on a conflict that implies more than a third of the weight is Byzantine; flow-go's node stops.
+/// </summary>
 public sealed class ByzantineThresholdExceededException(string message) : Exception(message);

@@ -1,7 +1,10 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>A node's protocol logic as a pure state machine: input in, effects out.</summary>
-/// <remarks>It has no clock, network, randomness, disk or statistics. A Byzantine node wraps another core.</remarks>
+/// <remarks>
+/// A core has no clock, network, randomness, disk or statistics. Byzantine behaviour is a wrapper around an honest
+/// core.
+/// </remarks>
 public interface ICore
 {
     /// <summary>Handles one input and emits effects.</summary>
@@ -19,14 +22,18 @@ public interface ICore
     /// <summary>Whether a message is permanently obsolete; checked for each copy before sending.</summary>
     bool IsPast(Message message) => WorthOf(message) == Worth.NothingEver;
 
-    /// <summary>The view whose valid timeout objects the core only counts until a threshold; null if a single one may
-    /// trigger an action.</summary>
+    /// <summary>
+    /// The view whose valid timeout objects the node merely counts until a threshold, so their delivery can be
+    /// deferred. Null if any single timeout object may trigger an action.
+    /// </summary>
     View? CountsTimeoutsOf => null;
 
-    /// <summary>Whether such a timeout object may carry a certificate newer than any the core knows.</summary>
+    /// <summary>
+    /// Whether a timeout object for the current view may carry a certificate newer than any the node knows.
+    /// </summary>
     bool LearnsFromTimeouts => true;
 
-    /// <summary>A lower bound on how many more timeout objects it counts without acting.</summary>
+    /// <summary>A lower bound on how many more timeout objects the node can count without having to act.</summary>
     int TimeoutsToSpare => 0;
 
     /// <summary>The persisted state that would survive a crash now; null before the first write.</summary>
@@ -36,20 +43,20 @@ public interface ICore
 /// <summary>Pre-validation filter result: how the receiver handles a message.</summary>
 public enum Worth : byte
 {
-    /// <summary>Validate and handle it.</summary>
+    /// <summary>The receiver validates and handles the message.</summary>
     Reading,
 
-    /// <summary>Redundant for now: dropped without validation.</summary>
+    /// <summary>The message is redundant for now, and is dropped without validation.</summary>
     Nothing,
 
-    /// <summary>Permanently obsolete, even after a restart.</summary>
+    /// <summary>The message is permanently obsolete, even after a restart.</summary>
     NothingEver,
 
     /// <summary>A proposal whose parent is missing: cached now, validated after the parent.</summary>
     Caching,
 }
 
-/// <summary>The kinds of input to a core.</summary>
+/// <summary>The kinds of input to a node's state machine.</summary>
 public enum InputKind : byte
 {
     /// <summary>The process has started.</summary>
@@ -67,7 +74,7 @@ public enum InputKind : byte
     /// <summary>A proposal's publication time has come.</summary>
     PublicationDue,
 
-    /// <summary>One of the other timers has expired; the payload says which.</summary>
+    /// <summary>A timer other than view or synchronisation has expired; the payload says which.</summary>
     EngineTimerFired,
 
     /// <summary>A job has completed.</summary>
@@ -80,10 +87,10 @@ public enum InputKind : byte
 /// <summary>The timers of a node.</summary>
 public enum TimerKind : byte
 {
-    /// <summary>The main chain's view.</summary>
+    /// <summary>The main chain's view timer.</summary>
     View,
 
-    /// <summary>Synchronisation of the main chain.</summary>
+    /// <summary>The main chain's block synchronisation timer.</summary>
     Sync,
 
     /// <summary>The timer of the role's engine.</summary>
@@ -92,20 +99,20 @@ public enum TimerKind : byte
     /// <summary>The cluster's view timer in even epochs.</summary>
     EvenClusterView,
 
-    /// <summary>Synchronisation of that cluster.</summary>
+    /// <summary>The cluster's block synchronisation timer in even epochs.</summary>
     EvenClusterSync,
 
     /// <summary>The cluster's view timer in odd epochs; a node's consecutive clusters overlap.</summary>
     OddClusterView,
 
-    /// <summary>Synchronisation of that cluster.</summary>
+    /// <summary>The cluster's block synchronisation timer in odd epochs.</summary>
     OddClusterSync,
 
-    /// <summary>Preparation for the next epoch, or for joining.</summary>
+    /// <summary>The timer for preparing the next epoch, or for joining the network.</summary>
     Epoch,
 }
 
-/// <summary>One input of a core.</summary>
+/// <summary>One input to a node's state machine.</summary>
 /// <param name="Kind">Which kind.</param>
 /// <param name="From">The sender, for a message.</param>
 /// <param name="Payload">The message, publication, timer, job or call.</param>
@@ -117,16 +124,16 @@ public readonly record struct Input(InputKind Kind, NodeId From, object? Payload
 /// <param name="Ready">When it is built, signed and persisted.</param>
 public sealed record Publication(Message.Proposal Proposal, SimTime Target, SimTime Ready);
 
-/// <summary>The kinds of effect that a core can request.</summary>
+/// <summary>The kinds of effect that a node's state machine can request.</summary>
 public enum EffectKind : byte
 {
-    /// <summary>One copy to one node, once the safety data is on disk.</summary>
+    /// <summary>Send a message to one node, once the safety data is on disk.</summary>
     Send,
 
-    /// <summary>A copy to every consensus node, itself included, once the safety data is on disk.</summary>
+    /// <summary>Send to all consensus nodes, the sender included, once the safety data is on disk.</summary>
     BroadcastToConsensus,
 
-    /// <summary>A copy to every node of any role, itself included, at once.</summary>
+    /// <summary>Send at once to all nodes of any role, the sender included.</summary>
     BroadcastToAll,
 
     /// <summary>Publish a proposal at its target, or when it is built if that is later.</summary>
@@ -144,10 +151,10 @@ public enum EffectKind : byte
     /// <summary>Notify observers.</summary>
     Report,
 
-    /// <summary>A copy to each audience member except the sender, at once.</summary>
+    /// <summary>Send at once to each member of a multicast group except the sender.</summary>
     Multicast,
 
-    /// <summary>Replace another of the node's timers; the payload says which.</summary>
+    /// <summary>Replace a timer other than view or synchronisation; the payload says which.</summary>
     SetEngineTimer,
 
     /// <summary>Start a job.</summary>
@@ -160,14 +167,14 @@ public enum EffectKind : byte
     CheckFirst,
 }
 
-/// <summary>One effect of a step.</summary>
+/// <summary>One action that a node's state machine requests of the simulator.</summary>
 /// <param name="Kind">What is asked for.</param>
 /// <param name="To">The receiver; for a multicast, the number of the audience.</param>
 /// <param name="At">When, by the node's own clock.</param>
 /// <param name="Payload">The message, notice, timer, job or cause.</param>
 public readonly record struct Effect(EffectKind Kind, NodeId To, SimTime At, object? Payload);
 
-/// <summary>The effects of a step in order; re-used, so nothing is allocated per step.</summary>
+/// <summary>The ordered effects of handling one input. The buffer is reused to avoid allocations.</summary>
 public sealed class Effects
 {
     private Effect[] list = new Effect[64];
@@ -219,7 +226,7 @@ public sealed class Effects
     /// <summary>Forwards another core's effect.</summary>
     public void Add(in Effect effect) => Put(effect.Kind, effect.To, effect.At, effect.Payload);
 
-    /// <remarks>Later steps overwrite the old entries.</remarks>
+    /// <summary>Empties the buffer; old entries stay until they are overwritten.</summary>
     public void Clear() => Count = 0;
 
     private void Put(EffectKind kind, NodeId to, SimTime at, object? payload)
@@ -250,7 +257,10 @@ public static class TimerNames
 /// <remarks>Notices are immutable, so sharing them is unobservable.</remarks>
 internal sealed class CommonNotices
 {
-    /// <summary>Followers are a block behind participants, and distant nodes behind near ones.</summary>
+    /// <summary>
+    /// The number of recent heights cached: followers lag a block behind participants, and distant nodes behind near
+    /// ones.
+    /// </summary>
     private const int Heights = 4;
 
     private readonly Notice.Incorporated?[] incorporated = new Notice.Incorporated?[Heights];

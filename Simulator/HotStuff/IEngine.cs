@@ -3,7 +3,7 @@ namespace FlowSim.HotStuff;
 /// <summary>Notified of changes to its node's block tree, within the step that causes them.</summary>
 public interface IChainListener
 {
-    /// <summary>A block joined the tree: valid at a participant, certified at a follower.</summary>
+    /// <summary>A block joined the tree: once validated at a consensus node, once certified at a follower.</summary>
     void Incorporated(SimTime now, Block block, Effects into);
 
     /// <summary>A block became final; ancestors come first.</summary>
@@ -37,14 +37,14 @@ public interface IStandings
 /// <summary>A node's own random-beacon keys.</summary>
 public interface IBeaconKeys
 {
-    /// <summary>Whether it can sign with a share in the epoch of a view.</summary>
+    /// <summary>Whether the node holds a random-beacon key share for the epoch of a view.</summary>
     bool Holds(View view);
 }
 
 /// <summary>A state machine for a role's work beyond main-chain consensus or following.</summary>
 public interface IEngine : IChainListener
 {
-    /// <summary>Called at process start, after the chain core has started.</summary>
+    /// <summary>Called at process start, after the main chain's replica or follower has started.</summary>
     void Start(SimTime now, Effects into);
 
     /// <summary>Handles a pipeline or cluster message.</summary>

@@ -6,11 +6,14 @@ namespace FlowSim.HotStuff;
 /// <summary>The epochs known to a node, with each view's committee and leader.</summary>
 /// <remarks>
 /// A node learns of an epoch or extension when it finalizes the block that commits it; a finalization listener updates
-/// this object. If all epochs are planned, nodes share one instance. flow-go committees/consensus_committee.go.
+/// this object. If all epochs are fixed in advance, nodes share one instance. See flow-go's
+/// committees/consensus_committee.go.
 /// </remarks>
 public sealed class KnownEpochs
 {
-    /// <summary>The previous epoch, the current and the next (committees/consensus_committee.go).</summary>
+    /// <summary>
+    /// The number of epochs retained: previous, current and next (committees/consensus_committee.go).
+    /// </summary>
     private const int Kept = 3;
 
     private readonly List<CommittedEpoch> epochs;
@@ -28,7 +31,7 @@ public sealed class KnownEpochs
         last = this.epochs[0];
     }
 
-    /// <summary>Whether all epochs of the run are known: a view beyond them is a mistake in its plan.</summary>
+    /// <summary>Whether all epochs of the run are known, so that a view beyond them is a configuration error.</summary>
     public bool IsComplete { get; }
 
     /// <summary>The retained epochs, in order.</summary>
@@ -36,7 +39,7 @@ public sealed class KnownEpochs
 
     public CommittedEpoch Newest => epochs[^1];
 
-    /// <summary>The epochs of a plan, all known from the start.</summary>
+    /// <summary>Creates the epochs of a run whose epochs are all fixed in advance.</summary>
     /// <exception cref="ArgumentException">In some epoch no consensus node has weight.</exception>
     public static KnownEpochs Planned(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<EpochTiming> timings, Luck luck,
         IReadOnlyList<int>? turns = null) =>
@@ -113,8 +116,10 @@ public sealed class KnownEpochs
 }
 
 /// <summary>A committed epoch: its views, committee and leaders.</summary>
-/// <remarks>All nodes of a run share the committee and leader objects; only the views may differ, until every node
-/// knows of an extension.</remarks>
+/// <remarks>
+/// All nodes of a run share the committee and leader objects. Only the view range may differ between nodes, until all
+/// know of an extension.
+/// </remarks>
 /// <param name="Timing">Its views, extensions included, and when it should end.</param>
 /// <param name="Committee">Who votes.</param>
 /// <param name="Leaders">Who leads.</param>

@@ -2,9 +2,9 @@ namespace FlowSim.HotStuff;
 
 /// <summary>One node's leader selection, in a run where any node has a leader rule.</summary>
 /// <remarks>
-/// The leader is a function of the view and the proposal's parent block. The rule sees only what that block proves
-/// finalized, so nodes with the same rule agree on a proposal's validity, whatever their finalized height. After a
-/// failed view, two forks may rarely have different leaders; a node still votes once.
+/// The leader is a function of the view and the proposal's parent block. The rule sees only blocks that this parent
+/// proves finalized. So nodes with the same rule agree on a proposal's validity, whatever their finalized height. After
+/// a failed view, two forks may rarely have different leaders; a node still votes only once.
 /// </remarks>
 internal sealed class LeaderChoice
 {

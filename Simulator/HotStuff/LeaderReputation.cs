@@ -4,8 +4,10 @@ namespace FlowSim.HotStuff;
 /// <param name="penalty">Views from the failure until it is drawn again.</param>
 internal sealed class LeaderReputation(ulong penalty) : ILeaderRule
 {
-    /// <summary>A recent QC's signers are eligible and hold two thirds of the weight, so few draws are
-    /// needed.</summary>
+    /// <summary>
+    /// The limit on draws per view. Few are needed, as a recent QC's signers are eligible and hold two thirds of the
+    /// weight.
+    /// </summary>
     private const int MostDraws = 32;
 
     public int Leader(LeaderInput input)

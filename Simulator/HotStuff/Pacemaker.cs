@@ -24,8 +24,8 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
     private LivenessData? onDisk = start;
     private PacemakerConfig? inForce;
 
-    /// <summary>The persisted state; a new instance exactly when flow-go would have written.</summary>
-    /// <remarks>Created lazily: every view is written, but few writes are read.</remarks>
+    /// <summary>The persisted state. A new instance marks each point at which flow-go would write to disk.</summary>
+    /// <remarks>The instance is created lazily, as it changes every view but is rarely read.</remarks>
     public LivenessData Liveness => onDisk ??= new LivenessData(CurrentView, NewestQc, LastViewTc);
 
     public View CurrentView { get; private set; } = start.CurrentView;
@@ -68,8 +68,10 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
         return new ViewChange(from, CurrentView, true, Timeouts.Timeout);
     }
 
-    /// <remarks>A QC that ends the current view need not be the newest: the previous TC may have carried a newer
-    /// one.</remarks>
+    /// <summary>
+    /// Returns the newer of the given and the stored QC. A QC that ends the current view need not be the newest: the
+    /// previous TC may have carried a newer one.
+    /// </summary>
     private QuorumCertificate Newest(QuorumCertificate qc) => qc.View > NewestQc.View ? qc : NewestQc;
 
     private void KeepNewest(QuorumCertificate qc)
@@ -111,8 +113,9 @@ public sealed record PacemakerConfig(
 
 /// <summary>The view timeout: constant on the happy path, then exponential backoff per failed round.</summary>
 /// <remarks>
-/// flow-go pacemaker/timeout/controller.go. The counter moves by one per view change, however many views that
-/// skips, and never resets. flow-go computes in float64 milliseconds; so does this, bit for bit.
+/// Follows flow-go's pacemaker/timeout/controller.go. The failed-round counter moves by one per view change, however
+/// many views that skips, and never resets. Timeouts are computed in float64 milliseconds, and match flow-go bit for
+/// bit.
 /// </remarks>
 public sealed class TimeoutController
 {

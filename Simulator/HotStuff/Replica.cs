@@ -75,7 +75,7 @@ public sealed class Replica : ICore
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
-                // Sent as messages, so that the role's engine has started when it sees them.
+                // The node sends its unpublished blocks to itself, so that the role's engine starts before seeing them.
                 foreach (Message.Proposal own in unpublished) into.Send(self, own);
                 ProposeIfPrimary(now, into);
                 break;
@@ -96,10 +96,10 @@ public sealed class Replica : ICore
         }
     }
 
-    /// <remarks>
-    /// flow-go filters before it validates: aggregators by their lowest retained view, the collector by its signers,
-    /// the compliance core by its blocks (timeoutaggregator, timeoutcollector, voteaggregator, compliance/core.go).
-    /// </remarks>
+    /// <summary>
+    /// Applies flow-go's pre-validation filters: aggregators drop old views, the timeout collector known signers, and
+    /// the compliance core known blocks (timeoutaggregator, timeoutcollector, voteaggregator, compliance/core.go).
+    /// </summary>
     public Worth WorthOf(Message message) => IsPast(message) ? Worth.NothingEver : message switch
     {
         Message.Timeout timeout when timeouts.Holds(timeout) => Worth.Nothing,
@@ -145,8 +145,10 @@ public sealed class Replica : ICore
         }
     }
 
-    /// <remarks>The node's own block, recovered from disk, only joins the tree, where its QC may finalize a block
-    /// (consensus/recovery/recover.go). No peer has it, so it gets no votes.</remarks>
+    /// <summary>
+    /// Adds a valid proposal to the tree and acts on it. An own block recovered from disk only joins the tree, where
+    /// its QC may finalize a block (consensus/recovery/recover.go). No peer has it, so it gets no votes.
+    /// </summary>
     private void OnValidProposal(SimTime now, Message.Proposal proposal, Effects into)
     {
         forks.AddValidated(proposal.Block, forksEvents);
@@ -199,8 +201,10 @@ public sealed class Replica : ICore
         cruise.FollowEpochs();
     }
 
-    /// <remarks>The next leader is looked up first. It is unknown in an epoch's last view if no next epoch is
-    /// committed: flow-go's node stops, while this one continues without voting.</remarks>
+    /// <summary>
+    /// Votes for a proposal if the safety rules allow it. The next leader is unknown in an epoch's last view if no next
+    /// epoch is committed. flow-go's node then stops, while this one continues without voting.
+    /// </summary>
     private void VoteFor(Message.Proposal proposal, Effects into)
     {
         View view = proposal.Block.View;
@@ -224,7 +228,7 @@ public sealed class Replica : ICore
         into.Report(new Notice.QcAssembled(qc));
         if (rules.BroadcastsQc && forks.Find(qc.BlockId)?.Proposer == self)
         {
-            // Other roles need it only if they finalize on it.
+            // Non-consensus nodes need the QC only if they finalize on standalone QCs.
             if (rules.FinalizesOnQc) into.BroadcastToAll(new Message.Certificate(qc));
             else into.BroadcastToConsensus(new Message.Certificate(qc));
         }
@@ -238,8 +242,10 @@ public sealed class Replica : ICore
         EnterAndPropose(now, pacemaker.ProcessQc(qc), into);
     }
 
-    /// <remarks>Not called for QCs in timeout objects: a single timeout object must have no effect, or its delivery
-    /// could not be deferred (<see cref="ICore.CountsTimeoutsOf"/>).</remarks>
+    /// <summary>
+    /// Finalizes on a standalone QC, if the rules allow. Not called for QCs in timeout objects: a single timeout object
+    /// must have no effect, or its delivery could not be deferred (<see cref="ICore.CountsTimeoutsOf"/>).
+    /// </summary>
     private void FinalizeOn(SimTime now, QuorumCertificate qc, Effects into)
     {
         if (!rules.FinalizesOnQc) return;
@@ -294,7 +300,7 @@ public sealed class Replica : ICore
         into.BroadcastToConsensus(timeout);
     }
 
-    /// <summary>Proposes if this node leads the view and holds the parent; safety rules allow it once.</summary>
+    /// <summary>Proposes if this node leads the view and has the parent; the safety rules allow it once.</summary>
     private void ProposeIfPrimary(SimTime now, Effects into)
     {
         View view = pacemaker.CurrentView;
@@ -316,7 +322,7 @@ public sealed class Replica : ICore
         into.Publish(proposal, target);
     }
 
-    /// <summary>The pending publication is not cancelled when the view has moved on (message_hub.go).</summary>
+    /// <summary>Broadcasts a due proposal, even if the view has moved on (message_hub.go).</summary>
     private void OnPublicationDue(Publication due, Effects into)
     {
         for (int i = unpublished.Count - 1; i >= 0; i--)
@@ -342,8 +348,10 @@ public sealed class Replica : ICore
         return true;
     }
 
-    /// <summary>Adopts the current view's rules. An activation is accepted so far ahead that it is finalized by
-    /// then.</summary>
+    /// <summary>
+    /// Adopts the current view's rules. An activation is accepted only so far ahead that it is finalized before its
+    /// view.
+    /// </summary>
     private void AdoptRules(SimTime now)
     {
         (ConsensusRules before, rules) = (rules, implemented.In(pacemaker.CurrentView, forks.FinalizedBlock));
@@ -370,7 +378,7 @@ public sealed class Replica : ICore
         return new SafetyContext(self, leader, false, isMember, isMember);
     }
 
-    /// <summary>Membership comes from the epoch; ejection is evaluated as of the block itself.</summary>
+    /// <summary>The safety rules' input for a block: membership by epoch, ejection as of the block.</summary>
     private SafetyContext ContextAt(Block block)
     {
         SafetyContext context = ContextAt(block.View, leaders is null ? epochs.Leader(block.View) : leaders.Of(block));

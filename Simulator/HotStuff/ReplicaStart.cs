@@ -3,7 +3,7 @@ namespace FlowSim.HotStuff;
 /// <summary>What a replica starts from: its identity, its disk and its parameters.</summary>
 /// <param name="Self">Its signing identity.</param>
 /// <param name="Disk">Its persisted state.</param>
-/// <param name="Epochs">Its known committees and leaders; shared, so it sees updates by others.</param>
+/// <param name="Epochs">The known committees and leaders; shared, so the replica sees updates made elsewhere.</param>
 /// <param name="Parameters">The node's configuration.</param>
 /// <param name="Constants">The constants of the safety rules.</param>
 /// <param name="Sync">Its block sync; null if disabled.</param>
@@ -17,7 +17,7 @@ public sealed record ReplicaStart(
     SyncStart? Sync = null, IChainListener? Listener = null, IPayloads? Payloads = null,
     IStandings? Standings = null, IBeaconKeys? Keys = null, IAgreedParameters? Agreed = null)
 {
-    /// <summary>Whether its blocks get a <see cref="Block.Timestamp"/>.</summary>
+    /// <summary>Whether the replica's blocks get a <see cref="Block.Timestamp"/>.</summary>
     public bool SetsTimestamps { get; init; }
 
     /// <summary>Whether validation takes time. If so, a cached block is queued for validation once its parent arrives,
@@ -27,15 +27,17 @@ public sealed record ReplicaStart(
     /// <summary>The node's name, for the errors of a user's rule.</summary>
     internal string Name { get; init; } = "a node";
 
-    /// <summary>Whether any node of the run has a leader rule, so that blocks need a history.</summary>
+    /// <summary>
+    /// Whether any node of the run has a leader rule, so that blocks must carry a history of failed leaders.
+    /// </summary>
     internal bool RunChoosesLeaders { get; init; }
 }
 
 /// <summary>A node's persisted state. Writes are synchronous, so all survive a crash.</summary>
 /// <remarks>
-/// flow-go persists blocks, protocol state, safety and liveness data. Lost are cached votes and timeout objects,
-/// proposals without a parent, messages not yet sent, and the state of cruise control
-/// (consensus/participant.go, consensus/recovery).
+/// flow-go persists blocks, protocol state, safety and liveness data. A crash loses cached votes and timeout objects,
+/// proposals without a parent, unsent messages, and the state of cruise control (consensus/participant.go,
+/// consensus/recovery).
 /// </remarks>
 /// <param name="Finalized">The last finalized block.</param>
 /// <param name="Proposals">Valid blocks above it, parents before children.</param>
@@ -97,12 +99,12 @@ public sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig C
 }
 
 /// <summary>Network-wide parameters, set by the protocol state.</summary>
-/// <param name="Number">Their number in the run.</param>
+/// <param name="Number">The parameter set's number in the run.</param>
 /// <param name="Values">The parameters.</param>
 public readonly record struct AgreedParameters(int Number, Parameters Values);
 
 /// <summary>Supplies the network-wide parameters from the protocol state.</summary>
-/// <remarks>flow-go has no equivalent; the working group considered the key-value store for such values.</remarks>
+/// <remarks>flow-go has no such parameters; the working group considered keeping them in the key-value store.</remarks>
 public interface IAgreedParameters
 {
     /// <summary>The network-wide parameters in a view; null if each node uses its own flags.</summary>

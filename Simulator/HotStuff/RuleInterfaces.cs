@@ -30,7 +30,9 @@ public interface ITimeoutRule
 public readonly record struct TimeoutInput(
     bool LastViewFailed, double LastViewSeconds, double FlowGoSeconds, PacemakerConfig Config);
 
-/// <summary>Replaces the weighted random selection of leaders. All nodes must agree, so it cannot have state.</summary>
+/// <summary>
+/// Replaces the weighted random selection of leaders. All nodes must agree, so the rule must be stateless.
+/// </summary>
 public interface ILeaderRule
 {
     /// <summary>The leader of a view, as an index into the committee.</summary>
@@ -48,7 +50,7 @@ public readonly struct LeaderInput
 
     public ulong View { get; }
 
-    /// <summary>The weight of each member; its count is the size of the committee.</summary>
+    /// <summary>The weight of each committee member, by index.</summary>
     public IReadOnlyList<ulong> Weights => epoch.Committee.Weights;
 
     /// <summary>A member's failed views.</summary>

@@ -20,8 +20,8 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
     private Message.Timeout? lastTimeout = data.LastTimeout;
     private SafetyData? onDisk = data;
 
-    /// <summary>The persisted state; a new instance exactly when flow-go would have written.</summary>
-    /// <remarks>Created lazily: every vote is written, but few writes are read.</remarks>
+    /// <summary>The persisted state. A new instance marks each point at which flow-go would write to disk.</summary>
+    /// <remarks>The instance is created lazily, as it changes with every vote but is rarely read.</remarks>
     public SafetyData Data => onDisk ??= new SafetyData(locked, acknowledged, lastTimeout);
 
     /// <summary>May the replica vote for a block that is proposed for its current view?</summary>
@@ -60,7 +60,9 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
     }
 
     /// <summary>May the replica time out? Further calls in the same view repeat the timeout object.</summary>
-    /// <remarks>A repeat keeps the highest acknowledged view: lowering it would allow a double vote.</remarks>
+    /// <remarks>
+    /// A repeated timeout keeps the highest acknowledged view: lowering it would allow a double vote.
+    /// </remarks>
     /// <exception cref="SafetyException">The replica's own certificates do not justify its view.</exception>
     public TimeoutDecision ProduceTimeout(
         View currentView, QuorumCertificate? newestQc, TimeoutCertificate? lastViewTc,
@@ -134,11 +136,16 @@ public readonly record struct VoteDecision(bool Granted, string? Reason);
 public readonly record struct TimeoutDecision(Message.Timeout? Timeout, string? Reason);
 
 /// <summary>Whether a peer's message is well-formed (flow-go validator/validator.go).</summary>
-/// <remarks>All checks use the static committee of the view's epoch. A certificate carries its precomputed weight, so
-/// checking it is cheap however many nodes receive it. Null means valid.</remarks>
+/// <remarks>
+/// Each check returns null for a valid message, and uses the static committee of the view's epoch. A certificate
+/// carries its precomputed weight, so checking it is cheap however many nodes receive it.
+/// </remarks>
 public sealed class Validator(KnownEpochs epochs)
 {
-    /// <summary>Null without a leader rule. With one, nodes may disagree, so each checks the leader.</summary>
+    /// <summary>
+    /// This node's leader selection; null in runs without a leader rule. With a rule, nodes may disagree, so each
+    /// checks a proposal's leader itself.
+    /// </summary>
     internal LeaderChoice? Leaders { get; init; }
 
     /// <summary>A proposal must come from the view's leader and justify entering the view.</summary>
@@ -152,7 +159,10 @@ public sealed class Validator(KnownEpochs epochs)
         return CheckEvidence(proposal, epoch, block.View, block.Qc, proposal.LastViewTc);
     }
 
-    /// <summary>A proposal's rejection notice. A wrong leader is attributed to the proposer, not the sender.</summary>
+    /// <summary>
+    /// Creates a proposal's rejection notice. Under a leader rule, a wrong leader is attributed to the proposer, not
+    /// the sender.
+    /// </summary>
     internal Notice.Rejected Rejection(NodeId from, Block block, RejectReason reason) =>
         new(Leaders is not null && reason == RejectReason.WrongLeader ? block.Proposer : from, block.View, reason);
 
@@ -165,8 +175,10 @@ public sealed class Validator(KnownEpochs epochs)
         return CheckEvidence(timeout, epoch, timeout.View, timeout.NewestQc, timeout.LastViewTc);
     }
 
-    /// <remarks>Caches validity that depends on only one epoch: it holds for every node that knows that
-    /// epoch.</remarks>
+    /// <summary>
+    /// Validates a message's certificates. A pass that depends on only one epoch is cached, as it holds for every node
+    /// that knows that epoch.
+    /// </summary>
     private RejectReason? CheckEvidence(
         Message message, CommittedEpoch epoch, View view, QuorumCertificate qc, TimeoutCertificate? tc)
     {
@@ -207,7 +219,7 @@ public sealed class Validator(KnownEpochs epochs)
 /// <summary>Why certificates fail to justify a view.</summary>
 public enum EvidenceFault : byte
 {
-    /// <summary>Nothing: they justify it.</summary>
+    /// <summary>No fault: the certificates justify the view.</summary>
     None,
 
     /// <summary>There is no QC at all.</summary>
@@ -219,10 +231,10 @@ public enum EvidenceFault : byte
     /// <summary>The QC is for the previous view, so no TC is allowed.</summary>
     SuperfluousTc,
 
-    /// <summary>The QC is older, so the previous view's TC is needed.</summary>
+    /// <summary>The QC is older than the previous view, and that view's TC is missing.</summary>
     MissingTc,
 
-    /// <summary>The TC is not for the previous view either.</summary>
+    /// <summary>Neither the QC nor the TC is for the previous view.</summary>
     TcForOtherView,
 
     /// <summary>A signer of the TC knew a newer QC: the chain being extended may miss a locked
@@ -233,7 +245,7 @@ public enum EvidenceFault : byte
 /// <summary>The constants of the safety rules.</summary>
 /// <param name="ViewStep">Evidence for entering view v must be for view v minus this.</param>
 /// <param name="FinalityNeedsDirectChild">Whether finalization needs a certified child in the very next view.</param>
-/// <remarks>Only tests alter it, to show that a wrong rule is detected.</remarks>
+/// <remarks>Only tests alter these constants, to show that a wrong rule is detected.</remarks>
 public sealed record SafetyConstants(ulong ViewStep, bool FinalityNeedsDirectChild = true)
 {
     /// <summary>The rule as flow-go has it.</summary>
@@ -244,8 +256,11 @@ public sealed record SafetyConstants(ulong ViewStep, bool FinalityNeedsDirectChi
 }
 
 /// <summary>The rule by which a QC, or a QC with a TC, justifies entering a view.</summary>
-/// <remarks>Applies to proposals, votes and timeout objects (flow-go safetyrules/safety_rules.go and
-/// validator/validator.go). The last clause replaces HotStuff's comparison with the lock, as in Jolteon.</remarks>
+/// <remarks>
+/// Applies to proposals, votes and timeout objects (flow-go safetyrules/safety_rules.go and validator/validator.go).
+/// The QC must be at least as new as the TC's newest QC; as in Jolteon, this replaces HotStuff's comparison with the
+/// lock.
+/// </remarks>
 public static class ViewEvidence
 {
     /// <summary>Checks that the certificates justify a view, without validating the certificates themselves.</summary>

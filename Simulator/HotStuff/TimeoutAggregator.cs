@@ -1,8 +1,10 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>All timeout objects a node holds, by view (flow-go timeoutaggregator/timeout_aggregator.go).</summary>
-/// <remarks>Every node aggregates independently. Objects for past views are dropped, and none is far ahead, as each
-/// carries the certificates for its view. So there are few collectors, and they are searched linearly.</remarks>
+/// <remarks>
+/// Every node aggregates independently. Timeout objects for past views are dropped. None is far ahead, as each carries
+/// the certificates for its view. So there are few collectors, and they are searched linearly.
+/// </remarks>
 public sealed class TimeoutAggregator(KnownEpochs epochs)
 {
     private readonly List<TimeoutCollector> collectors = [];
@@ -20,7 +22,7 @@ public sealed class TimeoutAggregator(KnownEpochs epochs)
             into.Report(new Notice.Rejected(timeout.Signer, timeout.View, RejectReason.DoubleTimeout));
     }
 
-    /// <summary>Whether the signer's object is counted and this one repeats it.</summary>
+    /// <summary>Whether this timeout object repeats one already counted from its signer.</summary>
     public bool Holds(Message.Timeout timeout) => Find(timeout.View)?.Holds(timeout) == true;
 
     /// <summary>A lower bound on how many more timeout objects a view can get without crossing a threshold.</summary>
@@ -70,9 +72,9 @@ public sealed record PartialTc(View View, QuorumCertificate NewestQc, TimeoutCer
 
 /// <summary>The timeout objects of one view (flow-go timeoutcollector/).</summary>
 /// <remarks>
-/// Only a signer's first object counts; a rebroadcast differs only in its tick. A view yields one partial TC and one
-/// TC, each at the object that crosses its threshold; later objects are ignored. Collectors are reused, because nearly
-/// every view has one.
+/// Only a signer's first timeout object counts; a rebroadcast differs only in its tick. A view yields one partial TC
+/// and one TC, each when its weight threshold is crossed; later objects are ignored. Collectors are reused, because
+/// nearly every view has one.
 /// </remarks>
 /// <param name="first">The committee of its first view.</param>
 public sealed class TimeoutCollector(Committee first)
@@ -132,11 +134,15 @@ public sealed class TimeoutCollector(Committee first)
         return true;
     }
 
-    /// <summary>Whether the signer's object is counted and this one differs from it at most in its tick.</summary>
+    /// <summary>
+    /// Whether a timeout object equals the one already counted from its signer, apart from its rebroadcast tick.
+    /// </summary>
     public bool Holds(Message.Timeout timeout) =>
         committee.IndexOf(timeout.Signer) is var member and >= 0 && Holds(member, timeout);
 
-    /// <remarks>Ignores entries left over from earlier views.</remarks>
+    /// <summary>
+    /// Whether a member's counted timeout object has the same certificates. Ignores entries from earlier views.
+    /// </summary>
     private bool Holds(int member, Message.Timeout timeout) =>
         signers.Contains(member) && bySigner[member] is { } earlier
         && (ReferenceEquals(earlier.NewestQc, timeout.NewestQc) || earlier.NewestQc.Key == timeout.NewestQc.Key)

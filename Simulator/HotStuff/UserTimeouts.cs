@@ -1,6 +1,8 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>The view timeouts of one process by a user's rule, in whole milliseconds within the limits.</summary>
+/// <summary>
+/// Computes one process's view timeouts with a user's rule, clamped to the limits and in whole milliseconds.
+/// </summary>
 /// <param name="rule">An <see cref="ITimeoutRule"/>.</param>
 /// <param name="node">The node's name, for errors.</param>
 /// <param name="enteredAt">When the process started.</param>

@@ -2,10 +2,11 @@ namespace FlowSim.HotStuff;
 
 /// <summary>All votes a node holds, by view (flow-go voteaggregator/vote_aggregator.go).</summary>
 /// <remarks>
-/// Votes go to the next leader only. Other nodes have only the proposer's vote, so a collector is created at the first
-/// vote, unless the proposer alone is a quorum. Votes in an epoch's last view count against that epoch's committee,
-/// whoever collects them. A vote for an unknown epoch is dropped. flow-go caches it until its block arrives; that
-/// differs only at a leader that has not finalized the block that commits the epoch.
+/// Votes go to the next leader only; other nodes have only the proposer's vote. So a view's collector is created when
+/// its first vote arrives, or with the block if the proposer alone is a quorum. Votes in an epoch's last view count
+/// against that epoch's committee, whoever collects them. A vote for an unknown epoch is dropped, whereas flow-go
+/// caches it until its block arrives. This matters only at a leader that has not finalized the block that commits the
+/// epoch.
 /// </remarks>
 public sealed class VoteAggregator
 {
@@ -102,7 +103,9 @@ public sealed class VoteCollector(Committee committee, View view)
         return block is null || vote.BlockId != block.Id ? null : Count(member, vote.HasBeaconShare);
     }
 
-    /// <summary>Sets the view's block, which is also its proposer's vote.</summary>
+    /// <summary>
+    /// Sets the view's block and counts it as the proposer's vote; returns the QC if that completes one.
+    /// </summary>
     public QuorumCertificate? AddBlock(int proposer, Block proposed, Effects into)
     {
         if (block is not null)

@@ -103,10 +103,10 @@ public static class DeterministicMath
     }
 }
 
-/// <summary>Arithmetic in which Go on amd64 differs from the platform's.</summary>
+/// <summary>Go's arithmetic on amd64, for the operations in which it differs from .NET's.</summary>
 /// <remarks>
-/// Go's math.Pow multiplies split fractions instead of calling libm, and its float-to-integer conversions are
-/// the processor's. flow-go's timeouts and block times inherit both, down to the last bit.
+/// Go's math.Pow multiplies split fractions instead of calling libm, and Go converts floats to integers as the
+/// processor does. Both affect the last bits of flow-go's timeouts and block times.
 /// </remarks>
 public static class GoMath
 {

@@ -3,7 +3,9 @@ using System.Runtime.CompilerServices;
 namespace FlowSim.Kernel;
 
 /// <summary>The kind of an event. Simultaneous events are ordered by kind, then by insertion.</summary>
-/// <remarks>A local timeout goes before arrivals, as in flow-go's event loop (eventloop/event_loop.go).</remarks>
+/// <remarks>
+/// A local timeout is handled before message arrivals, as in flow-go's event loop (eventloop/event_loop.go).
+/// </remarks>
 public enum EventClass : byte
 {
     /// <summary>A fault or an operator acts on a node.</summary>
@@ -41,8 +43,10 @@ public readonly struct Event
     /// <param name="node">The target node's index in the population.</param>
     /// <param name="from">The sender of a message; a generation for timers.</param>
     /// <param name="payload">The message or publication, shared and immutable.</param>
-    /// <param name="isByNode">Whether simultaneous events of its class are ordered by node, after those without this
-    /// flag. For each node, its messages to itself come first.</param>
+    /// <param name="isByNode">
+    /// Whether to order the event by target node among simultaneous events of its class. Such events follow those
+    /// without this flag, and a node's messages to itself come first.
+    /// </param>
     public Event(SimTime at, EventClass kind, long sequence, int node, int from, object? payload, bool isByNode = false)
         : this(at, OrderOf(kind, sequence, node, from, isByNode), node, from, payload)
     {
@@ -58,7 +62,7 @@ public readonly struct Event
         Payload = payload;
     }
 
-    /// <summary>Its sort key among simultaneous events: class, then optionally node, then insertion.</summary>
+    /// <summary>The sort key among simultaneous events: class, then optionally node, then insertion.</summary>
     internal ulong Order { get; }
 
     public SimTime At { get; }
@@ -66,7 +70,7 @@ public readonly struct Event
     /// <summary>Insertion order.</summary>
     public long Sequence => (long)(Order & ((1UL << NodeShift) - 1));
 
-    /// <summary>Its sort key without the insertion order.</summary>
+    /// <summary>The sort key among simultaneous events, without the insertion order.</summary>
     internal int Rank => (int)(Order >> NodeShift);
 
     public EventClass Class => unchecked((EventClass)(Order >> ClassShift));
@@ -81,7 +85,9 @@ public readonly struct Event
     public static bool IsBefore(in Event a, in Event b) =>
         a.At.Nanoseconds != b.At.Nanoseconds ? a.At < b.At : a.Order < b.Order;
 
-    /// <summary>Whether it comes after the arrival of a message.</summary>
+    /// <summary>
+    /// Whether this event is ordered after a message arrival with the given time and sequence number.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal bool FollowsArrival(SimTime at, long sequence) =>
         at < At || (at == At && OrderOf(EventClass.Arrival, sequence, 0, 0, isByNode: false) < Order);
@@ -115,7 +121,9 @@ internal interface IAside
 /// <summary>The event scheduler: the queue, the simulation clock and the sequence counter that breaks ties.</summary>
 public sealed class Agenda(IEventQueue queue)
 {
-    /// <summary>The default queue is called directly, once per event.</summary>
+    /// <summary>
+    /// The queue, if it is the default timing wheel; calling that directly saves an interface call per event.
+    /// </summary>
     private readonly TimingWheel? wheel = queue as TimingWheel;
 
     /// <summary>When the last event taken was due.</summary>
@@ -124,7 +132,9 @@ public sealed class Agenda(IEventQueue queue)
     /// <summary>Events pushed so far: the sequence number of the next one.</summary>
     public long Pushed { get; private set; }
 
-    /// <summary>Gets offered events before the queue does; null if all are queued.</summary>
+    /// <summary>
+    /// An optional store that may take offered events instead of the queue; null if all events are queued.
+    /// </summary>
     internal IAside? Aside { get; set; }
 
     /// <param name="node">The target node.</param>
@@ -148,7 +158,7 @@ public sealed class Agenda(IEventQueue queue)
     }
 
     /// <summary>Reserves sequence numbers for events that may be added later.</summary>
-    /// <returns>The first of them.</returns>
+    /// <returns>The first reserved number.</returns>
     internal long Reserve(int count) => (Pushed += count) - count;
 
     /// <inheritdoc cref="IEventQueue.SortsInsertions"/>

@@ -71,7 +71,9 @@ public sealed class FlowPrg
         return items;
     }
 
-    /// <summary>The first m of a permutation of n; it costs as many draws as the whole.</summary>
+    /// <summary>
+    /// The first m items of a random permutation of n; it takes as many draws as the whole permutation.
+    /// </summary>
     public int[] SubPermutation(int n, int m) => Permutation(n)[..m];
 
     public void Shuffle<T>(Span<T> items) => Samples(items, items.Length);
@@ -170,7 +172,7 @@ public static class Keccak
     /// <summary>SHAKE128 of the input, as many bytes as the output holds.</summary>
     public static void Shake128(ReadOnlySpan<byte> input, Span<byte> output) => Sponge(input, 0x1F, output);
 
-    /// <summary>cSHAKE128; with both names empty it is SHAKE128 by definition.</summary>
+    /// <summary>Computes cSHAKE128, which equals SHAKE128 if the function name and customization are empty.</summary>
     public static void CShake128(
         ReadOnlySpan<byte> input, ReadOnlySpan<byte> function, ReadOnlySpan<byte> customization,
         Span<byte> output)
@@ -273,7 +275,9 @@ internal static class KeccakPermutation
         }
     }
 
-    /// <summary>Theta, then rho and pi by the order and rotation of the arguments, then chi and iota.</summary>
+    /// <summary>
+    /// One Keccak round: theta, rho and pi (as the order and rotation of the arguments), chi and iota.
+    /// </summary>
     private static void Round(ReadOnlySpan<ulong> a, Span<ulong> b, ulong constant)
     {
         a = a[..25];

@@ -97,12 +97,13 @@ internal struct IdMap<TValue>
         return values;
     }
 
-    /// <remarks>A bijection. Zero marks a free slot; the one id with that hash is as unlikely as two equal ids.
-    /// </remarks>
+    /// <summary>
+    /// Hashes an ID bijectively. Hash 0 marks a free slot; the one ID that maps to 0 is as unlikely as an ID collision.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong HashOf(ulong id) => unchecked((id ^ 0xD6E8FEB86659FD93) * 0x9E3779B97F4A7C15);
 
-    /// <summary>The slot of a hash, or the free one where it belongs.</summary>
+    /// <summary>The slot that holds a hash, or the free slot where it would be inserted.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly int SlotOf(ulong hash)
     {

@@ -11,7 +11,9 @@ internal static class ListSpans
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ReadOnlySpan<T> Items<T>(this List<T>? list) => CollectionsMarshal.AsSpan(list);
 
-    /// <summary>Null is empty. A list that is neither an array nor a <c>List</c> is copied.</summary>
+    /// <summary>
+    /// The list as a span; empty for null. A list that is neither an array nor a <c>List</c> is copied.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ReadOnlySpan<T> Items<T>(this IReadOnlyList<T>? list) =>
         list is null ? default

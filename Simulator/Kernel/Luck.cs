@@ -41,7 +41,7 @@ public readonly record struct Luck(ulong Seed)
         : checked((long)Math.BigMul(draw, (ulong)count, out _)));
 }
 
-/// <summary>A 64-bit mixing function: the same answer in every process and on every machine.</summary>
+/// <summary>A 64-bit mixing function, with the same result in every process and on every machine.</summary>
 /// <remarks>The finaliser is Stafford's variant 13 (as in SplitMix64), a bijection with full avalanche.</remarks>
 public static class Mix64
 {
@@ -84,12 +84,12 @@ public static class Mix64
 
 /// <summary>An integer distribution, stored as a quantile table with linear interpolation in integers.</summary>
 /// <remarks>
-/// The table has <see cref="Bins"/> equal steps of probability; the last one is split again, so that the top
-/// quantile reached is 1 − 1/<see cref="Bins"/>². No floating point takes part in a draw.
+/// The table has <see cref="Bins"/> bins of equal probability. The last bin is split into as many again, so the top
+/// quantile reached is 1 − 1/<see cref="Bins"/>². Draws use no floating point.
 /// </remarks>
 public sealed class Quantiles : IEquatable<Quantiles>
 {
-    /// <summary>The number of probability steps in the body, and also in the tail.</summary>
+    /// <summary>The number of probability bins in the table's body, and also in its tail.</summary>
     public const int Bins = 1 << BinBits;
 
     private const int BinBits = 10;

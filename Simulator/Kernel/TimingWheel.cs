@@ -17,10 +17,12 @@ public sealed class TimingWheel : IEventQueue
     private const int ChunkSize = 1 << ChunkShift;
     private const int None = -1;
 
-    /// <summary>Up to this many entries, insertion sort alone is fastest.</summary>
+    /// <summary>The largest bucket for which insertion sort alone is fastest.</summary>
     private const int Few = 6;
 
-    /// <summary>Beyond this many entries in a bin, insertion sort could take quadratic time.</summary>
+    /// <summary>
+    /// The most entries allowed in a presort bin; with more, insertion sort could take quadratic time.
+    /// </summary>
     private const int Crowd = 32;
 
     private const int MostBinsShift = 10;
@@ -32,7 +34,9 @@ public sealed class TimingWheel : IEventQueue
     private readonly PriorityQueue<Entry, Entry> far = new();
     private Entry[] pool = new Entry[256 * ChunkSize];
 
-    /// <summary>For each chunk, the one before it in its bucket, or the next free one.</summary>
+    /// <summary>
+    /// Links the storage chunks: each one's predecessor in its bucket or, for a free chunk, the next free one.
+    /// </summary>
     private int[] before = new int[256];
     private int freeChunk = None;
     private int chunks;
@@ -151,7 +155,7 @@ public sealed class TimingWheel : IEventQueue
         return chunks++;
     }
 
-    /// <summary>Makes the next bucket with entries the active one, unless it begins after an instant.</summary>
+    /// <summary>Activates and sorts the next non-empty bucket, unless it begins after the given time.</summary>
     private bool TryActivate(SimTime until)
     {
         long tick = Math.Min(NearestBucketTick(), farTick);
@@ -188,7 +192,7 @@ public sealed class TimingWheel : IEventQueue
         return long.MaxValue;
     }
 
-    /// <summary>Moves a bucket's entries to the active ones, and frees its chunks.</summary>
+    /// <summary>Moves a bucket's entries into the active array, and frees its chunks.</summary>
     private void Gather(int last)
     {
         unchecked
@@ -247,7 +251,7 @@ public sealed class TimingWheel : IEventQueue
     {
         if (end == active.Length)
         {
-            // Moving the rest down pays only when it frees half of the array.
+            // Compact the array only if that frees half of it; otherwise grow it.
             if (next > active.Length / 2)
             {
                 Array.Copy(active, next, active, 0, end - next);
@@ -282,7 +286,7 @@ public sealed class TimingWheel : IEventQueue
         return low;
     }
 
-    /// <summary>An event with the slot of its payload.</summary>
+    /// <summary>A queued event, with an index into the payload table instead of a reference.</summary>
     private readonly record struct Entry(long At, ulong Order, int Node, int From, int Payload) : IComparable<Entry>
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

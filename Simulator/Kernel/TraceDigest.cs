@@ -36,7 +36,7 @@ public sealed class TraceDigest
         }
     }
 
-    /// <remarks>Fields are hashed as little-endian bytes on any machine.</remarks>
+    /// <summary>Hashes the buffered fields, as little-endian bytes on any machine.</summary>
     private void Flush()
     {
         Span<ulong> fields = pending.AsSpan(0, used);
@@ -55,6 +55,8 @@ public sealed class InvariantViolation(string message, Exception? cause = null) 
     /// <summary>The invariant check that failed; null if the violation was found elsewhere.</summary>
     public string? Oracle { get; init; }
 
-    /// <summary>Whether it is a legitimate result: more nodes were faulty than the protocol tolerates.</summary>
+    /// <summary>
+    /// Whether the violation is a legitimate result: more nodes were faulty than the protocol tolerates.
+    /// </summary>
     public bool IsResult { get; set; }
 }

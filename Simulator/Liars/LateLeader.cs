@@ -7,9 +7,8 @@ public abstract partial record Liar
 {
     /// <summary>A Byzantine leader that publishes its proposals as late as it can without causing a timeout.</summary>
     /// <remarks>
-    /// Until its proposal arrives, the other nodes are in the last block's view, which they entered on seeing that
-    /// block, or in a view that they entered by a TC. The leader saw either at about the same time. They wait at least
-    /// the minimum timeout, which every node knows.
+    /// The leader estimates when the other nodes entered their view: on seeing the last block, or by a TC. It saw that
+    /// block or TC at about the same time. From then on they wait at least the minimum timeout, which every node knows.
     /// </remarks>
     /// <param name="Margin">The time that it leaves for the proposal to arrive before the others time out.</param>
     public sealed record LateLeader(NodeSet Nodes, SimDuration Margin) : Liar(Nodes)

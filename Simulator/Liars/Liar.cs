@@ -7,10 +7,12 @@ namespace FlowSim.Liars;
 /// <param name="Nodes">The Byzantine nodes.</param>
 public abstract partial record Liar(NodeSet Nodes)
 {
-    /// <summary>Whether it may keep messages from honest nodes, so that liveness is not guaranteed.</summary>
+    /// <summary>
+    /// Whether the behaviour may keep messages from honest nodes, so that liveness is not guaranteed.
+    /// </summary>
     public abstract bool WithholdsBlocks { get; }
 
-    /// <summary>Whether it votes only for its own blocks.</summary>
+    /// <summary>Whether the node votes only for its own blocks.</summary>
     public virtual bool WithholdsVotes => false;
 
     /// <summary>Wraps an honest core in this behaviour.</summary>
@@ -18,7 +20,7 @@ public abstract partial record Liar(NodeSet Nodes)
     internal abstract ICore Around(ICore honest, int node, LiarFactory factory);
 }
 
-/// <summary>Wraps a node's core in each of its Byzantine behaviours, in the order of the spec.</summary>
+/// <summary>Wraps a node's state machine in each of its Byzantine behaviours, in the configured order.</summary>
 /// <param name="identities">The identity under which each node signs.</param>
 /// <param name="liars">The run's Byzantine behaviours.</param>
 /// <param name="minTimeout">The minimum view timeout of every node.</param>
@@ -33,7 +35,7 @@ internal sealed class LiarFactory(
 
     public bool HasGossip { get; init; }
 
-    /// <summary>The core with the node's twin and Byzantine wrappers, if any.</summary>
+    /// <summary>Wraps a node's state machine in its twin and Byzantine behaviours, if any.</summary>
     public ICore Disguised(int node, ICore core)
     {
         if (nodes[node].TwinOf is not null) core = new Twin(core, Mix64.OfText(nodes[node].Name));
@@ -47,7 +49,7 @@ internal sealed class LiarFactory(
 }
 
 /// <summary>A Byzantine wrapper that edits the effects of an honest core.</summary>
-/// <remarks>The persisted state is the honest core's, so a restarted core must be wrapped again.</remarks>
+/// <remarks>Only the honest core's state is persisted, so a restarted core must be wrapped again.</remarks>
 internal abstract class LyingCore(ICore honest) : ICore
 {
     private readonly Effects meant = new();

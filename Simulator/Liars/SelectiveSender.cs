@@ -20,13 +20,18 @@ public abstract partial record Liar
             return firstHops;
         }
 
-        /// <remarks>With gossip the network restricts the first hop, and the favoured nodes relay.</remarks>
+        /// <summary>
+        /// Restricts an honest core's broadcasts to the favoured nodes. With gossip it returns the core unchanged: the
+        /// network restricts the first hop, and the favoured nodes relay.
+        /// </summary>
         internal override ICore Around(ICore honest, int node, LiarFactory factory) => factory.HasGossip
             ? honest
             : new Core(honest, Hearing(node, factory, _ => true),
                 Hearing(node, factory, favoured => factory.Nodes[favoured].Role == Role.Consensus));
 
-        /// <summary>The sender's identity, then those of the favoured nodes; twins count once.</summary>
+        /// <summary>
+        /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins count once.
+        /// </summary>
         private List<NodeId> Hearing(int node, LiarFactory factory, Func<int, bool> isMeant)
         {
             List<NodeId> hearing = [factory.Identities[node]];

@@ -6,8 +6,10 @@ namespace FlowSim.Liars;
 public abstract partial record Liar
 {
     /// <summary>A Byzantine node that times out on entering each view, and keeps rebroadcasting its timeout.</summary>
-    /// <remarks>It is an honest node with a wrong view timer, so its timeout objects are well-formed and their ticks
-    /// increase: no receiver can reject them.</remarks>
+    /// <remarks>
+    /// The node runs honest logic with a wrong view timer. So its timeout objects are well-formed and their ticks
+    /// increase: no receiver can reject them.
+    /// </remarks>
     /// <param name="Interval">The rebroadcast interval.</param>
     public sealed record TimeoutSpammer(NodeSet Nodes, SimDuration Interval) : Liar(Nodes)
     {

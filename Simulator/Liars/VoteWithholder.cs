@@ -7,7 +7,7 @@ public abstract partial record Liar
 {
     /// <summary>A Byzantine node that never votes. It still proposes, and a proposer's signature counts as its
     /// vote.</summary>
-    /// <remarks>Its safety data still record each vote, so its timeout objects match an honest node's.</remarks>
+    /// <remarks>The node's safety data still record each vote, so its timeout objects match an honest node's.</remarks>
     public sealed record VoteWithholder(NodeSet Nodes) : Liar(Nodes)
     {
         public override bool WithholdsBlocks => false;

@@ -1,7 +1,7 @@
 namespace FlowSim.Network;
 
 /// <summary>Resolves broadcast audiences and node identities to the receiving nodes.</summary>
-/// <remarks>Twins (two processes with one identity) both receive the messages addressed to it.</remarks>
+/// <remarks>Twins (two processes with one identity) both receive the messages addressed to that identity.</remarks>
 internal sealed class Audiences
 {
     private readonly NodeId[] identities;
@@ -41,7 +41,7 @@ internal sealed class Audiences
 
     public int[] Consensus { get; }
 
-    /// <summary>The nodes of all other roles.</summary>
+    /// <summary>All nodes other than consensus nodes.</summary>
     public int[] Followers { get; }
 
     /// <summary>The nodes in an audience.</summary>

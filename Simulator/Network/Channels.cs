@@ -13,10 +13,10 @@ internal enum Channel
     RequestApprovals,
     RequestChunks,
 
-    /// <summary>One for each cluster.</summary>
+    /// <summary>A cluster's consensus channel; one per cluster.</summary>
     ClusterConsensus,
 
-    /// <summary>One for each cluster.</summary>
+    /// <summary>A cluster's block synchronization channel; one per cluster.</summary>
     ClusterSync,
 }
 
@@ -44,7 +44,7 @@ internal static class Channels
         _ => null,
     };
 
-    /// <summary>flow-go's name of a channel; a cluster's has its id appended there.</summary>
+    /// <summary>flow-go's name for a channel, without the ID that it appends to cluster channels.</summary>
     public static string NameOf(Channel channel) => channel switch
     {
         Channel.ConsensusCommittee => "consensus-committee",

@@ -2,9 +2,11 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Network;
 
-/// <summary>The priority queue of a route search: members by arrival time, then by position.</summary>
-/// <remarks>A bucket queue. Restarts invalidate cached routes about once a second at mainnet size, and a heap took as
-/// long as the rest of the search.</remarks>
+/// <summary>The priority queue of a gossip route search: mesh members by arrival time, then by index.</summary>
+/// <remarks>
+/// A bucket queue, because a heap took as long as the rest of the search. Searches are frequent: at mainnet size,
+/// restarts invalidate cached routes about once a second.
+/// </remarks>
 internal sealed class Frontier
 {
     private const int MemberBits = 18;
@@ -14,7 +16,7 @@ internal sealed class Frontier
     /// <summary>Times beyond this, almost five hours, count as equal.</summary>
     private const long LatestTime = 1L << (63 - MemberBits - 1);
 
-    /// <summary>The first entry of each bucket, counted from one; the last bucket holds all later times.</summary>
+    /// <summary>Each bucket's first entry, as a one-based index. The last bucket holds all later times.</summary>
     private readonly int[] heads = new int[Buckets];
     private (long Key, int Next)[] entries = new (long, int)[256];
     private int used;
@@ -43,7 +45,7 @@ internal sealed class Frontier
         waiting++;
     }
 
-    /// <summary>Takes the earliest entry. An empty queue is ready for the next search.</summary>
+    /// <summary>Takes the earliest entry. If there is none, resets the queue for the next search.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryTake(out int member)
     {

@@ -4,15 +4,19 @@ using FlowSim.Faults;
 namespace FlowSim.Network;
 
 /// <summary>Pubsub over GossipSub: one mesh per topic, and cached routes through it.</summary>
-/// <remarks>Relays are not events. A receiver gets one copy, along its fastest route, so duplicates have no effect.
-/// Only the publisher's copies delay other messages on an uplink.</remarks>
+/// <remarks>
+/// Relaying is computed, not simulated as events. A receiver gets one copy, along its fastest route, so duplicates have
+/// no effect. Only the publisher's copies delay other messages on an uplink.
+/// </remarks>
 internal sealed class Gossip
 {
     /// <summary>Messages share routes if their transmission times round down to the same power of two, or are below 65
     /// µs.</summary>
     private const int LeastWireBits = 16;
 
-    /// <summary>Limits the cache of a topic and size to 100 MB; it holds all publishers up to 2,000 members.</summary>
+    /// <summary>
+    /// Limits the route cache per topic and message size to 100 MB, enough for all publishers among 2,000 members.
+    /// </summary>
     private const int MostCachedRoutes = 4_000_000;
 
     private readonly GossipSpec spec;
@@ -25,7 +29,7 @@ internal sealed class Gossip
     private readonly RouteFinder finder;
     private readonly Luck.Purpose meshes;
 
-    /// <summary>Created on first use: the fixed channels, then two for each cluster.</summary>
+    /// <summary>The topics, created on first use: the fixed channels, then two for each cluster.</summary>
     private readonly List<Topic?> topics = [];
 
     /// <summary>The last publication. A message to several targets is published once.</summary>
@@ -101,8 +105,10 @@ internal sealed class Gossip
         return true;
     }
 
-    /// <remarks>flow-go's sender logs the error and continues. It has already handled its own proposal or timeout
-    /// object (engine/consensus/message_hub/message_hub.go).</remarks>
+    /// <summary>
+    /// Whether a message is too large to publish; reports that once. flow-go's sender logs the error and continues,
+    /// having already handled its own proposal or timeout object (engine/consensus/message_hub/message_hub.go).
+    /// </summary>
     private bool Refuses(int from, Message message)
     {
         long bytes = links.BytesOf(message);

@@ -1,6 +1,6 @@
 namespace FlowSim.Network;
 
-/// <summary>The mesh of a topic outside a run, for comparison with published measurements.</summary>
+/// <summary>Builds a gossip mesh outside any run, for comparison with published measurements.</summary>
 public static class GossipMesh
 {
     /// <summary>The least number of hops from each node (row) to each node (column); -1 if there is no path.</summary>

@@ -34,11 +34,12 @@ public sealed record GossipSpec
     /// </summary>
     public SimDuration HopCost { get; init; } = SimDuration.FromMilliseconds(1);
 
-    /// <summary>This long after a fault, meshes are repaired and messages from the fault period are no longer
-    /// announced.</summary>
+    /// <summary>
+    /// The time after a fault by which meshes are repaired and messages from the fault period are no longer announced.
+    /// </summary>
     internal SimDuration Settling => Heartbeat.Times(AnnouncedHeartbeats + 1);
 
-    /// <summary>The hop bound of a repaired mesh: one more than the depth of a tree of minimum degree.</summary>
+    /// <summary>An upper bound on hops in a repaired mesh: the depth of a tree of minimum degree, plus one.</summary>
     internal int MostHops(int members)
     {
         int hops = 1;

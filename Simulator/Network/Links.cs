@@ -164,7 +164,7 @@ public readonly record struct Delivery(SimTime Departure, int From, int To, Mess
 /// <summary>The delivery stage of one copy of a message.</summary>
 public enum PassageStage : byte
 {
-    /// <summary>Handed to the network; it leaves and arrives later.</summary>
+    /// <summary>The copy is handed to the network; it departs and arrives later.</summary>
     Sent,
 
     /// <summary>Lost in transit, permanently.</summary>
@@ -226,7 +226,7 @@ public sealed class Weather
     public Copies Strike(in Delivery delivery) =>
         Strike(delivery.Departure, delivery.From, delivery.To, delivery.Arrival, delivery.Message.Occasion);
 
-    /// <summary>When the faults are in force.</summary>
+    /// <summary>The periods in which the link faults are active.</summary>
     internal IEnumerable<Window> Windows => faults.Select(fault => fault.During);
 
     internal bool HasCuts(SimTime at) => faults.Any(fault => fault.LosesAll && fault.During.Contains(at));

@@ -6,7 +6,7 @@ namespace FlowSim.Network;
 /// <param name="Message">The receipt or guarantee.</param>
 internal readonly record struct Mail(SimTime At, long Sequence, int From, Message Message)
 {
-    /// <summary>Its arrival event at a node.</summary>
+    /// <summary>Creates the event for this copy's arrival at a node.</summary>
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, From, Message);
 }
 
@@ -31,7 +31,10 @@ internal sealed class Mailboxes
         Array.Fill(boxes, new Box { Mail = [], Earliest = SimTime.Never });
     }
 
-    /// <summary>The height that a node's limit applies to; null for a message that always needs an event.</summary>
+    /// <summary>
+    /// The height to compare with a mailbox's limit: a receipt's height, or 0 for a guarantee. Null for other messages,
+    /// which always need an event.
+    /// </summary>
     public static Height? HeightOf(Message message) => message.CachedKind switch
     {
         MessageKind.Receipt => ((Message.Pipeline.Receipt)message).Signed.Result.Height,
@@ -55,7 +58,10 @@ internal sealed class Mailboxes
         return true;
     }
 
-    /// <summary>Keeps only mail below a height from now on. The rest moves to the event queue.</summary>
+    /// <summary>
+    /// Sets a node's height limit: its mailbox keeps only messages below that height, and the rest move to the event
+    /// queue.
+    /// </summary>
     public void Limit(int node, Height limit)
     {
         ref Box box = ref boxes[node];
@@ -101,7 +107,7 @@ internal sealed class Mailboxes
         return count;
     }
 
-    /// <summary>The mail of the last batch, in order of arrival.</summary>
+    /// <summary>One message of the last batch taken, by its position in arrival order.</summary>
     public ref readonly Mail Taken(int number) => ref taken[keys[number] & (Capacity - 1)];
 
     private struct Box
@@ -111,7 +117,9 @@ internal sealed class Mailboxes
         public Height Limit;
         public int Count;
 
-        /// <remarks>Stale entries would keep their results alive.</remarks>
+        /// <summary>
+        /// Shortens the mailbox, clearing the dropped entries so that they keep no execution results alive.
+        /// </summary>
         public void Truncate(int count)
         {
             Mail.AsSpan(count, Count - count).Clear();

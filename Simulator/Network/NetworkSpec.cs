@@ -32,14 +32,14 @@ public sealed record NetworkSpec
 /// <param name="Timeout">A timeout object with its certificates.</param>
 public sealed record MessageSizes(long Proposal, long Vote, long Timeout)
 {
-    /// <summary>A sync request, or a response without blocks.</summary>
+    /// <summary>The size of a sync request, or of a response without blocks.</summary>
     public long Request { get; init; } = 200;
 
-    /// <summary>A block ID in a batch request (model/flow/identifier.go).</summary>
+    /// <summary>The size of a block ID in a batch request (model/flow/identifier.go).</summary>
     public const long BlockId = 32;
 }
 
-/// <summary>The distribution of each step's processing time, in nanoseconds; zero makes a step instantaneous.</summary>
+/// <summary>The distributions of processing times, in nanoseconds; zero makes an operation instantaneous.</summary>
 public sealed record ProcessingSpec
 {
     /// <summary>The leader builds a payload and signs the proposal.</summary>

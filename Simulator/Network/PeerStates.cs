@@ -3,7 +3,9 @@ using FlowSim.Faults;
 namespace FlowSim.Network;
 
 /// <summary>What all gossip topics share: which nodes are online, their heartbeats, and the faults in force.</summary>
-/// <remarks>A period is the time between two instants at which a link fault or a pause begins or ends.</remarks>
+/// <remarks>
+/// Time is divided into periods at each instant at which a link fault or a node's pause begins or ends.
+/// </remarks>
 internal sealed class PeerStates
 {
     private readonly long heartbeat;
@@ -39,8 +41,9 @@ internal sealed class PeerStates
 
     public SimTime PeriodEnd => boundaries[nextBoundary];
 
-    /// <summary>Whether a fault in this period affects each message at random, so that routes cannot be
-    /// cached.</summary>
+    /// <summary>
+    /// Whether a fault in the current period affects each message at random, so that routes cannot be cached.
+    /// </summary>
     public bool HasRandomFaults { get; private set; }
 
     public bool HasCuts { get; private set; }
@@ -58,7 +61,7 @@ internal sealed class PeerStates
     /// <summary>Whether at least one direction between two nodes works.</summary>
     public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
 
-    /// <summary>Whether at least one direction worked at an earlier time.</summary>
+    /// <summary>Whether at least one direction between two nodes worked at the given time.</summary>
     public bool WereConnected(SimTime at, int a, int b) => !(weather.Cuts(at, a, b) && weather.Cuts(at, b, a));
 
     /// <summary>A node's first heartbeat after an instant.</summary>

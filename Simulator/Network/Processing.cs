@@ -48,8 +48,10 @@ public sealed class Processing
     {
     }
 
-    /// <summary>Takes processing times per image index, or one entry for all. The core count belongs to the machine,
-    /// and is equal in all entries.</summary>
+    /// <summary>
+    /// Creates the model with processing times per image, or one entry for all images. The CPU core count belongs to
+    /// the machine, and is equal in all entries.
+    /// </summary>
     internal Processing(IReadOnlyList<ProcessingSpec> specs, IReadOnlyList<NodeFault> faults,
         IReadOnlyList<NodeSpec> nodes, ulong[] keys, Luck luck)
     {
@@ -80,10 +82,14 @@ public sealed class Processing
     internal void Runs(int node, int image) => ofNode[node] = ofImage[ofImage.Length == 1 ? 0 : image];
 
     /// <summary>Submits a received message for validation.</summary>
-    /// <param name="isAlone">False if it is part of a response. It then bypasses the queue limit, as flow-go queues the
-    /// response as one entry.</param>
-    /// <returns>When it reaches the protocol logic: now if there is nothing to check, null if it is queued, and never
-    /// if its queue is full (flow-go drops the newest).</returns>
+    /// <param name="isAlone">
+    /// False if the message is part of a block response. It then bypasses the queue limit, as flow-go queues the
+    /// response as one entry.
+    /// </param>
+    /// <returns>
+    /// When the message reaches the protocol logic: now if there is nothing to check. Null if it is queued, and never
+    /// if its queue is full (flow-go drops the newest).
+    /// </returns>
     public SimTime? Checked(SimTime now, int node, int from, Message message, bool isAlone = true)
     {
         if (PoolOf(message) is not { } pool) return now;
@@ -114,7 +120,7 @@ public sealed class Processing
         return null;
     }
 
-    /// <summary>The worker that finished a message takes the next queued one.</summary>
+    /// <summary>Gives the next queued message to the worker that has finished one.</summary>
     public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)
     {
         (from, next) = (0, null);
@@ -163,8 +169,10 @@ public sealed class Processing
     /// up.</summary>
     public SimDuration ShortestTimeoutCheck { get; }
 
-    /// <summary>The maximum such time over all images; practically infinite if it is random or a fault changes
-    /// it.</summary>
+    /// <summary>
+    /// The maximum time to validate a timeout object, over all images; practically infinite if it is random or a fault
+    /// changes it.
+    /// </summary>
     public SimDuration LongestTimeoutCheck { get; }
 
     /// <summary>How many timeout objects wait for a worker of a node.</summary>

@@ -7,7 +7,7 @@ namespace FlowSim.Network;
 /// <param name="Mesh">Its topic.</param>
 /// <param name="Origin">The publisher's position in the mesh.</param>
 /// <param name="Wire">The transmission time of one copy, nanoseconds.</param>
-/// <param name="Begin">When its transmission starts; null for any time in the current period.</param>
+/// <param name="Begin">When transmission starts; null for any time while the current faults are unchanged.</param>
 /// <param name="Occasion">Keys the random draws for this message and publisher.</param>
 /// <param name="FirstHop">The only nodes to which the publisher sends; null for its mesh peers.</param>
 internal readonly record struct RouteQuery(
@@ -105,7 +105,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         Announce(holder, pause);
     }
 
-    /// <summary>Sends a copy to each mesh peer but the one that it came from.</summary>
+    /// <summary>Relays the message from a member to each of its mesh peers, except the one that it came from.</summary>
     /// <returns>The number of copies.</returns>
     private int Forward(int holder, long pause)
     {
@@ -117,7 +117,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(members[holder]);
         (Route held, long wire, bool isCalm) = (routes[holder], query.Wire, weather.IsCalm);
 
-        // Without faults, most edges are ruled out by their base latency. A fault may also shorten one.
+        // Without faults, the base latency rules out most edges. With faults it cannot, as a fault may shorten an edge.
         long earliest = isCalm ? best[holder] + pause + hopCost : long.MinValue / 2;
         (int turn, int count) = (0, 0);
         unchecked
@@ -154,7 +154,8 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), false);
     }
 
-    /// <summary>At its next heartbeats a holder sends IHAVE to some peers outside its mesh, which answer IWANT.
+    /// <summary>
+    /// Announces the message (IHAVE) at the holder's next heartbeats to some non-mesh peers, which request it (IWANT).
     /// </summary>
     private void Announce(int holder, long pause)
     {

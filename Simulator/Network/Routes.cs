@@ -3,7 +3,9 @@ namespace FlowSim.Network;
 /// <summary>The fastest route from a publisher to one member of a topic.</summary>
 /// <param name="Latency">The base latencies of its edges, nanoseconds. Jitter applies to this part.</param>
 /// <param name="Wait">Per-hop costs, fault delays and waits for heartbeats, nanoseconds.</param>
-/// <param name="Turns">The number of uplink transmissions that it waits for along the route, including its own.</param>
+/// <param name="Turns">
+/// The number of copies transmitted on the uplinks along the route, up to and including this route's own.
+/// </param>
 /// <param name="Via">The member that forwards it last; -1 if there is no route.</param>
 internal readonly record struct Route(long Latency, long Wait, int Turns, int Via)
 {
@@ -11,7 +13,7 @@ internal readonly record struct Route(long Latency, long Wait, int Turns, int Vi
 
     public bool Exists => Via >= 0;
 
-    /// <summary>Its duration without jitter, given the transmission time of one copy.</summary>
+    /// <summary>The route's duration without jitter, given the transmission time of one copy.</summary>
     public long Duration(long wire) => Latency + Wait + (Turns * wire);
 }
 
@@ -40,13 +42,13 @@ internal sealed class Routes
 
     public TopicMesh Mesh { get; }
 
-    /// <summary>The mesh version for which they are valid.</summary>
+    /// <summary>The mesh version for which these routes are valid.</summary>
     public int Version { get; }
 
     /// <summary>The publisher's position in the mesh.</summary>
     public int Origin { get; }
 
-    /// <summary>The copies that the publisher itself sends.</summary>
+    /// <summary>The number of copies that the publisher itself sends.</summary>
     public int Copies { get; }
 
     /// <summary>Whether a member that is online has no route.</summary>
@@ -95,7 +97,7 @@ internal readonly record struct Published(Routes Routes, SimTime Begin)
 {
     public bool Reaches(int node) => Routes.To(node).Exists;
 
-    /// <summary>When it reaches a node. One draw of jitter scales the latency of the whole route.</summary>
+    /// <summary>When the message reaches a node. One draw of jitter scales the latency of the whole route.</summary>
     public SimTime Arrival(in Links.Sending sending, int node)
     {
         ref readonly Route route = ref Routes.To(node);

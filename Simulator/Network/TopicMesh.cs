@@ -25,7 +25,9 @@ internal sealed class TopicMesh
     private readonly int[] positions;
     private readonly List<int>[] edges;
 
-    /// <summary>Members that found too few peers to graft. They try again when nodes or links change.</summary>
+    /// <summary>
+    /// Marks the members that found too few peers to graft. They try again when nodes or links change.
+    /// </summary>
     private readonly bool[] lacksPeers;
 
     /// <summary>Each member's offset in one packed edge array, which a route search reads without cache
@@ -36,7 +38,9 @@ internal sealed class TopicMesh
     private SimTime nextRepair;
     private int nextRepairer;
 
-    /// <summary>While the mesh forms, the time whose link cuts apply.</summary>
+    /// <summary>
+    /// The time whose network partitions apply while the constructor builds the mesh; null afterwards.
+    /// </summary>
     private readonly SimTime? formingAt;
 
     /// <param name="subscribedAt">When the members subscribed; the mesh forms under the link cuts of that time.</param>
@@ -65,7 +69,7 @@ internal sealed class TopicMesh
     /// <summary>The subscribed nodes, as indexes into the population.</summary>
     public int[] Members { get; }
 
-    /// <summary>Changes whenever cached routes become invalid.</summary>
+    /// <summary>A counter that changes whenever cached routes become invalid.</summary>
     public int Version { get; private set; }
 
     /// <summary>Whether no heartbeat will change the mesh while nodes and links stay as they are.</summary>
@@ -100,7 +104,7 @@ internal sealed class TopicMesh
         }
     }
 
-    /// <summary>A node went online or offline.</summary>
+    /// <summary>Drops the mesh edges of a node that went online or offline, and schedules repairs.</summary>
     public void NodeChanged(int node, SimTime now)
     {
         int member = positions[node];
@@ -109,7 +113,7 @@ internal sealed class TopicMesh
         LinksChanged(now);
     }
 
-    /// <summary>A fault began or ended.</summary>
+    /// <summary>Invalidates cached routes and reschedules repairs, after a fault began or ended.</summary>
     public void LinksChanged(SimTime now)
     {
         Version++;

@@ -14,7 +14,7 @@ internal interface IGatherer
     int Gather(in Broadcast broadcast);
 }
 
-/// <summary>A timeout object in flight to an audience in which each member has exactly one address.</summary>
+/// <summary>A timeout object in flight to an audience that has no twins (processes that share an identity).</summary>
 /// <param name="Sending">Computes each copy's delay.</param>
 /// <param name="First">The audience index at which sending started.</param>
 /// <param name="Audience">The receivers, including the sender.</param>
@@ -23,7 +23,7 @@ internal interface IGatherer
 internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending Sending, int From, int First,
     int[] Audience, SimTime Begin, long Sequence)
 {
-    /// <summary>Its routes through the gossip mesh; null for direct delivery.</summary>
+    /// <summary>The broadcast's routes through the gossip mesh; null for direct delivery.</summary>
     public Routes? Routes { get; init; }
 
     /// <summary>Whether a member of the audience gets a copy.</summary>
@@ -46,10 +46,12 @@ internal sealed class Transport(
     /// <summary>Takes broadcast timeout objects; null if each copy is delivered individually.</summary>
     public IGatherer? Gatherer { get; set; }
 
-    /// <summary>Is offered receipts and guarantees first; null if each copy is an event.</summary>
+    /// <summary>
+    /// Holds receipts and guarantees in flight, bypassing the event queue; null if each copy is an event.
+    /// </summary>
     public Mailboxes? Mailboxes { get; set; }
 
-    /// <summary>Sends a message to every address of an identity; a message to oneself bypasses the network.</summary>
+    /// <summary>Sends a message to every process with an identity; a message to oneself bypasses the network.</summary>
     /// <returns>False if the sender's queue is full: the message is dropped.</returns>
     public bool TrySend(SimTime at, int from, NodeId to, Message message)
     {
@@ -222,7 +224,7 @@ internal sealed class OutboundQueues(int nodes)
 
     private static readonly int[] Capacities = [3, 20, 3];
 
-    /// <summary>Created when a node's uplink is first busy.</summary>
+    /// <summary>The queues by node and message kind, each created when it first finds the uplink busy.</summary>
     private readonly Line?[] lines = new Line?[nodes * Kinds];
 
     /// <summary>Enqueues a message; false if its queue is full.</summary>

@@ -3,8 +3,10 @@ using System.Diagnostics.CodeAnalysis;
 namespace FlowSim.Network;
 
 /// <summary>A pool of identical workers per node, which validate messages in arrival order.</summary>
-/// <remarks>A queued message is assessed only when a worker takes it: by then it may be a duplicate or stale, and take
-/// no time.</remarks>
+/// <remarks>
+/// A queued message is classified only when a worker takes it: by then it may be a duplicate or stale, and take no
+/// time.
+/// </remarks>
 public sealed class Workers(int nodes, int workersPerNode)
 {
     private readonly Worker[] workers = new Worker[nodes * workersPerNode];
@@ -20,7 +22,9 @@ public sealed class Workers(int nodes, int workersPerNode)
     }
 
     /// <summary>Queues a message for a worker.</summary>
-    /// <param name="capacity">The limit on queued messages that have a limit; null exempts this message.</param>
+    /// <param name="capacity">
+    /// The queue's capacity; null exempts this message, which then does not count towards it.
+    /// </param>
     /// <returns>False if the queue is full.</returns>
     public bool TryWait(int node, int from, Message message, int? capacity)
     {
@@ -43,7 +47,7 @@ public sealed class Workers(int nodes, int workersPerNode)
         backlog.Count++;
     }
 
-    /// <summary>The worker that finished a message takes the next one.</summary>
+    /// <summary>Gives the next queued message to the worker that has finished one.</summary>
     /// <returns>False if the queue is empty, or no worker had the message.</returns>
     public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)
     {
@@ -95,7 +99,7 @@ public sealed class Workers(int nodes, int workersPerNode)
 
     private readonly record struct Entry(int From, Message Message, bool IsBounded);
 
-    /// <summary>A struct, as storing into an array of a base class costs a type check.</summary>
+    /// <summary>A worker's current message. Wrapped in a struct to avoid the type check on array stores.</summary>
     private struct Worker
     {
         public Message? Message;

@@ -4,7 +4,9 @@ using FlowSim.ProtocolState;
 namespace FlowSim.Oracles;
 
 /// <summary>Every block that any node built or incorporated, for oracles to look up by id.</summary>
-/// <remarks>Checks nothing and runs before the oracles. Blocks below the highest finalized view are pruned.</remarks>
+/// <remarks>
+/// This tracker checks nothing and runs before the oracles. Blocks below the highest finalized view are pruned.
+/// </remarks>
 public sealed class KnownBlocks(Cast cast) : Watcher(cast)
 {
     private readonly Dictionary<BlockId, Block> blocks = new() { [cast.Root.Id] = cast.Root };
@@ -58,13 +60,13 @@ public sealed class KnownBlocks(Cast cast) : Watcher(cast)
 /// <summary>A sliding window with one value per view, so that memory stays bounded.</summary>
 public sealed class ByView<T>
 {
-    /// <summary>Views retained below the window's front.</summary>
+    /// <summary>The number of views retained below the newest one.</summary>
     private const ulong Remembered = 100;
 
     private readonly Dictionary<ulong, T> values = [];
     private ulong lowest;
 
-    /// <summary>Stores a view's first value; otherwise returns false and the earlier value.</summary>
+    /// <summary>Stores a value for a view. If the view already has one, returns false and that value.</summary>
     public bool TryAdd(View view, T value, [MaybeNullWhen(true)] out T earlier)
     {
         if (view.Value >= lowest && values.TryGetValue(view.Value, out earlier)) return false;
@@ -75,7 +77,7 @@ public sealed class ByView<T>
 
     public bool TryGet(View view, [MaybeNullWhen(false)] out T value) => values.TryGetValue(view.Value, out value);
 
-    /// <summary>Advances the window to a finalized or newly built view.</summary>
+    /// <summary>Drops the values far below the given view, which is finalized or newly built.</summary>
     public void Prune(View front)
     {
         if (front.Value < Remembered) return;
@@ -84,8 +86,10 @@ public sealed class ByView<T>
     }
 }
 
-/// <remarks>The leader sequence is recomputed here from the spec, the committed epochs and the leader rule. A block's
-/// content includes the protocol state that it commits to.</remarks>
+/// <summary>
+/// Checks each block's content and proposer. The leader sequence is recomputed from the run's spec, the committed
+/// epochs and the leader rule. A block's content includes the protocol state that it commits to.
+/// </summary>
 internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle(
     "A block has the same content at every node, and its proposer is the leader of its view.", cast)
 {
@@ -114,7 +118,8 @@ internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle
         last = block;
         if (blocks.Find(block.Id) is { } known && !ReferenceEquals(block, known) && !IsSame(block, known))
             throw Broken(entry, block.View, $"{Content(block)} here", $"elsewhere it is {Content(known)}");
-        // A follower may have accepted the block under the rule of its previous image.
+        // If images have different leader rules, skip the check: a follower may have accepted the block under its
+        // previous image.
         if (mayDisputeLeaders && entry.Notice is not Notice.Built) return;
         NodeId? due = Cast.Leaders is { } log ? log.ChoiceOf(entry.Node).Of(block) : Cast.Epochs.Leader(block.View);
         if (due is { } leader && leader != block.Proposer)
@@ -130,7 +135,7 @@ internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle
         && block.State?.Id == known.State?.Id && block.Timestamp == known.Timestamp;
 }
 
-/// <remarks>Applies to nodes with the same software.</remarks>
+/// <summary>Checks that nodes with the same software compute the same protocol state.</summary>
 internal sealed class OneStatePerBlock(Cast cast) : Oracle(
     "All nodes with the same software compute the same protocol state for a block.", cast)
 {
@@ -170,8 +175,10 @@ internal sealed class OneStatePerBlock(Cast cast) : Oracle(
 }
 
 /// <summary>An invariant over the protocol states of the finalized chain, block by block.</summary>
-/// <remarks>Checked when the first node finalizes a block or bootstraps from a new root; <c>Agreement</c> checks that
-/// all finalize the same one.</remarks>
+/// <remarks>
+/// A block is checked when the first node finalizes it or bootstraps from it as a new root; <c>Agreement</c> checks
+/// that all nodes finalize the same block.
+/// </remarks>
 internal abstract class FinalizedStates(string meaning, Cast cast) : Oracle(meaning, cast)
 {
     private Block tip = cast.Root;

@@ -3,8 +3,10 @@ using System.Runtime.InteropServices;
 namespace FlowSim.Oracles;
 
 /// <summary>A value for each block of a range of heights.</summary>
-/// <remarks>The first block of each height is in an array, so that following the chain reads memory in order. A hash
-/// table of a long chain has a cache miss for each look-up.</remarks>
+/// <remarks>
+/// The first block of each height is stored in an array, so that following the chain reads memory in order. A hash
+/// table would have a cache miss per look-up on a long chain.
+/// </remarks>
 internal sealed class BlockTable<T>
     where T : struct
 {

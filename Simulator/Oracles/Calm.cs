@@ -77,13 +77,13 @@ public sealed class Calm
     /// <summary>How much a node may have missed, from best to worst.</summary>
     private enum Attendance
     {
-        /// <summary>No fault could have cost it a message.</summary>
+        /// <summary>No fault could have cost the node a message.</summary>
         There,
 
-        /// <summary>It may lack blocks, but is up and reachable once the network is stable.</summary>
+        /// <summary>The node may lack blocks, but is up and reachable once the network is stable.</summary>
         Away,
 
-        /// <summary>It is Byzantine, permanently down, or has exited.</summary>
+        /// <summary>The node is Byzantine, permanently down, or has exited.</summary>
         Lost,
     }
 
@@ -96,7 +96,7 @@ public sealed class Calm
     /// <summary>When liveness becomes required of the healthy nodes; never, if not required.</summary>
     public SimTime OwedFrom { get; private set; }
 
-    /// <summary>Whether a node has exited or been ejected.</summary>
+    /// <summary>Whether any node has exited or been ejected.</summary>
     public bool HasLost { get; private set; }
 
     public bool IsLivenessOwed => OwedFrom != SimTime.Never;
@@ -107,9 +107,11 @@ public sealed class Calm
     /// <summary>The time bound for catching up by sync; null if not required.</summary>
     internal CatchUp? CatchUp { get; private set; }
 
-    /// <summary>The highest view must advance within this time, even at maximum timeouts.</summary>
-    /// <remarks>A node in the highest view times out within one timeout and broadcasts the certificates that let the
-    /// others follow; they time out within another. Doubled for the rebroadcasts.</remarks>
+    /// <summary>The time within which the network's highest view must advance, even at maximum timeouts.</summary>
+    /// <remarks>
+    /// A node in the highest view times out within one timeout, and broadcasts the certificates that let the others
+    /// follow. They time out within another. The bound is doubled to allow for rebroadcasts.
+    /// </remarks>
     public SimDuration LongestView { get; }
 
     /// <summary>Whether no fault could have cost a node a message.</summary>
@@ -137,8 +139,10 @@ public sealed class Calm
         Lose(node);
     }
 
-    /// <summary>A spork: all nodes are down, and each is exempt until it bootstraps from the new root. Earlier exits no
-    /// longer count.</summary>
+    /// <summary>
+    /// Handles a spork: all nodes are down, and each is exempt from liveness checks until it bootstraps from the new
+    /// root. Earlier exits no longer count.
+    /// </summary>
     internal void BeginAnew(SimTime at)
     {
         atBest.CopyTo(attendance, 0);
@@ -154,7 +158,7 @@ public sealed class Calm
         Review(at);
     }
 
-    /// <summary>A node has bootstrapped from a snapshot; it counts as lagging.</summary>
+    /// <summary>Records that a node has bootstrapped from a snapshot; it counts as lagging.</summary>
     internal void Join(NodeId node, SimTime at)
     {
         isBorn[node.Index] = true;
@@ -224,7 +228,9 @@ public sealed class Calm
         if (noted > attendance[node]) attendance[node] = noted;
     }
 
-    /// <summary>Whether the nodes with at least this attendance that know a view's epoch form a quorum.</summary>
+    /// <summary>
+    /// Whether a quorum is formed by the members that know a view's epoch and have missed no more than the given level.
+    /// </summary>
     private bool HasQuorum(Attendance atMost, View known)
     {
         ulong weight = 0;
@@ -273,7 +279,7 @@ public sealed class Calm
 }
 
 /// <summary>Tracks committee changes, joins and ejections, which decide whether healthy nodes form a quorum.</summary>
-/// <remarks>Checks nothing and runs before the oracles.</remarks>
+/// <remarks>This tracker checks nothing and runs before the oracles.</remarks>
 public sealed class Successions(Cast cast, Calm calm) : Watcher(cast)
 {
     private readonly HashSet<NodeId> ejected = [];

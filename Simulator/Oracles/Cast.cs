@@ -50,7 +50,9 @@ public sealed class Cast : NodeDirectory
     public bool Knows(NodeId node, View view) => view <= knownUntil[node.Index];
 
     /// <summary>Since when a node has known the epoch of a view; never, if it does not know it.</summary>
-    /// <remarks>An invariant about a past time, such as a deadline, must use this, not <see cref="Knows"/>.</remarks>
+    /// <remarks>
+    /// An invariant about a past time, such as a deadline, must use this method, not <see cref="Knows"/>.
+    /// </remarks>
     internal SimTime KnownSince(NodeId node, View view)
     {
         if (!Knows(node, view)) return SimTime.Never;
@@ -71,10 +73,13 @@ public sealed class Cast : NodeDirectory
     /// <summary>Whether faulty weight is within the safety bound in every epoch known so far.</summary>
     public bool ToleratesFaults => unsafeFrom is null;
 
-    /// <summary>Whether, up to a view, any two quorums share an honest member, so that a view has one QC at most.
+    /// <summary>
+    /// Whether safety is guaranteed up to a view: any two quorums share an honest member, so a view has at most one QC.
     /// </summary>
-    /// <remarks>After an epoch without this property, the chain may have forked, so nodes may disagree from then
-    /// on.</remarks>
+    /// <remarks>
+    /// After an epoch whose quorums may share no honest member, the chain may have forked, so nodes may disagree from
+    /// then on.
+    /// </remarks>
     public bool IsSafetyOwed(View view) => unsafeFrom is not { } from || view < from;
 
     /// <inheritdoc/>
@@ -98,7 +103,7 @@ public sealed class Cast : NodeDirectory
     internal void Entrust(CommittedEpoch epoch, HashSet<NodeId> holders) =>
         keyHolders.TryAdd(epoch.Committee, holders);
 
-    /// <summary>A node's disk was rolled back: it knows no epoch until it learns one again.</summary>
+    /// <summary>Forgets which epochs a node knows, after its disk was rolled back.</summary>
     internal void Unteach(NodeId node) => knownUntil[node.Index] = default;
 
     /// <summary>Records when a node learned the epochs up to a view.</summary>
@@ -194,7 +199,7 @@ public class NodeDirectory
     /// <summary>The block that all nodes trust from the start.</summary>
     public Block Root { get; }
 
-    /// <summary>Null in runs without a leader rule.</summary>
+    /// <summary>Tracks each view's leader; null in runs without a leader rule.</summary>
     internal LeaderLog? Leaders { get; }
 
     /// <summary>First view of the run; the root block takes the one before it.</summary>
@@ -253,7 +258,7 @@ public class NodeDirectory
 
     /// <summary>Learns of epochs from the protocol state of a finalized block.</summary>
     /// <remarks>After conflicting finalizations, the directory keeps the epochs that it learned first.</remarks>
-    /// <returns>Whether the next epoch is committed in it and was unknown.</returns>
+    /// <returns>Whether the state commits a next epoch that was unknown so far.</returns>
     public virtual bool Learn(EpochState state)
     {
         Extend(state.Current.Timing);
@@ -293,11 +298,15 @@ internal sealed class ParameterRegister(Cast cast) : Watcher(cast)
     }
 }
 
-/// <summary>Tracks process exits, by operators or by the node itself (as in flow-go on evidence of incorrect
-/// execution); liveness checks exclude these nodes. After a spork, each node counts again once it bootstraps from the
-/// new root.</summary>
-/// <remarks>Checks nothing and runs before the oracles. Only pipeline engines, operators and outages stop a
-/// process.</remarks>
+/// <summary>
+/// Tracks process exits, so that liveness checks exclude those nodes. Operators may stop a node, or it may exit itself,
+/// as in flow-go on evidence of incorrect execution. After a spork, each node counts again once it bootstraps from the
+/// new root.
+/// </summary>
+/// <remarks>
+/// This tracker checks nothing and runs before the oracles. Only pipeline engines, operators and outages stop a
+/// process.
+/// </remarks>
 public sealed class Departures(Cast cast, Calm calm) : Watcher(cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =

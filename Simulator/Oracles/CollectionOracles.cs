@@ -3,8 +3,10 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>Like flow-go, this looks back over the transaction expiry window; entries twice as old are pruned. Clusters
-/// of two epochs may both accept a transaction; its reference block decides.</remarks>
+/// <summary>
+/// Checks for duplicate collections and transactions. Like flow-go, it looks back over the transaction expiry window;
+/// entries twice as old are pruned. Clusters of two epochs may both accept a transaction; its reference block decides.
+/// </summary>
 internal sealed class CollectedOnce(Cast cast) : Oracle(
     "No fork includes a collection twice, and no cluster finalizes a transaction twice.", cast)
 {
@@ -110,8 +112,10 @@ internal sealed class CollectedOnce(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>Each member is checked against its own finalized main-chain height. Agreement is not required of a cluster
-/// with so much faulty weight that two quorums may share no honest member.</remarks>
+/// <summary>
+/// Checks the clusters' chains, each member against its own finalized main-chain height. Agreement is not required of a
+/// cluster with so much faulty weight that two quorums may share no honest member.
+/// </summary>
 internal sealed class ClusterChains(Cast cast) : Oracle(
     "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)
 {
@@ -204,7 +208,7 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
         return new SharedChain(committee.Size, 2 * committee.WeightToCertify > committee.TotalWeight + faulty);
     }
 
-    /// <summary>The final blocks of a cluster above the slowest member's.</summary>
+    /// <summary>A cluster's finalized blocks above the height of its slowest member.</summary>
     private sealed class SharedChain(int members, bool isOwed)
     {
         private const int Batch = 1 << 10;

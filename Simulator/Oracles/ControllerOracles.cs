@@ -3,10 +3,11 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// A small committee runs ahead of schedule when blocks are observed at construction, as in an earlier flow-go; that is
-/// a metric, not an invariant. So is oscillation: flow-go's default gains do oscillate across distant regions.
-/// </remarks>
+/// <summary>
+/// Checks that the controller's output is clamped. Schedule drift and oscillation are metrics, not invariants: a small
+/// committee runs ahead if blocks are observed at construction, as in an earlier flow-go, and flow-go's default gains
+/// oscillate across distant regions.
+/// </summary>
 internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
     "The cruise controller's target is its output, clamped to the configured limits.", cast)
 {
@@ -26,8 +27,10 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>Skipped views count once, so a double timeout is one error to correct. Whether the correction oscillates is
-/// a metric, not an invariant.</remarks>
+/// <summary>
+/// Checks that the controller observes each view at most once. Skipped views count once, so a double timeout is one
+/// error to correct. Whether the correction oscillates is a metric, not an invariant.
+/// </summary>
 internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
     "The cruise controller observes strictly increasing views.", cast)
 {
@@ -46,7 +49,7 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Incorporated { Block: var block }:
-                // A block that counted when it was built must not count again.
+                // A block that the controller observed when it was built must not be observed again.
                 taken[node] = block.View == built[node] ? default : block.View;
                 break;
             case Notice.Built { Block: var block } when Cast.ParametersOf(entry.Node).CruiseControl.OwnBlock
@@ -79,8 +82,10 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>The controller learns of an extension just after the node, so the schedules of recent states are accepted
-/// too. Nodes restored from an old disk are exempt.</remarks>
+/// <summary>
+/// Checks the controller's error against the epoch schedule. The controller learns of an extension just after the node
+/// does, so recent states' schedules are accepted too. Nodes restored from an old disk are exempt.
+/// </summary>
 internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
 {
@@ -150,8 +155,10 @@ internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>flow-go adds in floating point and truncates to whole seconds, so the sum may be one below the exact
-/// quotient (state/protocol/inmem/epoch.go; mutator_test.go).</remarks>
+/// <summary>
+/// Checks the target end times after an epoch extension. flow-go computes them in floating point and truncates to
+/// seconds, so they may be 1 s below the exact value (state/protocol/inmem/epoch.go; mutator_test.go).
+/// </summary>
 internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
     "An extension moves the target end time by its views, and the next epoch is scheduled from the new end.", cast)
 {
@@ -159,7 +166,9 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
     private readonly bool keepsSchedule = cast.Spec.Protocol?.Governance.Any(
         act => act.Call is ContractCall.Recover { KeepsSchedule: true }) == true;
 
-    /// <summary>The epoch from which the schedule counts, with its target end: the first, or a spork's.</summary>
+    /// <summary>
+    /// The counter and target end of the epoch from which the schedule counts: the run's first, or a spork's.
+    /// </summary>
     private (ulong Counter, ulong End) origin = (0, cast.Spec.Epochs[0].TargetEndTimeSeconds);
 
     protected override void Judge(in TraceEvent entry, in StateStep step)
@@ -182,7 +191,7 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
                 $"it lasts {next.TargetDurationSeconds} s, and the one before ends at {timing.TargetEndTimeSeconds} s");
     }
 
-    /// <summary>The end that the schedule gives an epoch by its counter alone.</summary>
+    /// <summary>An epoch's target end time on the original schedule, which ignores extensions.</summary>
     private ulong Scheduled(ServiceEvent.EpochSetup epoch) =>
         unchecked(origin.End + (epoch.Counter - origin.Counter) * epoch.TargetDurationSeconds);
 
@@ -194,8 +203,11 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
     }
 }
 
-/// <remarks>The target is relative to the parent's observation if that is the newest observed block; otherwise it is
-/// the build time. A node that is ever paused or has a clock offset is exempt: its local time differs.</remarks>
+/// <summary>
+/// Checks when leaders publish. The target counts from the parent's observation if the parent is the newest observed
+/// block; otherwise it is the build time. A node that is ever paused or has a clock offset is exempt, as its local time
+/// differs.
+/// </summary>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)
 {

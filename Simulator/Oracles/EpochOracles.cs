@@ -4,8 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>An extension is due within the safety threshold of the epoch's end. Views without a block may lie between
-/// the triggering block and its parent, so it may be late by that gap.</remarks>
+/// <summary>
+/// Checks epoch switchovers and extensions. An extension is due once a block is within the safety threshold of the
+/// epoch's end. It may be late by the views without a block between that block and its parent.
+/// </summary>
 internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
     "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.", cast)
 {
@@ -121,8 +123,10 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
     }
 }
 
-/// <remarks>With on-chain epochs, a block must also lie within its own state's epoch. The last block's QC may move
-/// nodes to a view beyond the last epoch; that view has no leader.</remarks>
+/// <summary>
+/// Checks that every block lies within an epoch; with on-chain epochs, within that of its own protocol state. The last
+/// block's QC may move nodes to a view beyond the last epoch; that view has no leader.
+/// </summary>
 internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
     "Epochs follow each other without gap or overlap, and every block lies within one.", cast)
 {
@@ -180,10 +184,11 @@ internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// Valid triggers: the epoch ends within the safety threshold without a committed successor, or an epoch service event
-/// is sealed. Ejections may change a committed epoch's members, but not its setup and commit events.
-/// </remarks>
+/// <summary>
+/// Checks how epoch fallback mode starts and ends. It may start if the epoch ends within the safety threshold without a
+/// committed successor, or if an epoch service event is sealed. Ejections may change a committed epoch's members, but
+/// not its setup and commit events.
+/// </summary>
 internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
     "Epoch fallback mode starts only on a missed deadline or an invalid event, and ends only by a recovery.", cast)
 {
@@ -225,8 +230,10 @@ internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
     }
 }
 
-/// <remarks>An epoch service event without effect is invalid, so the chain must then be in epoch fallback
-/// mode.</remarks>
+/// <summary>
+/// Checks that service events take effect when sealed. An epoch service event without effect is invalid, so the chain
+/// must then be in epoch fallback mode.
+/// </summary>
 internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
     "A service event changes the next epoch in the block that seals its result.", cast)
 {
@@ -314,7 +321,9 @@ internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
     }
 }
 
-/// <remarks>The first block after a root or a restored disk is exempt.</remarks>
+/// <summary>
+/// Checks notifications of protocol state changes. The first block after a root or a restored disk is exempt.
+/// </summary>
 internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
     "A node is notified of each protocol state change exactly once, when it finalizes the block.", cast)
 {

@@ -65,7 +65,7 @@ public sealed class EpochRegister : Watcher
         }
     }
 
-    /// <summary>Every member of a root's epoch has a key.</summary>
+    /// <summary>Records the members of a root's epoch as key holders, except those that ever lose their keys.</summary>
     private void EntrustAll(CommittedEpoch epoch)
     {
         holders = [];
@@ -74,7 +74,7 @@ public sealed class EpochRegister : Watcher
         Cast.Entrust(epoch, holders);
     }
 
-    /// <summary>A node bootstraps from a spork's root, and knows no other epoch.</summary>
+    /// <summary>Handles a node's bootstrap from a spork's root: the node forgets all other epochs.</summary>
     private void Restart(NodeId node, EpochEntry epoch)
     {
         Cast.Unteach(node);
@@ -94,7 +94,9 @@ public sealed class EpochRegister : Watcher
         Cast.Entrust(committed, holders);
     }
 
-    /// <summary>A recovery epoch may reuse the previous epoch's keys.</summary>
+    /// <summary>
+    /// The members that hold a beacon key for a committed epoch. A recovery epoch may reuse the previous epoch's keys.
+    /// </summary>
     private HashSet<NodeId> HoldersOf(Committee committee, ServiceEvent.EpochCommit commit)
     {
         HashSet<NodeId> found = [];

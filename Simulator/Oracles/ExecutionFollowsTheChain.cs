@@ -1,7 +1,9 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>A block counts as certified if the node has incorporated it and a child is known (or a QC, if nodes
-/// finalize on QCs). Blocks older than the oracle's window are not checked.</remarks>
+/// <summary>
+/// Checks which blocks a node executes, and in what order. A block counts as certified if the node has incorporated it
+/// and a child is known (or a QC, if nodes finalize on QCs). Blocks below the retained heights are not checked.
+/// </summary>
 internal sealed class ExecutionFollowsTheChain : Oracle
 {
     /// <summary>Minimum heights retained: half a day of mainnet.</summary>
@@ -70,7 +72,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         }
     }
 
-    /// <summary>A block's QC certifies its parent.</summary>
+    /// <summary>Marks the block's parent as certified, as the block carries the parent's QC.</summary>
     private void Learn(Block block)
     {
         if (ReferenceEquals(block, last)) return;
@@ -85,7 +87,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     {
         if (record.HasForgotten(result.Height))
         {
-            // A node that catches up from far behind reaches the remembered heights on top of this result.
+            // Keep the result just below the retained heights: a node that catches up builds on it next.
             if (!record.HasForgotten(result.Height.Next)) record.Complete(result);
             return;
         }
@@ -117,8 +119,10 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         private Height segmentEnd;
         private bool isRestored;
 
-        /// <summary>Whether the node's next execution may build on a supplied sealed result: a rolled-back node gets
-        /// one if even its oldest state has diverged.</summary>
+        /// <summary>
+        /// Whether the node's next execution may build on a sealed result that it did not compute. A rolled-back node
+        /// is given one if even its oldest state has diverged.
+        /// </summary>
         public bool MayBeGiven { get; private set; }
 
         public Record(Block root)
@@ -141,11 +145,13 @@ internal sealed class ExecutionFollowsTheChain : Oracle
 
         public bool HasResult(ResultId id) => blocks.Any(known => known.Result == id);
 
-        /// <summary>The node's disk was rolled back, so it may re-execute blocks with different results.</summary>
-        /// <param name="isGiven">Whether it may have been given a result.</param>
+        /// <summary>
+        /// Records a disk rollback, after which the node may re-execute blocks with different results.
+        /// </summary>
+        /// <param name="isGiven">Whether the node may have been given a sealed result to build on.</param>
         public void Restore(bool isGiven) => (isRestored, MayBeGiven) = (true, isGiven);
 
-        /// <summary>The node cloned another's disk, including its blocks and results.</summary>
+        /// <summary>Copies another node's blocks and results, when its disk is cloned.</summary>
         public void Copy(Record other)
         {
             blocks = other.blocks.Copy();

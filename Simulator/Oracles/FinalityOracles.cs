@@ -2,11 +2,11 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// Holds across restarts; a node resumes from the head of its bootstrap snapshot or restored disk. Stores eight bytes
-/// per height of the whole run, since a node may lag arbitrarily. Not required when so much weight is faulty that two
-/// quorums may share no honest member: flow-go's nodes then stop.
-/// </remarks>
+/// <summary>
+/// Checks agreement on the finalized chain, also across restarts: a node resumes from the head of its bootstrap
+/// snapshot or restored disk. Stores eight bytes per height of the whole run, since a node may lag arbitrarily.
+/// Agreement is not required if two quorums may share no honest member: flow-go's nodes then stop.
+/// </summary>
 internal sealed class Agreement(Cast cast) : Oracle(
     "All nodes finalize one chain, block by block without a gap.", cast)
 {
@@ -58,11 +58,11 @@ internal sealed class Agreement(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>
-/// Checked at the first node that finalizes a height; <c>Agreement</c> checks that all others finalize the same block.
-/// A child is certified by the QC in any known block or, if nodes finalize on QCs, by any assembled QC. A descendant is
-/// finalized in the same step, right after its ancestors.
-/// </remarks>
+/// <summary>
+/// Checks the 2-chain rule at the first node that finalizes a height; <c>Agreement</c> checks that all others finalize
+/// the same block. A child is certified by the QC in any known block or, if nodes finalize on QCs, by any assembled QC.
+/// A descendant is finalized in the same step, right after its ancestors.
+/// </summary>
 internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
 {
@@ -119,7 +119,7 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
         Learn(block.Qc);
     }
 
-    /// <summary>If the certified block is a direct child, its parent can be final.</summary>
+    /// <summary>Records a proof of finality for the certified block's parent, if their views are consecutive.</summary>
     private void Learn(QuorumCertificate qc)
     {
         if (blocks.Find(qc.BlockId) is { } child && child.View.Follows(child.Qc.View))
@@ -127,12 +127,13 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     }
 }
 
-/// <remarks>
-/// Four consecutive healthy leaders finalize the first one's block unless a timeout intervenes: two certified blocks,
-/// and two proposals to prove it. Failed rounds lengthen the timeouts until that succeeds, but success stays random
-/// where delays are comparable to a timeout. So finality is required only after two such leader sequences per backoff
-/// step, plus a few hundred. Checked only if the maximum timeout covers a whole view.
-/// </remarks>
+/// <summary>
+/// Checks that finalization makes progress. Four consecutive healthy leaders finalize the first one's block unless a
+/// timeout intervenes: two propose the certified blocks, and two carry the proof. Failed rounds lengthen the timeouts
+/// until that succeeds, but success stays random where delays are comparable to a timeout. So finality is required only
+/// after two such leader sequences per backoff step, plus a few hundred. Checked only if the maximum timeout covers a
+/// whole view.
+/// </summary>
 internal sealed class FinalizationAdvances : Oracle
 {
     private const ulong LeadersInARow = 4;
@@ -203,12 +204,14 @@ internal sealed class FinalizationAdvances : Oracle
     }
 }
 
-/// <remarks>The protocol's assumption for epochs (flow-go FinalizationSafetyThreshold, 1000 views). Applies once the
-/// healthy nodes are a quorum, and so lead most views; with fewer, long gaps occur by chance.</remarks>
+/// <summary>
+/// Checks the bound on finalization lag that epochs assume (flow-go FinalizationSafetyThreshold, 1000 views). It
+/// applies once the healthy nodes are a quorum, and so lead most views; with fewer, long gaps occur by chance.
+/// </summary>
 internal sealed class FinalizationGap(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, finalization stays within the safety threshold of the highest view.", cast)
 {
-    /// <summary>The protocol parameter's value on mainnet.</summary>
+    /// <summary>Mainnet's finalization safety threshold, in views.</summary>
     public const ulong SafetyThreshold = 1000;
 
     private View reference = cast.Root.View;

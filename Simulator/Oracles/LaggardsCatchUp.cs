@@ -6,13 +6,13 @@ using FlowSim.Sync;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// Checked every few heights. A node that missed no message gets one maximum view duration. A lagging node gets the
-/// time that sync may need for its missing blocks, and may stay behind by the sync tolerance: a follower does not
-/// request a smaller gap, and a participant abandons requests by id after some attempts. Finalization at an ejected
-/// node sets no deadline: it collects votes, but its proposals are rejected, so the others may lack the QC. A node is
-/// checked only for blocks whose epoch it knew when they were finalized.
-/// </remarks>
+/// <summary>
+/// Checks, every few heights, that all nodes finalize a block by a deadline. A node that missed no message gets one
+/// maximum view duration. A lagging node gets the time that sync may need for its missing blocks. It may stay behind by
+/// the sync tolerance, as a follower does not request a smaller gap, and a participant abandons requests by ID after
+/// some attempts. Finalization at an ejected node sets no deadline: it collects votes, but its proposals are rejected,
+/// so the others may lack the QC. A node is checked only for blocks whose epoch it knew when they were finalized.
+/// </summary>
 internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
 {
@@ -90,7 +90,9 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
 
     private bool IsHeard(NodeId node) => calm.WasThere(node) || calm.WasAway(node);
 
-    /// <summary>The lowest finalized height among lagging nodes, at most the latest height with a deadline.</summary>
+    /// <summary>
+    /// The lowest finalized height among lagging nodes, capped at the latest height that has a deadline.
+    /// </summary>
     private ulong LeastOfAway()
     {
         ulong least = promised;
@@ -134,7 +136,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     public SimDuration Longest(ulong heights) =>
         Bounded(Fixed.Nanoseconds + (Int128)heights * PerHeight.Nanoseconds);
 
-    /// <summary>A run's bound; null if there is none.</summary>
+    /// <summary>Computes a run's catch-up time bound; null if there is none.</summary>
     /// <param name="spec">The run.</param>
     /// <param name="calmFrom">When the last fault has ended.</param>
     /// <param name="view">The maximum view duration in a stable network.</param>
@@ -176,7 +178,9 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         return sync.ScanInterval.Nanoseconds / int.Max(1, perScan) + check / Quantiles.Bins;
     }
 
-    /// <summary>Uplink time for one scan's responses: twice the node's share of all requests, plus one.</summary>
+    /// <summary>
+    /// Uplink time for the sync responses of one scan: twice a node's share of all requests, plus one requester's.
+    /// </summary>
     private static Int128 Answers(RunSpec spec, SyncConfig sync)
     {
         if (spec.Network.UplinkBitsPerSecond == 0) return 0;
@@ -213,7 +217,9 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
 
     private static SimTime Earlier(SimTime a, SimTime b) => a < b ? a : b;
 
-    /// <summary>A backward clock jump delays a node's requests by as much.</summary>
+    /// <summary>
+    /// The largest clock offset of any fault: a backward clock jump delays a node's requests by that much.
+    /// </summary>
     private static Int128 Skew(RunSpec spec)
     {
         Int128 worst = 0;

@@ -32,7 +32,7 @@ internal sealed class LeaderLog
         (view >= first && view.Value - first.Value < (ulong)views.Count ? views[IndexOf(view)].Leader : null)
         ?? ChoiceOf(foremost).After(certified, view);
 
-    /// <summary>The rule that a node follows at present.</summary>
+    /// <summary>The leader selection that a node currently uses.</summary>
     public LeaderChoice ChoiceOf(NodeId node) => choices[node.Index];
 
     public void On(in TraceEvent entry)

@@ -1,7 +1,9 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>Checked at each node that builds or incorporates a block, in runs with a leader rule. flow-go's leaders
-/// depend on no block.</remarks>
+/// <summary>
+/// Checks that leader selection uses only finalized blocks, at each node that builds or incorporates a block. Only runs
+/// with a leader rule need it: flow-go's leaders depend on no block.
+/// </summary>
 internal sealed class LeadersFollowFinality(Cast cast) : Oracle(
     "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.", cast)
 {

@@ -2,16 +2,18 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>A boundary may be refused, replaced or not yet known to a node. So an image counts as too new for a height
-/// only if it exceeds the initial maximum, and that of every boundary that governance asks for at or below the height.
-/// </remarks>
+/// <summary>
+/// Checks that no node uses an image above the maximum version. A boundary may be refused, replaced or not yet known to
+/// a node. So an image counts as too new for a height only if it exceeds both the initial maximum and every maximum
+/// that governance requests at or below that height.
+/// </summary>
 internal sealed class MaximumVersionHolds(Cast cast) : Oracle(
     "Under a maximum version, no node executes a block, or reports a chunk fault in it, with an image that is too new.",
     cast)
 {
     private readonly Image?[] running = new Image?[cast.Nodes];
 
-    /// <summary>The heights of the blocks for which some image is too new.</summary>
+    /// <summary>The heights of the blocks for which some image exceeds the maximum version.</summary>
     private readonly Dictionary<BlockId, Height> capped = [];
 
     private readonly VersionBoundary[] ranges = cast.Spec.Upgrade?.Strategy.InitialRange is { } initial

@@ -4,8 +4,10 @@ using FlowSim.Specs;
 namespace FlowSim.Oracles;
 
 /// <summary>All oracles: the invariants of every run, in any scenario.</summary>
-/// <remarks>Every correct run passes them; where a protocol guarantee is conditional, the oracle derives the conditions
-/// from the spec. They only observe: a run has the same digest with and without them.</remarks>
+/// <remarks>
+/// Every correct run passes all oracles; where a protocol guarantee is conditional, the oracle derives the conditions
+/// from the spec. Oracles only observe: a run has the same digest with and without them.
+/// </remarks>
 public static class OracleCatalogue
 {
     private static readonly Func<Watch, Oracle>[] OfConsensus =
@@ -73,7 +75,7 @@ public static class OracleCatalogue
         .. OfConsensus, .. spec.Protocol is null ? [] : OfProtocol, .. spec.Pipeline is null ? [] : OfPipeline,
     ];
 
-    /// <summary>Watches a run with some oracles.</summary>
+    /// <summary>Creates a dispatcher that checks a run with the given oracles.</summary>
     /// <param name="spec">The run.</param>
     /// <param name="oracles">The oracles' factories.</param>
     /// <param name="isWanted">A filter; null for all.</param>
@@ -127,7 +129,9 @@ public abstract class Oracle(string meaning, Cast cast) : Watcher(cast)
         return name.ToString();
     }
 
-    /// <summary>The violation, in one line: oracle, time, node, view, and two facts that contradict.</summary>
+    /// <summary>
+    /// Creates a violation whose one-line message gives the oracle, time, node, view and two contradicting facts.
+    /// </summary>
     protected InvariantViolation Broken(in TraceEvent entry, View view, string fact, string contrary) =>
         Broken(entry.At, Cast.NameOf(entry.Node), view, fact, contrary);
 
@@ -143,13 +147,15 @@ public abstract class Oracle(string meaning, Cast cast) : Watcher(cast)
 /// <param name="cast">The run's node registry.</param>
 public abstract class Watcher(Cast cast)
 {
-    /// <summary>The notice types that it subscribes to.</summary>
+    /// <summary>The notice types that this observer subscribes to.</summary>
     public abstract IReadOnlyList<Type> Hears { get; }
 
-    /// <summary>Whether it also receives notices from faulty nodes.</summary>
+    /// <summary>Whether this observer also receives notices from Byzantine or otherwise faulty nodes.</summary>
     public virtual bool HearsLiars => false;
 
-    /// <summary>Whether it needs a block or view from every node, not only the first.</summary>
+    /// <summary>
+    /// Whether this observer needs every node's report of a block or view, not only the first report.
+    /// </summary>
     public virtual bool HearsRepeats => true;
 
     protected Cast Cast => cast;
@@ -175,7 +181,9 @@ public sealed class OracleDispatcher : IProbe
     private readonly NoticeTable<Watcher> ofHonestAgain;
     private readonly NoticeTable<Watcher> ofLiars;
 
-    /// <summary>The last blocks by height: followers are a block behind participants.</summary>
+    /// <summary>
+    /// Recently reported blocks by height, to detect repeats. Several are kept, as followers lag a block behind.
+    /// </summary>
     private readonly Block?[] incorporated = new Block?[Heights];
     private readonly Block?[] finalized = new Block?[Heights];
     private View highest;

@@ -2,15 +2,18 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// A seal is justified when enough execution nodes of the sealed block's epoch produced its result, and each chunk has
-/// enough approvals from the verifiers assigned by the incorporating block. Validation checks neither, so this applies
-/// only to honest proposers, and not to emergency seals. Results from nodes that lost their disk count too. Blocks are
-/// checked when first incorporated.
-/// </remarks>
+/// <summary>
+/// Checks that seals are justified, when their block is first incorporated. Enough execution nodes of the sealed
+/// block's epoch must have produced the result, counting nodes that lost their disk. Each chunk needs enough approvals
+/// from the verifiers assigned by the incorporating block. Block validation checks neither condition, so both apply
+/// only to honest proposers, and not to emergency seals.
+/// </summary>
 internal sealed class SealsAreEarned : Oracle
 {
-    /// <summary>A block's result is incorporated in a descendant, and sealed at least two blocks later.</summary>
+    /// <summary>
+    /// The least height difference between a block and its seal: the result is incorporated in a descendant, and sealed
+    /// at least two blocks later.
+    /// </summary>
     private const ulong LeastDistance = 3;
 
     private readonly HeightQueue<BlockId> blocksByHeight = new();
@@ -127,8 +130,9 @@ internal sealed class SealsAreEarned : Oracle
         }
     }
 
-    /// <summary>The lowest block up to a tip with a receipt for a result. The tip must extend the finalized
-    /// block.</summary>
+    /// <summary>
+    /// The lowest block on a tip's chain that has a receipt for a result. The tip must extend the finalized block.
+    /// </summary>
     private Block? FirstWith(ResultId result, Block tip)
     {
         if (merits.Find(result.Value)?.FinalIn is { } finalIn) return finalIn;
@@ -145,7 +149,9 @@ internal sealed class SealsAreEarned : Oracle
     private static ReadOnlySpan<ExecutionReceipt> ReceiptsOf(Block block) =>
         ((block.Payload as Payload.Main)?.Receipts).Items();
 
-    /// <summary>Nothing may refer to heights below the highest finalized seal.</summary>
+    /// <summary>
+    /// Records a finalized block, and drops data below its last sealed height, which nothing may refer to.
+    /// </summary>
     private void Prune(Block block)
     {
         final = block;
@@ -164,7 +170,7 @@ internal sealed class SealsAreEarned : Oracle
         /// <summary>Chunk and verifier of each approval, in one number.</summary>
         public List<long> Approvals { get; } = new(8);
 
-        /// <summary>The lowest finalized block with a receipt for it.</summary>
+        /// <summary>The lowest finalized block with a receipt for the result.</summary>
         public Block? FinalIn { get; set; }
     }
 }
@@ -206,11 +212,11 @@ internal sealed class SealedBelowFinal : Oracle
     }
 }
 
-/// <remarks>
-/// Evidence from before a spork, or removed by operators, does not count. Seals from Byzantine proposers and emergency
-/// seals are exempt: they may be unverified. Stores a few bytes per height of the whole run, since a node may lag
-/// arbitrarily.
-/// </remarks>
+/// <summary>
+/// Checks for conflicting seals. Fork evidence from before a spork, or removed by operators, does not count. Seals from
+/// Byzantine proposers and emergency seals are exempt: they may be unverified. Stores a few bytes per height of the
+/// whole run, since a node may lag arbitrarily.
+/// </summary>
 internal sealed class NoConflictingSeals(Cast cast) : Oracle(
     "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)
 {

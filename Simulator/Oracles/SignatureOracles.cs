@@ -3,10 +3,11 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// The QC of the root, or of a node's bootstrap block, is trusted. A TC's newest QC is at least as new as any signer's
-/// and not newer than its view. Since a signer is one bit, equal weight also shows that no vote was counted twice.
-/// </remarks>
+/// <summary>
+/// Checks each certificate's signers and weight. The QC of the root, or of a node's bootstrap block, is trusted. A TC's
+/// newest QC must be at least as new as any signer's, and not newer than the TC's view. Since a signer is one bit, a
+/// matching weight also shows that no vote was counted twice.
+/// </summary>
 internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     "The signers of a certificate are members of its view's committee and have the weight of a quorum.", cast)
 {
@@ -102,8 +103,11 @@ internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     }
 }
 
-/// <remarks>Holds across restarts. A node may time out in a view in which it voted. Repeated timeouts in one view
-/// resend one timeout object with an increasing tick (flow-go safetyrules/safety_rules.go).</remarks>
+/// <summary>
+/// Checks that a node never equivocates, even across restarts. A node may time out in a view in which it voted.
+/// Repeated timeouts in one view resend one timeout object with an increasing tick (flow-go
+/// safetyrules/safety_rules.go).
+/// </summary>
 internal sealed class NoContradiction(Cast cast) : Oracle(
     "A node votes or proposes at most once per view, in increasing views, and never after timing out in it.", cast)
 {

@@ -2,13 +2,13 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// So a failed view lasts at least the timeout of the first node that times out. A successful view's duration (between
-/// its processing time and the controller's maximum) is not checked per node, as a node may enter late and leave at
-/// once; <c>PublicationTimes</c> checks the leaders instead. A paused node may be late. A node does not time out if it
-/// is outside the view's committee or does not know its epoch. If it learns the epoch after the timer expired, it times
-/// out at the next firing, within one rebroadcast interval.
-/// </remarks>
+/// <summary>
+/// Checks that nodes time out neither early nor late, so a failed view lasts at least the timeout of the first node
+/// that times out. A successful view's duration (between its processing time and the controller's maximum) is not
+/// checked per node, as a node may enter late and leave at once; <c>PublicationTimes</c> checks the leaders instead. A
+/// paused node may be late. A node does not time out if it is outside the view's committee or does not know its epoch.
+/// If it learns the epoch after the timer expired, it times out within one rebroadcast interval.
+/// </summary>
 internal sealed class TimeoutsAreDue : Oracle
 {
     private readonly SimTime[] due;
@@ -77,12 +77,12 @@ internal sealed class TimeoutsAreDue : Oracle
     }
 }
 
-/// <remarks>
-/// Failed rounds are recounted from the notices: a TC adds one up to saturation, a QC subtracts one, a restart resets.
-/// The timeout formula is the pacemaker's own, which matches flow-go's recorded outputs. The oracle runs its own
-/// instance of a user's rule; it checks only the limits at a node whose clock it cannot know, or whose rule changes
-/// with a protocol version.
-/// </remarks>
+/// <summary>
+/// Checks each view timeout against the failed rounds, recounted from the notices: a TC adds one up to saturation, a QC
+/// subtracts one, a restart resets. The formula is the pacemaker's own, which matches flow-go's recorded outputs. The
+/// oracle runs its own instance of a user's rule. It checks only the limits if it cannot know the node's clock, or if
+/// the rule changes with a protocol version.
+/// </summary>
 internal sealed class TimeoutsFollowFailures : Oracle
 {
     private readonly TimeoutController[] expected;

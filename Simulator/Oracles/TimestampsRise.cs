@@ -1,7 +1,9 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>Activation by timestamp needs both properties: no chain returns to the old rules, and all nodes execute and
-/// verify a block with the same timestamp.</remarks>
+/// <summary>
+/// Checks block timestamps. Activation by timestamp needs them to increase, so that no chain returns to the old rules,
+/// and needs all nodes to execute and verify a block with the same timestamp.
+/// </summary>
 internal sealed class TimestampsRise(Cast cast, KnownBlocks blocks) : Oracle(
     "Where blocks have timestamps, each is 1 ms to 90 s after its parent's, and a result has that of its block.", cast)
 {

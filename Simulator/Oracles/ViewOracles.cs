@@ -1,10 +1,10 @@
 namespace FlowSim.Oracles;
 
-/// <remarks>
-/// A lagging node finalizes just before the same block's QC advances its view, in one step; so the view is compared
-/// with finality when the node enters a view or acts, not when it finalizes. The lock is the newest QC in a block that
-/// it voted for or proposed. Holds across restarts.
-/// </remarks>
+/// <summary>
+/// Checks that a node's view only increases, also across restarts. The view is compared with the finalized view when
+/// the node enters a view or acts, not when it finalizes: a lagging node finalizes just before the same QC advances its
+/// view. A node's lock is the newest QC in a block that it voted for or proposed.
+/// </summary>
 internal sealed class ViewsOnlyRise : Oracle
 {
     private readonly KnownBlocks blocks;
@@ -84,12 +84,13 @@ internal sealed class ViewsOnlyRise : Oracle
     }
 }
 
-/// <remarks>
-/// View v is justified by the QC of v − 1 and no TC, or by the TC of v − 1 with an earlier QC at least as new as the
-/// TC's newest. A vote carries no certificate: it is for an incorporated block. Allowed rejections: messages of an
-/// unknown epoch, and blocks whose protocol state the software does not support (the node exits). Under a leader rule,
-/// two forks may have two honest leaders in one view, and images with different rules reject each other's leaders.
-/// </remarks>
+/// <summary>
+/// Checks that messages justify their view v: by the QC of v − 1 and no TC, or by the TC of v − 1 with an earlier QC at
+/// least as new as the TC's newest. A vote carries no certificate, but must be for an incorporated block. Honest nodes
+/// may reject messages of an unknown epoch, and blocks whose protocol state their software does not support (the node
+/// exits). Under a leader rule, two forks may have two honest leaders in one view, and images with different rules
+/// reject each other's leaders.
+/// </summary>
 internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
     "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)
 {
@@ -159,8 +160,10 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
     }
 }
 
-/// <remarks>Not required without a quorum of healthy nodes: flow-go then also stalls in one view, rebroadcasting its
-/// timeouts.</remarks>
+/// <summary>
+/// Checks that views advance while healthy nodes are a quorum. Without such a quorum, flow-go also stalls in one view,
+/// rebroadcasting its timeouts.
+/// </summary>
 internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, views advance by a QC or by a TC.", cast)
 {
@@ -191,7 +194,10 @@ internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
     }
 }
 
-/// <remarks>A restart loses votes and timeout objects, so the same certificate may be built again.</remarks>
+/// <summary>
+/// Checks that a node builds each certificate once. A restart loses votes and timeout objects, so it may then build one
+/// again.
+/// </summary>
 internal sealed class OncePerView : Oracle
 {
     private const int FewEnoughToKeep = 64;
@@ -249,11 +255,11 @@ internal sealed class OncePerView : Oracle
     }
 }
 
-/// <remarks>
-/// Unique certification is required only while any two quorums share an honest member. Proposing once holds across
-/// restarts, and a leader must publish what it built. <c>OneContentPerBlock</c> checks that it leads the view.
-/// Certificates are observed when assembled, built upon or reported.
-/// </remarks>
+/// <summary>
+/// Checks that a view has at most one certified block, as long as any two quorums share an honest member. A leader must
+/// propose only once, even across restarts, and publish what it built. <c>OneContentPerBlock</c> checks that it leads
+/// the view. Certificates are observed when assembled, built upon or reported.
+/// </summary>
 internal sealed class OneBlockPerView(Cast cast) : Oracle(
     "At most one block of a view is certified, and an honest leader proposes once in a view.", cast)
 {

@@ -3,7 +3,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Pipeline;
 
-/// <summary>The inputs with which an engine starts.</summary>
+/// <summary>The inputs with which a role's engine starts.</summary>
 /// <param name="Self">The identity under which its node signs.</param>
 /// <param name="Root">The trusted root block.</param>
 /// <param name="Disk">The persisted state: the last finalized block, the blocks above it, and the engine's own data.
@@ -24,7 +24,9 @@ public sealed record EngineStart(
     /// <summary>The hash of the node's name.</summary>
     public ulong Key => Roster.KeyOf(Self);
 
-    /// <summary>Which blocks the process may execute or verify; null without a maximum version.</summary>
+    /// <summary>
+    /// The version ranges that decide which blocks the process may execute or verify; null without a maximum version.
+    /// </summary>
     internal VersionRanges? Ranges { get; init; }
 }
 

@@ -34,10 +34,10 @@ public sealed class Roster
     /// <summary>A role's nodes with non-zero weight.</summary>
     public IReadOnlyList<NodeId> Of(Role role) => byRole[(int)role];
 
-    /// <summary>A role's active nodes in a protocol state; all its nodes without one.</summary>
+    /// <summary>A role's active nodes in a protocol state; all the role's nodes if the state is null.</summary>
     public IReadOnlyList<NodeId> Of(Role role, CommittedState? state) => state?.Active(role) ?? Of(role);
 
-    /// <summary>Whether a node is active in a role in a protocol state; always true without one.</summary>
+    /// <summary>Whether a node is active in a role in a protocol state; always true if the state is null.</summary>
     public static bool May(NodeId node, Role role, CommittedState? state) => state?.IsActive(node, role) != false;
 
     public Role RoleOf(NodeId node) => roles[node.Index];
@@ -68,7 +68,7 @@ public sealed class ChunkAssignments(Roster roster, int perChunk)
     public IReadOnlyList<IReadOnlyList<NodeId>> Of(BlockId incorporatedIn, ExecutionResult result) =>
         Verifiers(incorporatedIn, result);
 
-    /// <summary>The assignment as shared arrays.</summary>
+    /// <summary>The verifiers of each chunk of an incorporated result, as cached arrays that callers share.</summary>
     internal NodeId[][] Verifiers(BlockId incorporatedIn, ExecutionResult result)
     {
         ulong key = Mix64.Then(incorporatedIn.Value, result.Id.Value);

@@ -12,7 +12,9 @@ namespace FlowSim.Roles;
 /// </remarks>
 public sealed class Follower : ICore
 {
-    /// <summary>Proposals further above the finalized view are dropped (module/compliance/config.go).</summary>
+    /// <summary>
+    /// Proposals more than this many views above the finalized view are dropped (module/compliance/config.go).
+    /// </summary>
     private const ulong MostViewsAhead = 100_000;
 
     private readonly Forks forks;
@@ -67,7 +69,9 @@ public sealed class Follower : ICore
         }
     }
 
-    /// <remarks>flow-go engine/common/follower/compliance_core.go.</remarks>
+    /// <summary>
+    /// Classifies a message before validation, as in flow-go's engine/common/follower/compliance_core.go.
+    /// </summary>
     public Worth WorthOf(Message message) => message switch
     {
         Message.Vote or Message.Timeout => Worth.NothingEver,
@@ -212,9 +216,11 @@ public sealed class Follower : ICore
     private record struct Heard(Message.Proposal? Proposal, QuorumCertificate? Qc);
 }
 
-/// <summary>A node of any role: the main chain's core plus the role's engine.</summary>
-/// <remarks>The core notifies the engine of chain events within its own step. Pipeline and cluster messages go only to
-/// the engine.</remarks>
+/// <summary>A node of any role: the main chain's replica or follower, plus the role's engine.</summary>
+/// <remarks>
+/// The replica or follower notifies the engine of chain events synchronously. Pipeline and cluster messages go only to
+/// the engine.
+/// </remarks>
 public sealed class RoleNode(ICore chain, IEngine engine) : ICore
 {
     public Disk? Disk => chain.Disk is { } disk ? disk with { Engine = engine.Saved } : null;

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace FlowSim.Sync;
 
-/// <summary>The requests that a scan selected.</summary>
+/// <summary>The block requests that one periodic synchronization scan selected.</summary>
 /// <param name="Ranges">Finalized blocks by height.</param>
 /// <param name="Batches">Blocks by ID.</param>
 public sealed record ScanResult(IReadOnlyList<HeightRange> Ranges, IReadOnlyList<BlockId[]> Batches);
@@ -143,10 +143,15 @@ public sealed record SyncConfig
 {
     public static readonly SyncConfig FlowGo = new();
 
-    /// <summary>How often requests are considered (engine/common/synchronization/config.go, ScanInterval).</summary>
+    /// <summary>
+    /// How often the node scans for due block requests (engine/common/synchronization/config.go, ScanInterval).
+    /// </summary>
     public SimDuration ScanInterval { get; init; } = SimDuration.FromSeconds(2);
 
-    /// <summary>How often peers are asked for their height, in whole scans (same file, PollInterval).</summary>
+    /// <summary>
+    /// How often peers are asked for their height, in whole scan intervals (engine/common/synchronization/config.go,
+    /// PollInterval).
+    /// </summary>
     public SimDuration PollInterval { get; init; } = SimDuration.FromSeconds(8);
 
     /// <summary>Peers per height poll (module/chainsync/core.go, DefaultPollNodes).</summary>
@@ -171,7 +176,9 @@ public sealed record SyncConfig
     /// <summary>Requests per scan (Config.MaxRequests).</summary>
     public int MaxRequests { get; init; } = 3;
 
-    /// <summary>Scans' worth of heights that may be queued (DefaultQueuedHeightMultiplicity).</summary>
+    /// <summary>
+    /// How many heights may be queued, as a multiple of what one scan can request (DefaultQueuedHeightMultiplicity).
+    /// </summary>
     public int QueuedHeightMultiplicity { get; init; } = 4;
 
     /// <summary>Heights above the finalized one that may be queued: 768 by default.</summary>
@@ -199,7 +206,9 @@ internal sealed class RequestStatus(Height height)
         Attempts++;
     }
 
-    /// <summary>Whether it was never requested, or has timed out: attempt n waits 2^n intervals.</summary>
+    /// <summary>
+    /// Whether the block was never requested, or its request has timed out: attempt n waits 2^n retry intervals.
+    /// </summary>
     public bool IsDue(SimTime now, SimDuration retryInterval) => Attempts == 0
         || now >= requestedAt + new SimDuration(retryInterval.Nanoseconds << Attempts);
 }
@@ -277,7 +286,7 @@ public sealed class PeerTable
 /// <param name="self">The requesting node.</param>
 public sealed class Peers(Luck.Purpose purpose, Func<PeerTable> current, NodeId self)
 {
-    /// <summary>Samples distinct peers, deterministically for each occasion.</summary>
+    /// <summary>Samples distinct peers; the same request key (occasion) always gives the same peers.</summary>
     public void Choose(ulong occasion, int wanted, List<NodeId> into)
     {
         into.Clear();
