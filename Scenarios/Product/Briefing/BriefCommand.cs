@@ -86,8 +86,10 @@ public sealed class BriefCommand(
         return made.Code;
     }
 
-    /// <summary>Prints the duties and writes the parts of the runbook that need no simulation, in case they are needed
-    /// urgently.</summary>
+    /// <summary>
+    /// Prints the operators' tasks and writes the runbook's unsimulated sections first, in case they are needed
+    /// urgently.
+    /// </summary>
     private void WriteFirst(BriefOrder order, string file, ResultsFolder folder)
     {
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
@@ -113,7 +115,9 @@ public sealed class BriefCommand(
         };
     }
 
-    /// <remarks>Plan notes are suppressed: they advise edits, and the user did not write this file.</remarks>
+    /// <remarks>
+    /// Notes on the run plan are suppressed: they advise edits, and the user did not write this file.
+    /// </remarks>
     private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
         Make(options with { File = file, TellsCost = false },
             BlockText.OfCommand(command, Rehearsal.Advice, scenarios, StudyFormat.Key.Key, "sets"), isContinued: true,
@@ -147,7 +151,7 @@ public sealed class BriefCommand(
     private sealed record Made(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
         string? Page)
     {
-        /// <summary>The runs of each rehearsal, by its name.</summary>
+        /// <summary>The runs of each simulated scenario, by scenario name.</summary>
         public Dictionary<string, Outcome> Outcomes { get; init; } = [];
     }
 }

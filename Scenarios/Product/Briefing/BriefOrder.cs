@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The inputs of a brief: the upgrade to plan and simulate.</summary>
+/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate.</summary>
 /// <param name="Inventory">The nodes and their target version.</param>
 /// <param name="Playbook">The upgrade strategy.</param>
 /// <param name="Window">The time that operators have to restart their nodes.</param>
@@ -19,7 +19,7 @@ public sealed partial record BriefOrder(
     /// <summary>The user's overrides for the profile's <c>network</c> section; null if there are none.</summary>
     internal YamlMapping? OwnNetwork { get; init; }
 
-    /// <summary>The height on the real chain; null if it is not known yet.</summary>
+    /// <summary>The upgrade height on the real chain; null if it is not known yet.</summary>
     public long? Height { get; init; }
 
     /// <summary>Where the upgrade is announced; null if not given.</summary>
@@ -34,10 +34,10 @@ public sealed partial record BriefOrder(
     /// <summary><see cref="ChunksAffected"/> as a fraction.</summary>
     internal double ChunkShare => ChunksAffected / (double)StudyFormat.Everything;
 
-    /// <summary>The comparison of procedures for an HCU; null before it is made, and under other strategies.</summary>
+    /// <summary>The comparison of HCU procedures; null until it has run, and under other strategies.</summary>
     internal ProcedureComparison? Comparison { get; init; }
 
-    /// <summary>Whether that comparison is still running, so that the runbook must not name a timing yet.</summary>
+    /// <summary>Whether HCU procedures are still being compared, so the runbook must not name a timing yet.</summary>
     internal bool IsTimingOpen { get; init; }
 
     /// <summary>When verification nodes restart in an HCU.</summary>
@@ -46,7 +46,7 @@ public sealed partial record BriefOrder(
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);
 
-    /// <summary>A copy with the playbook that applies to the nodes' current versions.</summary>
+    /// <summary>A copy with the upgrade strategy that applies to the nodes' current versions.</summary>
     /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
     public BriefOrder Checked()
     {
@@ -84,7 +84,7 @@ public sealed partial record BriefOrder(
         }
     }
 
-    /// <summary>The number of seeds for each variant.</summary>
+    /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
     public int FewerSeeds => (Seeds + 1) / 2;
 
     /// <summary>The profile's epoch lengths.</summary>
@@ -102,20 +102,24 @@ public sealed partial record BriefOrder(
 
     private Profile World => Format.Profile.Read(InputFile.BuiltIn("Profiles", $"{Profile}.yaml"));
 
-    /// <summary>The <c>state</c> section that places a run in the real epoch; null if no epoch event falls within the
-    /// run, or if it would begin after the staking phase.</summary>
+    /// <summary>
+    /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if no epoch event falls within
+    /// the run, or if the run would begin after the staking phase.
+    /// </summary>
     internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
         ? epoch.FirstState(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)
         : null;
 
-    /// <summary>Whether the DKG lasts as long as the profile's, within 5%. Otherwise it is not simulated.</summary>
+    /// <summary>
+    /// Whether the real DKG lasts as long as the profile's, within 5%. If not, the DKG is not simulated.
+    /// </summary>
     public bool HasUsualKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
         (epoch.KeysUntil - epoch.KeysFrom).TotalSeconds / Lengths.SecondsOf(Lengths.KeyViews) - 1) < 0.05;
 
-    /// <summary>The order as simulated: a long window is compressed to 30 min.</summary>
+    /// <summary>These inputs as simulated: a restart window over 4 h is compressed to 30 min.</summary>
     public BriefOrder Rehearsed => IsShort ? this : this with { Window = SimDuration.FromSeconds(1800) };
 
-    /// <summary>Whether the window is simulated at its real length.</summary>
+    /// <summary>Whether the restart window is simulated at its real length.</summary>
     public bool IsShort => Window <= SimDuration.FromSeconds(4 * 3600);
 
     /// <summary>Formats the runbook's times.</summary>
@@ -128,7 +132,7 @@ public sealed partial record BriefOrder(
 /// <param name="At">The expected reference time, UTC; null if not given.</param>
 public sealed record Clock(string Moment, DateTime? At)
 {
-    /// <summary>Reads <c>2027-01-13 14:00</c>.</summary>
+    /// <summary>Parses a UTC time such as <c>2027-01-13 14:00</c>.</summary>
     /// <exception cref="ScenarioException">The text has another format.</exception>
     public static DateTime? Read(string option, string? text) => text is null ? null
         : DateTime.TryParseExact(
@@ -137,14 +141,14 @@ public sealed record Clock(string Moment, DateTime? At)
             : throw new ScenarioException(
                 $"{option}: '{text}' is not a UTC date and time such as \"2027-01-13 14:00\"");
 
-    /// <summary>For instance <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
+    /// <summary>Formats a time as a phrase: <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
     public string Text(SimDuration after) =>
         At is null && after != SimDuration.Zero ? Since(after, Moment) : $"at {Since(after, Moment)}";
 
-    /// <summary>For instance <c>13:45</c>, or <c>15 min before the height</c>.</summary>
+    /// <summary>Formats a time without a preposition: <c>13:45</c>, or <c>15 min before the height</c>.</summary>
     public string Time(SimDuration after) => Since(after, Moment);
 
-    /// <summary>For instance <c>from 13:55 to 14:05</c>, or <c>from the height to 5 min after it</c>.</summary>
+    /// <summary>Formats a period: <c>from 13:55 to 14:05</c>, or <c>from the height to 5 min after it</c>.</summary>
     public string Text(SimDuration from, SimDuration until) => $"from {Since(from, Moment)} to {Since(until, "it")}";
 
     private string Since(SimDuration after, string moment) => At is { } at

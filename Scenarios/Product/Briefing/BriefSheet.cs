@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>Builds the operators' runbook.</summary>
 /// <param name="order">The upgrade.</param>
-/// <param name="outcomes">The rehearsals' outcomes, the planned one first; empty until they finish.</param>
+/// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
 /// <param name="trials">The outcomes of the recovery trials, by cause name.</param>
 internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcomes,
     IReadOnlyDictionary<string, Outcome> trials)
@@ -77,7 +77,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         ],
     };
 
-    /// <summary>The sheet when no node is outdated, and nothing is left to simulate.</summary>
+    /// <summary>The runbook for a fleet without outdated nodes, which needs no simulation.</summary>
     public static Sheet Done(BriefOrder order) => new($"Upgrade to {order.Inventory.To}",
         "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
 
@@ -187,7 +187,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             + $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}.";
     }
 
-    /// <summary>Reports the diverged nodes of the planned upgrade, or else of the first variant that has any.</summary>
+    /// <summary>
+    /// The runbook's section on diverged nodes. It describes the planned upgrade or, if no node diverged there, the
+    /// first variant in which one did.
+    /// </summary>
     private SheetPart Wrong()
     {
         Outcome? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
@@ -238,7 +241,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         _ => throw new InvalidOperationException($"{by} has no words"),
     };
 
-    /// <summary>The section for runs that compress days into minutes, which can only compare variants.</summary>
+    /// <summary>
+    /// The runbook's section for runs that compress days into minutes. Such runs serve only to compare variants of the
+    /// plan.
+    /// </summary>
     private SheetPart Packed() => Hangs() with
     {
         Question = $"What do runs of {Words.Time(order.Rehearsed.Window)} show?",
@@ -246,7 +252,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             + "to compare the rows: they predict neither the real delays nor rare events.",
     };
 
-    /// <summary>Names the variants with the largest impact, and tabulates all of them.</summary>
+    /// <summary>Tabulates the simulated variants of the plan, and names those with the largest impact.</summary>
     private SheetPart Hangs()
     {
         Outcome[] others = [.. outcomes.Skip(1)];
@@ -305,7 +311,7 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
     private readonly int n = planned.Runs.Count;
     private readonly double[] pauses = [.. planned.Pauses.Order()];
 
-    /// <summary>The answer, conclusion first.</summary>
+    /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
     public string Text => string.Join(' ', ((string[])[certain ?? Gist(), Paused(), Halted(), Unsealed(), Never()])
         .Where(sentence => sentence.Length > 0));
 

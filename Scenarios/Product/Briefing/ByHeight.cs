@@ -23,14 +23,15 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     /// <summary>The delay of scripts that read the height from Prometheus instead of the node.</summary>
     private static readonly SimDuration Late = SimDuration.FromSeconds(20);
 
-    /// <summary>The contract's usual freeze period of 1,000 blocks, with the time to have a transaction executed.
+    /// <summary>
+    /// The version beacon contract's usual freeze period of 1,000 blocks, plus time to execute a transaction.
     /// </summary>
     private static readonly SimDuration Frozen = SimDuration.FromSeconds(900);
 
-    /// <summary>The earliest time of a revert in a simulation.</summary>
+    /// <summary>The earliest simulated time at which a node reverts to the previous version.</summary>
     private static readonly SimDuration Now = SimDuration.FromSeconds(10);
 
-    /// <summary>The interval between batches of reverts.</summary>
+    /// <summary>The interval between batches of nodes that revert to the previous version.</summary>
     private static readonly SimDuration Slot = SimDuration.FromSeconds(300);
 
     public override IReadOnlyList<string> Assumed =>
@@ -99,14 +100,18 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         };
     }
 
-    /// <summary>The most common outdated version in the first given role that has one. Other roles skip HCUs, so their
-    /// versions may be too old to execute current blocks.</summary>
+    /// <summary>
+    /// The most common outdated version in the first of the given roles that has outdated nodes. Roles that skip HCUs
+    /// are left out, as their versions may be too old to execute current blocks.
+    /// </summary>
     private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
         .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.Of(role)).Select(inventory.Current)))
         .FirstOrDefault(version => version is not null);
 
-    /// <summary>A minimum version that stops every execution node's old build and admits its new one, flavour
-    /// included. Access nodes compare their version with it too, so it admits theirs if it can.</summary>
+    /// <summary>
+    /// The version for the boundary: it stops every execution node's old build and admits its new one, build suffix
+    /// included. If possible it also admits the access nodes' new builds, as they check the boundary too.
+    /// </summary>
     private static SemanticVersion BoundaryOf(Inventory inventory, SemanticVersion previous)
     {
         NodeSpec[] executors = [.. inventory.Of(Role.Execution)];
@@ -157,7 +162,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         })];
     }
 
-    /// <summary>The height at which a scripted step begins.</summary>
+    /// <summary>The height at which a scripted restart begins, as text for the runbook.</summary>
     internal static string Trigger(BriefOrder order, PlanStep step)
     {
         long lead = ViewAt(order, SimDuration.Zero - step.From);
@@ -182,7 +187,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         PlannedChange change = ChangeOf(order, height, order.ChunkShare) with { Version = plan.Boundary!.ToString() };
         UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Scripts) with
         {
-            // A brief is for today's flow-go, which lacks the strategy's options.
+            // The runbook is for today's flow-go, which lacks this strategy's options.
             Options = Mapping(),
             Rollouts = RolloutsOf(order, height),
             // A node ignores a release that is older than the last rollout that it followed.
@@ -224,7 +229,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : rollout;
     }
 
-    /// <summary>As in a study, restarts around the height wait for their block, in case the chain is late.</summary>
+    /// <summary>
+    /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for their block, in case the
+    /// chain is late.
+    /// </summary>
     private PlannedRollout[] RolloutsOf(BriefOrder order, SimDuration height, params NodeSpec[] without) =>
     [
         .. PlanFor(order).Rollouts(height, without).Select(rollout => rollout.From < height - order.Timing.Before

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// new rules apply from an activation view on.</summary>
 internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the start")
 {
-    /// <summary>How long the canaries run alone.</summary>
+    /// <summary>How long the canary nodes run the new version before the others restart.</summary>
     private static readonly SimDuration Soak = SimDuration.FromSeconds(300);
 
     /// <summary>The earliest activation: flow-go's safety threshold of 1,000 views, plus time to seal the service
@@ -31,7 +31,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
 
     public override SimDuration OpenFor(BriefOrder order) => Duties(order)[0].Until;
 
-    /// <summary>The canaries' restart window and soak time: up to a day each in a long window.</summary>
+    /// <summary>The canaries' restart window and soak time: up to a day each if the upgrade window is long.</summary>
     private static (SimDuration Change, SimDuration Soak) First(BriefOrder order)
     {
         if (order.IsShort) return (order.Window, Soak);

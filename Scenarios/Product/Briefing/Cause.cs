@@ -23,7 +23,9 @@ public abstract partial class Cause(string name)
     /// <summary>Whether this cause can occur under the given strategy.</summary>
     public virtual bool Threatens(Playbook playbook) => true;
 
-    /// <summary>The node processes responsible for this cause in a run; empty if it does not apply.</summary>
+    /// <summary>
+    /// The node processes that are responsible for this cause in a run; empty if the cause did not occur.
+    /// </summary>
     public abstract IReadOnlyList<ProcessStart> Guilty(Measurement run);
 
     /// <summary>The symptom that operators see.</summary>
@@ -36,7 +38,7 @@ public abstract partial class Cause(string name)
     internal virtual IncidentCause Diagnosis => IncidentCause.Unknown;
 }
 
-/// <summary>Execution nodes run the new version on blocks before the height.</summary>
+/// <summary>Execution nodes run the new version on blocks before the upgrade height.</summary>
 internal sealed class EarlyExecution() : Cause("early-execution")
 {
     public override bool Threatens(Playbook playbook) => playbook is ByHeight;
@@ -79,8 +81,10 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
 {
     public override bool Threatens(Playbook playbook) => playbook is ByHeight;
 
-    /// <summary>The verifiers of the lowest block that at least a chunk's number of verifiers rejected; otherwise all
-    /// that erred.</summary>
+    /// <summary>
+    /// The verifiers that rejected the lowest block with enough rejections to halt sealing. Without such a block, all
+    /// verifiers with an incorrect result.
+    /// </summary>
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run)
     {
         if (run[MissingApproval.Kind.Name] is not > 0) return [];

@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The runbook's table: a column per step of the plan, and a row per operator.</summary>
 internal static class Duties
 {
-    /// <summary>The number of header rows.</summary>
+    /// <summary>The number of header rows in the runbook's task table.</summary>
     public const int Heads = 4;
 
     public static IReadOnlyList<IReadOnlyList<string>> Of(BriefOrder order)
@@ -28,14 +28,14 @@ internal static class Duties
         ];
     }
 
-    /// <summary>The table for a terminal: a line per step, with the nodes' names if they are few.</summary>
+    /// <summary>The task table as terminal text: a line per step, which names up to three nodes.</summary>
     public static IEnumerable<string> Lines(BriefOrder order) =>
         from chore in order.Playbook.Day(order)
         let nodes = MembersOf(chore, order)
         select $"{chore.Nodes} ({(nodes.Length <= 3 ? Words.Nodes(nodes) : Words.Count(nodes.Length, "node"))}): "
             + $"{chore.What} {chore.When}.";
 
-    /// <remarks>A playbook from outside this assembly names roles only.</remarks>
+    /// <remarks>Falls back to the task's roles, as a playbook from another assembly names no nodes.</remarks>
     private static NodeSpec[] MembersOf(Chore chore, BriefOrder order) =>
         [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];
 

@@ -22,8 +22,10 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
     /// <summary>What was read from a snapshot, what was assumed, and where it conflicts with other inputs.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>The scenario's <c>state</c> section for a run; null if no DKG start or extension falls within the run,
-    /// or if the run would begin after the staking phase.</summary>
+    /// <summary>
+    /// The scenario's <c>state</c> section for a run. Null if no DKG start or epoch extension falls within the run, or
+    /// if the run would begin after the staking phase.
+    /// </summary>
     internal YamlMapping? FirstState(DateTime begin, SimDuration length, EpochLengths lengths)
     {
         DateTime over = begin.AddSeconds(length.TotalSeconds);
@@ -34,7 +36,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
             : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(KeysFrom)));
     }
 
-    /// <summary>This and the following epochs whose DKG starts before the given time.</summary>
+    /// <summary>This epoch and its successors, as long as their DKG starts before the given time.</summary>
     public IEnumerable<EpochAhead> Until(DateTime time, EpochLengths world)
     {
         EpochLengths lengths = Lengths ?? world;
@@ -88,7 +90,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
 
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
     {
-        // A network whose target is outside flow-go's default limits is taken to have flags that allow it.
+        // If the target view time is outside flow-go's default limits, assume that the network's flags allow it.
         double target = saved.Planned.TargetViewTimeSeconds;
         CruiseControlConfig limits = CruiseControlConfig.Default;
         ulong final = saved.Timing.FinalView.Value;
@@ -97,7 +99,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
             Math.Max(target, limits.MaxViewDuration.TotalSeconds));
         if (saved.IsFallback || saved.IsFallbackTriggered)
         {
-            // A committed epoch still begins, without a DKG, and is the one that is extended.
+            // In EFM, a committed next epoch still begins. It runs no DKG, and is the epoch that gets extended.
             if (saved.Next is { Timing: var committed })
             {
                 final = committed.FinalView.Value;
@@ -150,7 +152,7 @@ public sealed record EpochLengths(
     /// </summary>
     public double MayLackKeys { get; init; }
 
-    /// <summary>A copy with the values of a snapshot.</summary>
+    /// <summary>A copy with the epoch lengths of a saved protocol state.</summary>
     public EpochLengths With(SavedState saved) => this with
     {
         Views = saved.Planned.Views,
@@ -164,10 +166,12 @@ public sealed record EpochLengths(
     /// <summary>Views of the whole DKG.</summary>
     public ulong KeyViews => Phases * DkgPhaseViews;
 
-    /// <summary>The DKG plus twice the safety threshold. More views than this must follow the staking phase.</summary>
+    /// <summary>
+    /// The DKG's views plus twice the safety threshold. An epoch needs more views than this after its staking phase.
+    /// </summary>
     public ulong LeastAfterStaking => KeyViews + 2 * SafetyThreshold;
 
-    /// <summary>150% of that minimum, to allow for nodes that finish the DKG late.</summary>
+    /// <summary>150% of <c>LeastAfterStaking</c>, to allow for nodes that finish the DKG late.</summary>
     public ulong UsualAfterStaking => LeastAfterStaking + LeastAfterStaking / 2;
 
     /// <summary>The target view time.</summary>

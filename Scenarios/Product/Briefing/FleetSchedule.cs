@@ -4,13 +4,13 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>How the nodes of a step change their version.</summary>
+/// <summary>How the nodes in one step of an upgrade plan change their version.</summary>
 internal enum StepKind : byte
 {
     /// <summary>Each node restarts at a random time in the window.</summary>
     Restart,
 
-    /// <summary>Nodes that were upgraded before the height restart with the previous version.</summary>
+    /// <summary>Nodes that were upgraded before the upgrade height restart with the previous version.</summary>
     Revert,
 
     /// <summary>Each node stops at the version boundary and is then started with the new version.</summary>
@@ -20,7 +20,7 @@ internal enum StepKind : byte
     Spork,
 }
 
-/// <summary>One column of the runbook's table, and the rollouts that simulate it.</summary>
+/// <summary>One step of an upgrade plan: a column of the runbook's table, simulated as rollouts.</summary>
 /// <param name="Nodes">The nodes; never empty.</param>
 /// <param name="Version">The version that they start.</param>
 /// <param name="From">The window's start, relative to the playbook's reference time.</param>
@@ -34,11 +34,13 @@ internal sealed record PlanStep(
     /// <summary>Operators who must restart their nodes of a role in batches.</summary>
     public IReadOnlyList<BatchLimit> Limits { get; init; } = [];
 
-    /// <summary>Whether scripts restart all its nodes at once, at a height.</summary>
+    /// <summary>Whether scripts restart all of this step's nodes at once, at a block height.</summary>
     public bool IsScripted { get; init; }
 
-    /// <summary>The soak time of one canary per role before the window begins; null without canaries. The canaries
-    /// restart in a separate window that begins at the playbook's reference time.</summary>
+    /// <summary>
+    /// How long one canary per role runs before this step's window begins; null without canaries. The canaries restart
+    /// in their own window, which begins at the upgrade's reference time.
+    /// </summary>
     public SimDuration? Soak { get; init; }
 }
 
@@ -54,7 +56,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 {
     private const long Million = 1_000_000;
 
-    /// <summary>A little more than the mean downtime of a restart.</summary>
+    /// <summary>The time for one batch of restarts: a little more than a restart's mean downtime.</summary>
     private static readonly SimDuration Batch = SimDuration.FromSeconds(150);
 
     /// <summary>Whether nodes move back from a newer version.</summary>
@@ -63,18 +65,18 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
     public SemanticVersion? Boundary { get; init; }
 
-    /// <summary>How long after its window ends the last batch may come back online.</summary>
+    /// <summary>How long after its restart window ends the last batch of nodes may come back online.</summary>
     public SimDuration Overrun => Steps
         .SelectMany(step => step.Limits, (step, limit) =>
             Batch.Times((limit.Nodes.Count + limit.MostOffline - 1) / limit.MostOffline, 1)
                 - (step.Until - step.From).Times(1, 2))
         .Aggregate(SimDuration.Zero, SimDuration.Max);
 
-    /// <summary>The nodes that are newer than the target and in no step.</summary>
+    /// <summary>The nodes that are newer than the target version and that the plan leaves unchanged.</summary>
     public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
         Inventory.Newer.Where(one => !Steps.Any(step => step.Nodes.Contains(one.Node)));
 
-    /// <summary>The nodes of all steps of a kind.</summary>
+    /// <summary>The nodes in all plan steps of the given kind.</summary>
     public IEnumerable<NodeSpec> Nodes(StepKind kind) =>
         Steps.Where(step => step.Kind == kind).SelectMany(step => step.Nodes);
 
@@ -82,11 +84,15 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     public IReadOnlyList<NodeSpec> Restarting(Role role) =>
         [.. Nodes(StepKind.Restart).Where(node => node.Role == role)];
 
-    /// <summary>Whether a version behaves as the target does. In an upgrade, newer versions do.</summary>
+    /// <summary>
+    /// Whether a version behaves like the target version. Newer versions do, unless this is a downgrade.
+    /// </summary>
     public bool IsLikeTarget(SemanticVersion version) =>
         version.CompareTo(Inventory.To) is var order && (order == 0 || (order > 0 && !IsDowngrade));
 
-    /// <summary>The restart and revert steps as rollouts. The strategy itself performs the other steps.</summary>
+    /// <summary>
+    /// The plan's restart and revert steps as rollouts. The upgrade strategy performs the other steps.
+    /// </summary>
     /// <param name="moment">The playbook's reference time in the simulation.</param>
     /// <param name="without">Nodes whose operators do nothing.</param>
     public IReadOnlyList<PlannedRollout> Rollouts(SimDuration moment, params NodeSpec[] without) =>
@@ -97,7 +103,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
-        // Both waves have equally long windows, and the wave time keeps the second from starting early.
+        // Canaries and other nodes get equally long windows. WaveTime keeps the other nodes from starting early.
         if (step.Soak is { } soak)
             return [Rollout(nodes, null) with { From = moment, WaveTime = step.From - soak, Canaries = soak }];
         IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes));
@@ -113,8 +119,10 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
         : UpgradePlan.Named(nodes.Select(node => node.Name));
 
-    /// <summary>Converts a node limit to millionths of the role's weight: too little for one more of the lightest
-    /// nodes, but enough for the heaviest node.</summary>
+    /// <summary>
+    /// Converts a limit on offline nodes to millionths of the role's weight. The share is too small for one more of the
+    /// lightest nodes, but always enough for the heaviest node.
+    /// </summary>
     private long ShareOf(BatchLimit limit)
     {
         NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Whole">The plan's halts on the whole node list, at the user's share.</param>
 internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, Frequency Whole)
 {
-    /// <summary>The mean seconds of an outage in the comparison; null without any.</summary>
+    /// <summary>The mean outage in the comparison of procedures, in seconds; null if there was none.</summary>
     public Bounded? Outage { get; init; }
 
     /// <summary>The answer to "Will the network halt?".</summary>
@@ -31,8 +31,9 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
         }
     }
 
-    /// <summary>Scales a halt probability to another share of chunks, assuming that chunks are affected independently
-    /// and all runs expose equally many. Otherwise the result is too low at smaller shares and too high at larger ones.
+    /// <summary>
+    /// Scales a halt probability to another share of changed chunks. Assumes that chunks are affected independently and
+    /// all runs expose equally many. If not, the result is too low at smaller shares and too high at larger ones.
     /// </summary>
     /// <param name="probability">The probability at the simulated share.</param>
     /// <param name="simulated">The simulated share, below 100%.</param>
@@ -41,11 +42,14 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
         : 1 - Math.Pow(1 - probability, Math.Log(1 - asked / (double)StudyFormat.Everything)
             / Math.Log(1 - simulated / (double)StudyFormat.Everything));
 
-    /// <remarks>Uses the runs on the whole node list if they halt significantly more often, since the reduced network
-    /// then misses a cause. Also uses them at a larger share, since scaling up turns any risk into certainty.</remarks>
+    /// <remarks>
+    /// Describes the halt rate, normally from the reduced network. The runs on the whole node list are used if they
+    /// halt significantly more often, since the reduced network then misses a cause. They are also used if the user's
+    /// share of chunks is larger, since scaling up turns any risk into certainty.
+    /// </remarks>
     private string Risk()
     {
-        // If all runs halted, the upper limit is 100% at any share, and nothing could exceed it.
+        // If all runs halted, the upper confidence limit scales to 100% at any share, so use the lower limit.
         double limit = Compared.Events == Compared.Total ? Compared.Rate!.Low : Compared.Rate!.High;
         if (Asked > Simulated || Whole.Rate!.Low > Scaled(limit, Simulated, Asked))
             return Rate(Whole, share => share, $"{Runs(Whole)} with all nodes");
@@ -62,10 +66,12 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
             : $"about {Share(scale(halts.Rate.Value))} of upgrades (95 % CI: {low} to {high}; {source})";
     }
 
-    /// <summary>For instance <c>3 of 30 runs</c>.</summary>
+    /// <summary>Formats a halt count: <c>3 of 30 runs</c>.</summary>
     public static string Runs(Frequency halts) => Invariant($"{halts.Events} of {Words.Count(halts.Total, "run")}");
 
-    /// <summary>Two significant digits below 10 %, so that a small risk does not read as none.</summary>
+    /// <summary>
+    /// Formats a percentage, with two significant digits below 10 % so that a small risk does not read as none.
+    /// </summary>
     private static string Share(double share) => share is > 0 and < 0.0995
         ? $"{(100 * share).ToString(Invariant($"F{-(int)Math.Floor(Math.Log10(100 * share)) + 1}"),
             CultureInfo.InvariantCulture)} %"

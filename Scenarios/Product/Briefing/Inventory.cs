@@ -26,8 +26,9 @@ public sealed record Inventory(
     /// <summary>Whether the target is a downgrade: most nodes are newer, or some are newer and none is older.</summary>
     internal bool IsDowngrade => Newer.Count > 0 && (IsDone || 2 * Newer.Count > Nodes.Count);
 
-    /// <summary>The most common version among the nodes that are older than the target; without any, among those that
-    /// are newer.</summary>
+    /// <summary>
+    /// The most common version among nodes older than the target or, if there are none, among newer nodes.
+    /// </summary>
     public SemanticVersion Usual =>
         MostCommon(Versions.Where(version => version.CompareTo(To) < 0)) ?? MostCommon(Newer.Select(one => one.Version))
             ?? To;
@@ -116,7 +117,9 @@ public sealed record Inventory(
         return inventory;
     }
 
-    /// <summary>The image of each cell. A bare digest takes the tag that the same digest has elsewhere.</summary>
+    /// <summary>
+    /// Parses the node list's version cells. A digest without a tag takes the tag that it has elsewhere.
+    /// </summary>
     private static NodeImage[] ImagesOf(YamlScalar[] cells, NodeImage target)
     {
         NodeImage[] images = [.. cells.Select(cell => NodeImage.Parse(cell.Text))];
@@ -135,7 +138,8 @@ public sealed record Inventory(
             if (known is not null && known.Version!.CompareTo(image.Version) != 0)
                 throw cell.At.Error($"this image digest is tagged {image.Version} here and {known.Version} elsewhere; "
                     + "the digest decides what runs, so correct one of the tags");
-            // A spreadsheet's date or time, read as a version such as 49.0.0, would turn an upgrade into a downgrade.
+            // Reject dates and times from spreadsheets: read as a version such as 49.0.0, they turn an upgrade into a
+            // downgrade.
             if (Regex.IsMatch(cell.Text.Trim(), @"\A0?[1-9][0-9]*\.(0[0-9]\.[0-9]+|[0-9]+\.0[0-9])\z"))
                 throw cell.At.Error($"'{cell.Text}' looks like a date or time made by a spreadsheet; format the column "
                     + "as text, or write versions with a 'v', as in v0.49.0");

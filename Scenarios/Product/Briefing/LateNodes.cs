@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="clusters">The number of collection clusters.</param>
 public sealed class LateNodes(BriefOrder order, int clusters)
 {
-    /// <summary>The section's heading if nodes upgrade over days.</summary>
+    /// <summary>The runbook section's heading if nodes upgrade over days, until an activation view.</summary>
     public const string MaySet = "May governance set the view today?";
 
     /// <summary>How long the network must stay live with outdated nodes, in seconds.</summary>
@@ -26,7 +26,10 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     private readonly Inventory inventory = order.Inventory;
     private readonly Spares spares = new(order.Inventory, clusters);
 
-    /// <summary>The table of limits and, if the strategy has a deadline, the verdict.</summary>
+    /// <summary>
+    /// The runbook's section on how many nodes may be outdated. Under a deadline, it also says whether governance may
+    /// set the activation view.
+    /// </summary>
     public SheetPart Part => new(order.Playbook.HasDeadline
         ? MaySet
         : "How many nodes may miss the upgrade?", order.Playbook.HasDeadline ? Verdict : "")
@@ -67,11 +70,11 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     private Role[] Roles => [.. order.Playbook.Needed.Where(role => Of(role).Any())];
 
-    /// <summary>The nodes of a role that count: zero-weight nodes are ignored, except access nodes.</summary>
+    /// <summary>A role's nodes with a weight above zero; for access nodes, all of them.</summary>
     private IEnumerable<NodeSpec> Of(Role role) =>
         inventory.Of(role).Where(node => role == Role.Access || node.Weight > 0);
 
-    /// <summary>Whether the limit is a weight rather than a node count.</summary>
+    /// <summary>Whether a role's limit on outdated nodes is a weight rather than a node count.</summary>
     private bool IsWeighed(Role role) => (role == Role.Consensus || (role == Role.Collection && clusters == 1))
         && spares.AreWeighed(role);
 
@@ -94,8 +97,10 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         };
     }
 
-    /// <summary>After an HCU nothing makes outdated verification nodes upgrade, so the runbook permits only as many as
-    /// can never halt sealing.</summary>
+    /// <summary>
+    /// How many outdated nodes the runbook permits. After an HCU nothing forces verification nodes to upgrade, so their
+    /// limit is the number that can never halt sealing.
+    /// </summary>
     private int Permitted(Role role) => role == Role.Verification && order is { Playbook: ByHeight, ChunkShare: > 0 }
         ? Preparations.PerChunk - 1
         : MayBeLate(role);

@@ -13,7 +13,7 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
 
     private readonly string window = Words.Time(order.Window), minutes = Words.Time(order.Rehearsed.Window);
 
-    /// <summary>The answer, conclusion first.</summary>
+    /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
     public string Text => string.Join(' ', ((string[])
         [checks.Fatal ?? "", .. order.Playbook is BySpork ? (string[])[Stop()] : [Stuck(), Calculated()]])
         .Where(sentence => sentence.Length > 0));
@@ -34,7 +34,9 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
 
     private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
 
-    /// <summary>The answer for an HCU. Replaced by <see cref="HaltRisk"/>.</summary>
+    /// <summary>
+    /// A sentence on the probability that an HCU halts sealing. Superseded by <see cref="HaltRisk"/>.
+    /// </summary>
     private string Sealed() => $"The probability that sealing halts in {window} is "
         + $"{Preparations.Percent(checks.Unsealed)}, if the new rules "
         + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
@@ -45,6 +47,6 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
             + $"probability in {window} is {Preparations.Percent(checks.Unfinal)}.";
 
-    /// <summary>Says "unlikely" only if no DKG failure is expected and no run halted.</summary>
+    /// <summary>The answer's opening "Unlikely"; empty if a DKG failure is expected or a run halted.</summary>
     private string No => checks.Fatal is null && planned.Stuck == 0 ? "Unlikely, if all goes as planned. " : "";
 }

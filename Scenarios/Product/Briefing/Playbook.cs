@@ -4,7 +4,7 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The window in which a role's nodes restart, relative to the playbook's reference time.</summary>
+/// <summary>The window in which a role's nodes restart, relative to the upgrade's reference time.</summary>
 public sealed record Duty(Role Role, SimDuration From, SimDuration Until);
 
 /// <summary>An operator task on upgrade day.</summary>
@@ -21,19 +21,20 @@ public sealed record Chore(string Nodes, IReadOnlyList<Role> Roles, string What,
         new(nodes, step.Roles, what, when, worked) { Step = step };
 }
 
-/// <summary>An upgrade strategy as a brief plans it. To add one, derive a class and list it in <see cref="All"/>.
+/// <summary>
+/// An upgrade strategy as <c>flowsim brief</c> plans it. To add one, derive a class and list it in <see cref="All"/>.
 /// </summary>
 /// <param name="name">The strategy's name in scenarios.</param>
 /// <param name="moment">The name of the reference time, such as <c>the height</c>, from which all times are measured.
 /// </param>
 public abstract partial class Playbook(string name, string moment)
 {
-    /// <summary>Leaves time to announce the change before operators act.</summary>
+    /// <summary>When a simulated upgrade starts. The delay leaves time to announce it before operators act.</summary>
     protected static readonly SimDuration Start = SimDuration.FromSeconds(60);
 
     protected static readonly IReadOnlyList<Role> AllRoles = [.. NodesFormat.Roles.Select(role => role.Role)];
 
-    /// <summary>The observation time after the last change.</summary>
+    /// <summary>How long a run continues after the last version change.</summary>
     protected static readonly SimDuration Rest = SimDuration.FromSeconds(300);
 
     public static IReadOnlyList<Playbook> All { get; } =
@@ -61,10 +62,11 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>Whether nodes upgrade over days, until governance sets a deadline.</summary>
     public virtual bool HasDeadline => false;
 
-    /// <summary>The reference time in a simulation.</summary>
+    /// <summary>The simulated time of the upgrade's reference moment, such as the upgrade height.</summary>
     public virtual SimDuration MomentIn(BriefOrder order) => Start;
 
-    /// <summary>How long after the reference time nodes remain to be upgraded, so that the runbook still applies.
+    /// <summary>
+    /// How long after the upgrade's reference time nodes are still being upgraded, so that the runbook applies.
     /// </summary>
     public virtual SimDuration OpenFor(BriefOrder order) => SimDuration.Zero;
 
@@ -83,17 +85,19 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>Whether the old version can execute all blocks, so that nodes can simply revert to it.</summary>
     public virtual bool IsOldSound => false;
 
-    /// <summary>The upgrade as planned, followed by variants that each change one thing.</summary>
+    /// <summary>The scenarios to simulate: the upgrade as planned, then variants that each change one thing.</summary>
     public abstract IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order);
 
-    /// <summary>How operators stage, restore and join without running the wrong version.</summary>
+    /// <summary>Advice on how to stage a release, restore a node or join without running the wrong version.</summary>
     internal virtual IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
 
-    /// <summary>The playbook that applies to a fleet: another one if this one has nothing left to coordinate.
+    /// <summary>
+    /// The playbook for the nodes' current versions: this one, unless it has nothing left to coordinate.
     /// </summary>
     internal virtual Playbook For(Inventory inventory) => this;
 
-    /// <summary>Which node starts which version, and when. By default outdated nodes restart as their duties say.
+    /// <summary>
+    /// Which node starts which version, and when. By default, outdated nodes restart in their role's window.
     /// </summary>
     /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
     internal virtual FleetSchedule PlanFor(BriefOrder order) => new(order.Inventory, order.Inventory.Usual,
@@ -105,7 +109,9 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>How many nodes of a role one operator may have offline at a time; null or 0 for no limit.</summary>
     private protected virtual int? MostOffline(Role role, Spares spares) => spares.Of(role);
 
-    /// <summary>The step in which some nodes restart with the target version; none without nodes.</summary>
+    /// <summary>
+    /// The plan step in which the given nodes restart with the target version; empty if there are no nodes.
+    /// </summary>
     private protected IEnumerable<PlanStep> Restarts(
         BriefOrder order, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
     {
@@ -124,7 +130,7 @@ public abstract partial class Playbook(string name, string moment)
         };
     }
 
-    /// <summary>The heading of a step that may have nodes of every role.</summary>
+    /// <summary>The runbook's column heading for a step that may include nodes of every role.</summary>
     private protected static string Heading(PlanStep step, Inventory inventory) =>
         step.Nodes.Count == inventory.Nodes.Count ? "All nodes" : "Remaining nodes";
 
@@ -136,19 +142,19 @@ public abstract partial class Playbook(string name, string moment)
     private protected static PlannedChange ChangeOf(BriefOrder order, SimDuration at, double chunksAffected) =>
         new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected);
 
-    /// <summary>The upgrade as planned, with slow execution.</summary>
+    /// <summary>A variant of the planned upgrade in which blocks execute slowly.</summary>
     private protected static Rehearsal SlowBlocks(Rehearsal planned) =>
         (planned with { Costs = Mapping(("execute-block", "500ms")) }).Variant(
             "slow-blocks", "If a block takes 0.5 s to execute, five times as long as assumed", planned.Upgrade);
 
-    /// <summary>An <c>operators</c> section with one log-normal time.</summary>
+    /// <summary>An <c>operators</c> section that gives one delay a log-normal distribution.</summary>
     private protected static YamlMapping Slow(string time, string median, double sigma) =>
         Mapping((time, Mapping(("lognormal", Mapping(("median", median), ("sigma", sigma))))));
 
     /// <summary>Capitalizes the first letter.</summary>
     protected static string Sentence(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
-    /// <summary>The same restart window for all roles.</summary>
+    /// <summary>Gives all roles one common restart window.</summary>
     protected static IReadOnlyList<Duty> Everybody(SimDuration from, SimDuration until) =>
         [.. NodesFormat.Roles.Select(role => new Duty(role.Role, from, until))];
 }

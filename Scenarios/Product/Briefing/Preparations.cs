@@ -106,8 +106,10 @@ public sealed class Preparations(BriefOrder order, int clusters)
         }
     }
 
-    /// <summary>The probability that sealing halts if verification nodes restart throughout the window, with
-    /// <see cref="ByHeight.Sensitivity"/>. Replaced by <see cref="HaltRisk"/>.</summary>
+    /// <summary>
+    /// The probability that sealing halts if verification nodes restart throughout the upgrade window. It assumes that
+    /// <see cref="ByHeight.Sensitivity"/> of the chunks change. Superseded by <see cref="HaltRisk"/>.
+    /// </summary>
     public double Unsealed
     {
         get
@@ -254,8 +256,10 @@ public sealed class Preparations(BriefOrder order, int clusters)
 /// <param name="clusters">The number of collection clusters.</param>
 internal sealed class Spares(Inventory inventory, int clusters)
 {
-    /// <summary>How many arbitrary nodes of a role may be offline, per cluster for collection nodes. Null for execution
-    /// and access nodes.</summary>
+    /// <summary>
+    /// How many nodes of a role may be offline, whichever they are. For collection nodes the limit is per cluster; for
+    /// execution and access nodes it is null.
+    /// </summary>
     public int? Of(Role role) => role switch
     {
         Role.Consensus => WithoutQuorum(role, 1),
@@ -276,7 +280,9 @@ internal sealed class Spares(Inventory inventory, int clusters)
 
     private static ulong Without(ulong total) => total == 0 ? 0 : total - Quorum.ToCertify(total);
 
-    /// <summary>Assumes the worst case: the heaviest nodes are offline, and the lightest fill their committee.
+    /// <summary>
+    /// How many nodes a committee can lose and keep its quorum. Assumes the worst case: the heaviest nodes are offline,
+    /// and the lightest fill the committee.
     /// </summary>
     private int WithoutQuorum(Role role, int groups)
     {

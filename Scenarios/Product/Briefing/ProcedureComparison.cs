@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The results of a brief's comparison of HCU procedures. Shares of chunks are in millionths.</summary>
+/// <summary>The results of comparing HCU procedures for the runbook. Shares of chunks are in millionths.</summary>
 /// <param name="Asked">The share of chunks that the user's release changes.</param>
 /// <param name="Simulated">The share at which the procedures are ranked.</param>
 /// <param name="Timings">The compared timings, the baseline first.</param>
@@ -18,11 +18,11 @@ internal sealed record ProcedureComparison(
     /// <summary>The result of <see cref="ProcedureStudy.Precautions"/>; null until the best timing is known.</summary>
     public ScenarioResult? Precautions { get; init; }
 
-    /// <summary>The timing that the study ranks first.</summary>
+    /// <summary>The restart timing of verification nodes that the study ranks first.</summary>
     public VerifierTiming Best =>
         Timings.First(one => Timed.Decision is not { } decision || Same(one.Name, decision.Ranking[0].Set));
 
-    /// <summary>The comparison for the runbook.</summary>
+    /// <summary>The runbook's section that compares the procedures.</summary>
     public SheetPart Part => new("Why this procedure?", string.Join(' ', Verdict()))
     {
         Table =
@@ -45,7 +45,7 @@ internal sealed record ProcedureComparison(
         IsSimulated = true,
     };
 
-    /// <summary>For instance <c>0.01 %</c>.</summary>
+    /// <summary>Formats a share in millionths as a percentage: <c>0.01 %</c>.</summary>
     public static string Percent(long share) => Invariant($"{share / 10_000m:0.####} %");
 
     /// <summary>How often the best procedure halts the network, at the user's share of chunks.</summary>

@@ -10,14 +10,18 @@ namespace FlowSim.Scenarios.Briefing;
 internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioResult>?> evaluate)
 {
-    /// <summary>Shares of changed chunks, in millionths. Below <c>Lowest</c>, detecting a difference in halts needs
-    /// hundreds of seeds. Above <c>HighestFirst</c>, all procedures may halt in every run.</summary>
+    /// <summary>
+    /// Bounds on the simulated share of changed chunks, in millionths. Below <c>Lowest</c>, detecting a difference in
+    /// halts needs hundreds of seeds. Above <c>HighestFirst</c>, all procedures may halt in every run.
+    /// </summary>
     private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
 
-    /// <summary>Procedures differ most if the worst one halts in many runs, but not in all.</summary>
+    /// <summary>
+    /// The halts that the pilot runs must reach. Procedures differ most if the worst halts in many runs, but not all.
+    /// </summary>
     private const int EnoughHalts = ProcedureStudy.PilotSeeds / 2;
 
-    /// <summary>The comparison; null if a simulation failed.</summary>
+    /// <summary>Compares the HCU procedures; returns null if a simulation failed.</summary>
     public ProcedureComparison? Run()
     {
         IReadOnlyList<VerifierTiming> timings = VerifierTiming.Candidates(order);
@@ -31,7 +35,10 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
             : null;
     }
 
-    /// <summary>The user's share, doubled until the baseline halts often enough.</summary>
+    /// <summary>
+    /// The share of changed chunks to simulate: the user's, clamped, then doubled until the baseline procedure halts
+    /// often enough.
+    /// </summary>
     private long? Share(VerifierTiming baseline)
     {
         long share = Math.Clamp(order.ChunksAffected, Lowest, HighestFirst);

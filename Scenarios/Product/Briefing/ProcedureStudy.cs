@@ -6,18 +6,20 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>Builds the scenarios in which a brief compares procedures for an HCU.</summary>
+/// <summary>Builds the scenarios in which <c>flowsim brief</c> compares HCU procedures.</summary>
 /// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
 /// affect the results and are reduced.</remarks>
 /// <param name="share">The share of chunks that the simulated release changes, in millionths.</param>
 internal sealed class ProcedureStudy(BriefOrder order, long share)
 {
-    /// <summary>The sets of <see cref="Precautions"/>.</summary>
+    /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>
     public const string Careful = "careful", Staged = "staged", Restoring = "restores-and-joins";
 
     public const int PilotSeeds = 8;
 
-    /// <summary>ASSUMPTION: near the mean of the runbook's default. A constant adds no variance to the comparison.
+    /// <summary>
+    /// The time to diagnose a halt. ASSUMPTION: near the mean of the recovery runbook's default. A constant adds no
+    /// variance to the comparison.
     /// </summary>
     public static readonly SimDuration Diagnosis = SimDuration.FromSeconds(40 * 60);
 
@@ -27,12 +29,17 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
 
     public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
-    /// <summary>The pilot's seeds come after all others, so that choosing the share does not bias the study.</summary>
+    /// <summary>
+    /// The first seed of the pilot runs. The study uses lower seeds, so the pilot's choice of share does not bias it.
+    /// </summary>
     private const int PilotFrom = 10_001;
 
     private const int FewestSeeds = 12, FewestStressSeeds = 4;
 
-    /// <summary>A few runs of the baseline, which show whether halts are frequent enough at this share.</summary>
+    /// <summary>
+    /// The pilot scenario: a few runs of the baseline timing, to see whether enough halt at this share of changed
+    /// chunks.
+    /// </summary>
     public YamlMapping Pilot(VerifierTiming baseline) => Scenario("pilot", "How often does the baseline halt?",
         PilotFrom, PilotSeeds, Mapping(), [Set(baseline.Name, baseline.Written)]);
 
@@ -41,7 +48,9 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
         "Which timing of the verification nodes' restarts loses the least time?", 1,
         Math.Max(FewestSeeds, 3 * order.Seeds), Mapping(), timings.Select(one => Set(one.Name, one.Written)));
 
-    /// <summary>The stress test of the best timing under staging, restores and joins.</summary>
+    /// <summary>
+    /// The scenario that stress-tests the best restart timing with staged releases, restores and joining nodes.
+    /// </summary>
     public YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?", 1,
         Math.Clamp(FewestStressSeeds, order.FewerSeeds, order.Seeds),

@@ -17,10 +17,11 @@ namespace FlowSim.Scenarios.Briefing;
 /// </param>
 public sealed partial record Rehearsal(string Name, string If)
 {
-    /// <summary>The advice in the header of a brief's scenario file.</summary>
+    /// <summary>The advice in the header of the scenario file that <c>flowsim brief</c> writes.</summary>
     internal const string Advice = "To change a scenario, copy the file and use 'flowsim run'.";
 
-    /// <summary>The operators' choice in this variant, as a condition for the headline; empty if there is none.
+    /// <summary>
+    /// What operators choose in this scenario, as an "If ..." clause for the runbook's summary; empty if nothing.
     /// </summary>
     public string Choice { get; init; } = "";
 
@@ -29,7 +30,7 @@ public sealed partial record Rehearsal(string Name, string If)
     /// <summary>The <c>processing</c> section; null for the profile's.</summary>
     internal YamlNode? Costs { get; init; }
 
-    /// <summary>The only seed; null to use the order's number of seeds.</summary>
+    /// <summary>The only seed to run; null to run the requested number of seeds.</summary>
     public ulong? Seed { get; init; }
 
     public required SimDuration Length { get; init; }
@@ -48,7 +49,7 @@ public sealed partial record Rehearsal(string Name, string If)
     /// <summary>Formats a duration for a scenario file.</summary>
     public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
 
-    /// <summary>A scenario file with all rehearsals of an upgrade.</summary>
+    /// <summary>The text of a scenario file with the planned upgrade and its variants.</summary>
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="nodes">The node list's path, relative to the scenario file.</param>
     public static string FileOf(BriefOrder order, string command, string nodes, IReadOnlyList<Rehearsal> rehearsals) =>
@@ -71,7 +72,10 @@ public sealed partial record Rehearsal(string Name, string If)
             : FormattableString.Invariant($"1..{(If.Length == 0 ? order.Seeds : order.FewerSeeds)}")),
         ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
 
-    /// <summary>One image per version; each node starts with its current one. Build flavours share an image.</summary>
+    /// <summary>
+    /// The scenario's <c>upgrade</c> section, with one image per version, whatever the build suffix. Each node starts
+    /// with its current version.
+    /// </summary>
     /// <remarks>Nodes that revert start on a separate image without the new rules. Whether they diverge before the
     /// revert depends on how long they have run, which the node list does not say.</remarks>
     private YamlMapping UpgradeOf(FleetSchedule plan)
@@ -98,7 +102,7 @@ public sealed partial record Rehearsal(string Name, string If)
     }
 }
 
-/// <summary>The results of a rehearsal's runs.</summary>
+/// <summary>The results of the runs of one upgrade scenario.</summary>
 public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
@@ -126,14 +130,14 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     public int Misjudged => Runs.Count(run => run.Starts.Any(start =>
         start is { IsManifest: true, Role: Role.Verification }));
 
-    /// <summary>The median over runs; null if no run has the metric.</summary>
+    /// <summary>A metric's median over runs; null if no run has the metric.</summary>
     public Estimate? Half(MetricDefinition metric) => Median.Of(Of(metric), metric.Unit);
 
-    /// <summary>The 90th percentile as text; the maximum if there are fewer than ten runs.</summary>
+    /// <summary>A metric's 90th percentile over runs, as text; its maximum if there are fewer than ten runs.</summary>
     public string MostText(MetricDefinition metric) =>
         RunQuantile.Of(Of(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Bound) : "";
 
-    /// <summary>The median as text.</summary>
+    /// <summary>A metric's median over runs, as text.</summary>
     public string HalfText(MetricDefinition metric) =>
         Half(metric) is { } half ? Words.Pause(half.Value, half.Bound) : "";
 

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// order, for simulated operators too.</summary>
 internal static class StepText
 {
-    /// <summary>The definitions of the named steps.</summary>
+    /// <summary>The runbook's definitions of the named recovery steps.</summary>
     /// <remarks>flow-go has no command that makes a verification node verify a chunk again.</remarks>
     public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
     [
@@ -15,15 +15,20 @@ internal static class StepText
             .Select(step => ($"To {step.Name}", step.Text)),
     ];
 
-    /// <summary>For instance <c>re-verify, and finish</c>.</summary>
+    /// <summary>Lists a cause's recovery steps by name, as in <c>re-verify, and finish</c>.</summary>
     public static string Names(IncidentCause cause) =>
         Words.List([.. Runbook.StepsFor(cause).Select(step => Of(step)?.Name).OfType<string>()]);
 
-    /// <summary>The named steps of a cause as a sentence that follows another; empty if it has none.</summary>
+    /// <summary>
+    /// A sentence that lists a cause's named recovery steps, with a leading space; empty if there are none.
+    /// </summary>
     public static string Then(IncidentCause cause) =>
         Runbook.StepsFor(cause).Any(step => Of(step) is not null) ? $" Steps: {Names(cause)}." : "";
 
-    /// <returns>Null for a step whose wording depends on the versions; the cause's remedy describes it.</returns>
+    /// <returns>
+    /// The step's name and instructions. Null if they depend on the versions; the cause's remedy then describes the
+    /// step.
+    /// </returns>
     private static (string Name, string Text)? Of(RunbookStep step) => step switch
     {
         RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,

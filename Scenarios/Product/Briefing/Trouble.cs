@@ -11,11 +11,14 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Stopped">The affected runs, each with its rehearsal.</param>
 internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
 {
-    /// <summary>The diagnosis time in a recovery trial: long enough for a halt caused by a diverged node to occur
-    /// first.</summary>
+    /// <summary>
+    /// The diagnosis time when recovery is simulated. It is long enough for a diverged node to cause its halt first.
+    /// </summary>
     private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
 
-    /// <summary>The causes that threaten this strategy or occurred in its rehearsals, the easiest to repair first.
+    /// <summary>
+    /// The halt causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair
+    /// first.
     /// </summary>
     public static IReadOnlyList<Trouble> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
     {
@@ -35,8 +38,10 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     public static int Unexplained(IReadOnlyList<Outcome> outcomes) => outcomes.Sum(outcome =>
         outcome.Runs.Count(run => Outcome.IsStuck(run) && Cause.Of(run) is null));
 
-    /// <summary>The recovery trial: the first affected run, repeated with operators following the runbook. Null without
-    /// such a run.</summary>
+    /// <summary>
+    /// A scenario that repeats the first affected run, with operators following the runbook; null if no run was
+    /// affected.
+    /// </summary>
     public Rehearsal? Trial() => Stopped is [var (rehearsal, run), ..]
         ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",

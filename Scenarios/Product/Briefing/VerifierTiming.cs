@@ -12,15 +12,18 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
 {
     private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
 
-    /// <summary>A longer period leaves more chunks without a verifier on the right version, and costs more to
-    /// simulate.</summary>
+    /// <summary>
+    /// The longest simulated spread of restarts. A longer one leaves more chunks without a verifier on the right
+    /// version, and costs more to simulate.
+    /// </summary>
     private static readonly SimDuration LongestSpread = SimDuration.FromSeconds(600);
 
-    /// <summary>Whether the period is so short that scripts must watch the height and restart all nodes at once.
+    /// <summary>
+    /// Whether the restart period is so short that scripts must watch the height and restart all nodes at once.
     /// </summary>
     public bool IsScripted => Before + After <= Burst;
 
-    /// <summary>For instance <c>within 10 s after the height</c>.</summary>
+    /// <summary>The timing in words, such as <c>within 10 s after the height</c>.</summary>
     public string Text => Before == SimDuration.Zero ? $"within {Words.Time(After)} after the height"
         : After == SimDuration.Zero ? $"in the last {Words.Time(Before)} before the height"
         : $"from {Words.Time(Before)} before the height to {Words.Time(After)} after it";
@@ -29,10 +32,10 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     public YamlMapping Written =>
         Yaml.Mapping(("verifier-restarts", Yaml.Mapping(("before", Before), ("after", After))));
 
-    /// <summary>Restarts at random times in a window that is centred on the height.</summary>
+    /// <summary>Restarts at random times in a window that is centred on the upgrade height.</summary>
     public static VerifierTiming Spread(SimDuration window) => new("spread", window.Times(1, 2), window.Times(1, 2));
 
-    /// <summary>The timings that a brief compares, the baseline first.</summary>
+    /// <summary>The restart timings that <c>flowsim brief</c> compares, the baseline first.</summary>
     public static IReadOnlyList<VerifierTiming> Candidates(BriefOrder order) =>
     [
         Spread(SimDuration.Min(order.Window, LongestSpread)),

@@ -24,7 +24,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     private IReadOnlyList<PlannedRun> Planned => field ??=
         options.Selection.Seed is { } seed ? Plan.Sample(file, seed) : Plan.Of(file);
 
-    /// <summary>The cached searches of the selected scenarios; null where a scenario has none.</summary>
+    /// <summary>The cached <c>tune</c> searches of the selected scenarios; null where a scenario has none.</summary>
     private IReadOnlyList<(Scenario Scenario, SavedSearch? Search)> Searches => field ??=
     [
         .. SavedSearch.Scenarios(file)

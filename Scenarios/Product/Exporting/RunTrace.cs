@@ -116,7 +116,7 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
         events.Add((at, packet.ToArray()));
     }
 
-    /// <summary>Perfetto reserves UUID 0.</summary>
+    /// <summary>A node's track UUID: its index plus one, as Perfetto reserves 0.</summary>
     private static ulong UuidOf(int node) => (ulong)node + 1;
 
     /// <summary>A protobuf message builder.</summary>

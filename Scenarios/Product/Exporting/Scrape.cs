@@ -104,7 +104,9 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
         foreach (ExecutionReceipt receipt in main.Receipts) incorporatedIn.TryAdd(receipt.Result.Id, block.Id);
     }
 
-    /// <summary>A restarted process resets its counters, and reads heights and epoch from its database.</summary>
+    /// <summary>
+    /// Starts a node's metrics. A restart resets the counters, but heights and epoch persist in the database.
+    /// </summary>
     private void Start(Target target, Role role)
     {
         MetricValues node = target.Values;
@@ -218,8 +220,9 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
         next += every;
     }
 
-    /// <summary>flow-go's format, with the run's epoch and the cluster's index instead of a hash of its
-    /// members.</summary>
+    /// <summary>
+    /// A cluster's chain id in flow-go's format, but with the cluster's index instead of a hash of its members.
+    /// </summary>
     private string ChainOf(int cluster)
     {
         (int epoch, int index) = Math.DivRem(cluster, run.Pipeline!.Clusters.Count);
@@ -249,26 +252,27 @@ public sealed record ScrapedMetric(string Name, string Meaning)
 {
     private const string End = "_total";
 
-    /// <summary>Whether it only grows while its node is up.</summary>
+    /// <summary>Whether the metric only grows while its node is up.</summary>
     public bool IsCounter => Name.EndsWith(End, StringComparison.Ordinal);
 
     /// <summary>The name without the suffix of a counter, histogram or summary.</summary>
     public string Family => Group?.Family ?? (IsCounter ? Name[..^End.Length] : Name);
 
-    /// <summary>The label that distinguishes it from other series of its name, such as <c>le="5"</c>; empty for
-    /// none.</summary>
+    /// <summary>
+    /// The label that distinguishes this series within its metric, such as <c>le="5"</c>; empty for none.
+    /// </summary>
     public string Label { get; init; } = "";
 
-    /// <summary>Its family's type in OpenMetrics.</summary>
+    /// <summary>The metric family's type in OpenMetrics.</summary>
     internal string Type => Group?.Type ?? (IsCounter ? "counter" : "gauge");
 
-    /// <summary>Family and type, where the name does not imply them.</summary>
+    /// <summary>The metric family and its type, if the name does not imply them.</summary>
     internal (string Family, string Type)? Group { get; init; }
 
-    /// <summary>Whether flow-go labels it with its chain.</summary>
+    /// <summary>Whether flow-go gives this metric a <c>chain</c> label.</summary>
     internal bool HasChain { get; init; }
 
-    /// <summary>Whether a process reads it from its database when it starts.</summary>
+    /// <summary>Whether a node restores this metric from its database at startup.</summary>
     internal bool IsStored { get; init; }
 }
 
@@ -281,6 +285,6 @@ public readonly record struct ScrapedNode(SimTime At, string Node, IReadOnlyList
     /// <summary>The node's role and 1-based index within it; null if unknown.</summary>
     public (Role Role, int Number)? Target { get; init; }
 
-    /// <summary>The chain that its HotStuff and collection metrics describe; null if unknown.</summary>
+    /// <summary>The chain that the node's HotStuff and collection metrics describe; null if unknown.</summary>
     public string? Chain { get; init; }
 }

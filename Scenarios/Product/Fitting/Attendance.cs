@@ -10,7 +10,9 @@ internal sealed class Attendance
     /// <summary>A view that takes this many median block intervals counts as a stall.</summary>
     private const double StoodStill = 10;
 
-    /// <summary>The expected number of online nodes that, by chance, propose nothing during an outage.</summary>
+    /// <summary>
+    /// The tolerated expected number of online nodes that, by chance, propose nothing during another node's outage.
+    /// </summary>
     private const double Mistaken = 0.05;
 
     /// <summary>The log likelihood ratio needed to infer an outage from missed turns. It is high because a week has a
@@ -22,7 +24,9 @@ internal sealed class Attendance
     private readonly List<MissedTurn> missed = [];
     private readonly Silence[] silences;
 
-    /// <summary>For each missed turn, how many nodes the known outages have offline.</summary>
+    /// <summary>
+    /// For each missed leader turn, the number of nodes that are offline in the outages found so far.
+    /// </summary>
     private readonly int[] away;
 
     /// <param name="blocks">Blocks with views and leaders, by height. Some may be missing.</param>
@@ -72,17 +76,21 @@ internal sealed class Attendance
     /// <summary>The number of missed leader turns.</summary>
     public int Missed => missed.Count;
 
-    /// <summary>The missed turns that no outage explains.</summary>
+    /// <summary>The number of missed leader turns that no outage explains.</summary>
     public int Unexplained { get; private set; }
 
     private double PerView => 1.0 / Leaders.Count;
 
-    /// <summary>The shortest outage, in views, that can be attributed to a node. Its first and last missed turns each
-    /// lie one mean wait for a turn inside it.</summary>
+    /// <summary>
+    /// The shortest outage, in views, that can be attributed to a node. It adds one mean wait for a leader turn at each
+    /// end of the span of missed turns.
+    /// </summary>
     public double ShortestNamed => LeastBetween + 2 * Leaders.Count;
 
-    /// <summary>The minimum number of views from the first to the last missed turn, so that an online node is unlikely
-    /// to propose nothing meanwhile.</summary>
+    /// <summary>
+    /// The fewest views that an outage's missed turns must span. An online node is unlikely to propose nothing for so
+    /// long.
+    /// </summary>
     private double LeastBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
 
     /// <summary>Binary search: the index of the first missed turn that fails the predicate.</summary>
@@ -191,8 +199,11 @@ internal sealed class Attendance
         }
     }
 
-    /// <summary>Leaders with a significantly longer time from their block's parent to its child. Their clock skew
-    /// cancels out, and the controllers determine the lower half of these times.</summary>
+    /// <summary>
+    /// Finds slow leaders: those with a significantly longer time from their block's parent to its child. A leader's
+    /// clock skew cancels out of that time. Its upper quartile is used, as the block-time controllers determine the
+    /// lower half.
+    /// </summary>
     private IEnumerable<(string, double)> LateLeaders()
     {
         const int Fewest = 20;
@@ -224,10 +235,10 @@ internal sealed class Attendance
     /// <summary>A period in which a leader proposed no block, with the index range of its missed turns.</summary>
     private sealed record Silence(string Leader, Header From, Header Until, int First, int End)
     {
-        /// <summary>The mean number of nodes that the known outages have offline in this period.</summary>
+        /// <summary>The mean number of nodes offline during this period, in the outages found so far.</summary>
         public double Explained { get; set; }
 
-        /// <summary>Whether its leader is known to have been offline in it.</summary>
+        /// <summary>Whether an outage of this leader has already been found in this period.</summary>
         public bool IsTaken { get; set; }
     }
 

@@ -28,8 +28,9 @@ internal sealed class CandidateWorlds(
 
     private const int Warmup = 100;
 
-    /// <summary>Includes spare views: the last blocks are not finalized when the run ends, and some views
-    /// fail.</summary>
+    /// <summary>
+    /// Views per run, with some to spare: the last blocks are not finalized when the run ends, and some views fail.
+    /// </summary>
     private const int Views = Warmup + Length + 20;
 
     private const string Assumed = "as-assumed";
@@ -40,7 +41,9 @@ internal sealed class CandidateWorlds(
     /// <summary>Profile sections that do not affect consensus.</summary>
     private static readonly string[] Beside = ["pipeline", "protocol"];
 
-    /// <summary>Varies one model in one assumption or parameter at a time, and simulates what is not cached.</summary>
+    /// <summary>
+    /// Varies a base model in one assumption or parameter at a time, and simulates the uncached runs.
+    /// </summary>
     /// <param name="parameters">The nodes' parameters.</param>
     /// <param name="held">The model: a choice per assumption and then per unknown parameter; 0 where missing.</param>
     /// <param name="needsRuns">False if the models' settings suffice, without simulation.</param>
@@ -92,7 +95,7 @@ internal sealed class CandidateWorlds(
         ], code);
     }
 
-    /// <summary>Simulates a fitted profile as it is.</summary>
+    /// <summary>Simulates a fitted profile without varying it.</summary>
     /// <returns>Null and one of <see cref="ExitCode"/> if runs are missing.</returns>
     public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
     {
@@ -103,11 +106,13 @@ internal sealed class CandidateWorlds(
         return (code == ExitCode.Ok ? made[(Assumed, Set)] : null, code);
     }
 
-    /// <summary>The candidates for the named scenarios, keyed by scenario and set.</summary>
+    /// <summary>
+    /// Simulates the named scenarios if runs are needed, and returns their candidate models by scenario and set.
+    /// </summary>
     private (Dictionary<(string, string), Candidate> Made, int Code) Make(
         ScenarioFile file, RunOptions how, string[] scenarios, bool needsRuns, CancellationToken cancel)
     {
-        // Notes on the plan would be about files that the user did not write.
+        // Suppress the notes on the plan: they would be about files that the user did not write.
         Batch batch = new(file, how, output, error, columns) { TellsPage = false, IsContinued = true, Worlds = [] };
         PlannedRun[] chosen =
             [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name, StringComparer.Ordinal))];
@@ -162,8 +167,9 @@ internal sealed class CandidateWorlds(
     public static double[] TimesOf(Measurement run) =>
         [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
 
-    /// <summary>The processing time that all of an assumption's alternatives vary; null if they vary anything
-    /// else.</summary>
+    /// <summary>
+    /// The one processing time that all of an assumption's alternatives vary; null if they vary anything else.
+    /// </summary>
     private static DoubtedCost? CostOf(Assumption assumption, YamlMapping world)
     {
         YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.World.Entries is
@@ -207,7 +213,9 @@ internal sealed class CandidateWorlds(
 internal sealed record Doubt(
     string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost)
 {
-    /// <summary>The unknown flag or gain whose levels the choices are; null for an assumption of the profile.</summary>
+    /// <summary>
+    /// The unknown flag or controller gain that the choices vary; null if they vary a profile's assumption.
+    /// </summary>
     public UnknownParameter? Parameter { get; init; }
 }
 
@@ -216,7 +224,7 @@ internal sealed record Doubt(
 /// <param name="Runs">The measurements of its simulated runs.</param>
 internal sealed record Candidate(string Name, Scenario World, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The name of the profile's own choice.</summary>
+    /// <summary>The name of the candidate that keeps the profile's own assumption.</summary>
     public const string Assumed = "as assumed";
 }
 

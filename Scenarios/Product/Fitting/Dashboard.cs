@@ -7,10 +7,12 @@ namespace FlowSim.Scenarios.Fitting;
 /// <summary>What a network's Prometheus series say about its main chain.</summary>
 internal sealed class Dashboard
 {
-    /// <summary>Timeouts or failed views per 1,000 views above which means describe outages, not the network.</summary>
+    /// <summary>
+    /// The timeouts or failed views per 1,000 views above which gauge means are ignored, as they then describe outages.
+    /// </summary>
     public const double MostLost = 10;
 
-    /// <summary>Fewest changes of a gauge that give a mean.</summary>
+    /// <summary>The fewest changes of a gauge from which its mean is estimated.</summary>
     private const int Fewest = 5;
 
     /// <summary>Nodes whose rates are within this share of each other agree.</summary>
@@ -49,7 +51,10 @@ internal sealed class Dashboard
     /// <summary>The view rate that most nodes agree on; null if no series gives one.</summary>
     public ChainSpeed? Speed { get; }
 
-    /// <summary>The two rates, if the rate changed on all nodes; <see cref="Speed"/> is then null.</summary>
+    /// <summary>
+    /// The view rates before and after a change that all nodes show; otherwise null. If set, <see cref="Speed"/> is
+    /// null.
+    /// </summary>
     public RateChange? Change { get; private set; }
 
     /// <summary>The gauges that simulated runs can be compared with.</summary>
@@ -73,7 +78,10 @@ internal sealed class Dashboard
         return figures;
     }
 
-    /// <summary>Collection nodes report their cluster's HotStuff instance under the same names.</summary>
+    /// <summary>
+    /// Whether a series is from the main chain. Collection nodes report their cluster's HotStuff instance under the
+    /// same metric names.
+    /// </summary>
     private bool IsOfMainChain(MetricSeries one)
     {
         bool isCluster = one["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
@@ -83,7 +91,9 @@ internal sealed class Dashboard
         return !isCluster;
     }
 
-    /// <summary>The role that the first of the usual labels begins with; empty if none names one.</summary>
+    /// <summary>
+    /// The node role named at the start of a series' role, instance, pod or job label; empty if there is none.
+    /// </summary>
     private static string RoleOf(MetricSeries one) => ((string[])["role", "instance", "pod", "job"])
         .Select(label => RoleName.Match(one[label]).Groups["role"].Value).FirstOrDefault(role => role.Length > 0, "");
 
@@ -100,7 +110,7 @@ internal sealed class Dashboard
     {
         foreach (string label in (string[])["chain", "network"])
         {
-            // FlowSim's export labels each seed as a network.
+            // Skip the network label of FlowSim's own export, which names the seed.
             string[] names = [.. all.Where(one => label is "chain" || one["job"] is not "flowsim")
                 .Select(one => one[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
@@ -145,7 +155,7 @@ internal sealed class Dashboard
         (ProgressGauge Node, double Support)[] supported = [.. moving.Select(node =>
             (node, moving.Where(other => Agree(node, other)).Sum(other => other.Speed!.Seconds)))];
         double most = supported.Max(one => one.Support);
-        // Where no rate has a clear majority, the node that is furthest ahead is not the one that is catching up.
+        // If no rate has a clear majority, trust the node that is furthest ahead: it is not catching up.
         ProgressGauge best = supported.Where(one => one.Support > 0.75 * most).MaxBy(one => one.Node.Level).Node;
         foreach (ProgressGauge node in moving)
         {
@@ -168,12 +178,14 @@ internal sealed class Dashboard
         return longest with { Seconds = pace * longest.Views };
     }
 
-    /// <summary>Keeps series of another chain, and nodes that are far behind, out of the vote on the rate.</summary>
+    /// <summary>
+    /// Removes series of another chain, and nodes that are far behind, before the majority view rate is chosen.
+    /// </summary>
     /// <exception cref="ScenarioException">The labels do not tell which chain is the main chain.</exception>
     private void DropFarBehind(string name, List<ProgressGauge> moving)
     {
         ProgressGauge top = moving.MaxBy(node => node.Level)!;
-        // Only views are also reported for clusters, so for heights the network identifies the chain.
+        // Clusters report views but not heights, so for heights the network label also identifies the chain.
         string[] labels = name is MetricSamples.View ? ["chain"] : ["chain", "network"];
         foreach (ProgressGauge node in moving.FindAll(node => node.IsFarBehind(top)))
         {
@@ -206,7 +218,9 @@ internal sealed class Dashboard
         return true;
     }
 
-    /// <summary>The samples from when the node took part in consensus, as far as its view shows that.</summary>
+    /// <summary>
+    /// A series' samples from while its node took part in consensus, judged by the node's progress gauge.
+    /// </summary>
     private MetricSample[] Live(MetricSeries one)
     {
         if (outliers.Contains(one.Node)) return [];
@@ -242,7 +256,8 @@ internal sealed class Dashboard
         List<int> changes = [];
         foreach (MetricSeries one in series[name])
         {
-            // Both gauges are 0 after a restart, but only the delay can be 0 otherwise.
+            // The target-duration and publication-delay gauges are 0 after a restart. Only the delay can be 0
+            // otherwise.
             double[] own = [.. Live(one).Select(sample => sample.Value)
                 .Where(value => value < Longest && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
             int last = Array.FindLastIndex(own, value => value != own[^1]) + 1;
@@ -258,7 +273,7 @@ internal sealed class Dashboard
             changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());
         }
 
-        // Each leader has its own delay, but all controllers see the same blocks.
+        // Count independent values: each leader has its own delay, but all controllers see the same blocks.
         int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
         if (independent < Fewest)
         {

@@ -34,7 +34,7 @@ internal sealed class DataFile : IDisposable
             [0xEF, 0xBB, 0xBF, ..] => (null, 3),
             [0xFF, 0xFE, ..] => (Encoding.Unicode, 2),
             [0xFE, 0xFF, ..] => (Encoding.BigEndianUnicode, 2),
-            // Windows consoles write their own code page. All that is read of such a file is ASCII.
+            // Windows consoles write their own code page. Latin-1 suffices, as only ASCII is parsed from such files.
             var head => (IsUtf8(head) ? null : Encoding.Latin1, 0),
         };
         start.Head = start.Head[mark..];
@@ -51,13 +51,11 @@ internal sealed class DataFile : IDisposable
     /// <summary>The first 64 KiB, which identify the format.</summary>
     public string Head { get; }
 
-    /// <summary>The whole content.</summary>
     public Stream Bytes { get; }
 
     /// <summary>Whether the last line that <see cref="Lines"/> returned has no line break.</summary>
     public bool EndsWithinLine { get; private set; }
 
-    /// <summary>The lines, without their line breaks.</summary>
     public IEnumerable<string> Lines()
     {
         using StreamReader reader = new(Bytes, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, Block);

@@ -15,7 +15,9 @@ internal sealed class Fit
     /// <summary>The chi-square threshold of a 95 % confidence interval.</summary>
     private const double Likely = 3.84;
 
-    /// <summary>Above this misfit no model resembles the network, and no verdict is given.</summary>
+    /// <summary>
+    /// The misfit (chi-square per statistic) above which no model resembles the network, and no verdict is given.
+    /// </summary>
     private const double Strange = 3;
 
     private readonly Mixture worlds;
@@ -69,7 +71,10 @@ internal sealed class Fit
     /// <summary>Each statistic, as measured and in the base model.</summary>
     public IReadOnlyList<(string Name, double Measured, double Simulated)> Figures { get; }
 
-    /// <summary>The best of several rounds. A choice is kept if any round that fits equally well keeps it.</summary>
+    /// <summary>
+    /// Returns the best of several fitting rounds. It rejects a choice only if all rounds that fit equally well reject
+    /// it.
+    /// </summary>
     public static Fit Of(IReadOnlyList<Fit> rounds)
     {
         double good = Math.Max(1, rounds.Min(round => round.Misfit));
@@ -82,8 +87,10 @@ internal sealed class Fit
         return best;
     }
 
-    /// <summary>Leaves all assumptions open. The effects of flags and gains add up only roughly, so verdicts that
-    /// vary them stand only if a direct simulation of the result reproduces the data.</summary>
+    /// <summary>
+    /// Withdraws all verdicts, leaving the assumptions open. Effects of flags and gains are only roughly additive, so
+    /// verdicts stand only if simulating the fitted profile reproduces the data.
+    /// </summary>
     public void Withdraw()
     {
         IsWithdrawn = true;
@@ -140,10 +147,10 @@ internal sealed class Fit
 /// <summary>The verdict on an assumption.</summary>
 internal enum Saying
 {
-    /// <summary>Confirmed: all alternatives are rejected.</summary>
+    /// <summary>The assumption is confirmed: all alternatives are rejected.</summary>
     Settled,
 
-    /// <summary>Rejected.</summary>
+    /// <summary>The data reject the assumption.</summary>
     Contradicted,
 
     /// <summary>Inconclusive: an alternative also fits.</summary>
@@ -155,24 +162,30 @@ internal enum Saying
 /// <param name="Weights">Each choice's weight in the best model.</param>
 internal sealed record Indication(Doubt Doubt, IReadOnlyList<double> Against, IReadOnlyList<double> Weights)
 {
-    /// <summary>The choices that are not rejected.</summary>
+    /// <summary>The candidate models that the data do not reject.</summary>
     public IReadOnlyList<Candidate> Left => [.. Doubt.Choices.Where((_, i) => Against[i] <= 1)];
 
-    /// <summary>The rejected choices.</summary>
+    /// <summary>The candidate models that the data reject.</summary>
     public IReadOnlyList<Candidate> Out => [.. Doubt.Choices.Where((_, i) => Against[i] > 1)];
 
     public Saying Saying => Against[0] > 1 ? Saying.Contradicted : Left.Count == 1 ? Saying.Settled : Saying.Open;
 
-    /// <summary>The next round's base choice: the current one, unless it is rejected.</summary>
+    /// <summary>
+    /// The choice for the next fitting round's base model: the current one or, if that is rejected, the best.
+    /// </summary>
     public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Best;
 
-    /// <summary>The fitted profile's choice: the assumption, unless it is rejected.</summary>
+    /// <summary>
+    /// The choice for the fitted profile: the original assumption or, if that is rejected, the best alternative.
+    /// </summary>
     public int InProfile => Against[0] <= 1 ? 0 : Best;
 
     private int Best => Against.Index().MinBy(one => one.Item).Index;
 
-    /// <summary>The interval of the uncertain processing time; null if there is none, or the data do not constrain
-    /// it.</summary>
+    /// <summary>
+    /// The confidence interval of the uncertain processing time; null if there is no such time, or the data do not
+    /// constrain it.
+    /// </summary>
     public CostRange? Range { get; init; }
 }
 
@@ -259,7 +272,7 @@ internal sealed class Mixture(double[][][] shifts)
 /// <param name="Weights">The weight of each choice, by assumption.</param>
 internal sealed record Nearby(double Distance, double[][] Weights);
 
-/// <summary>The covariance of the statistics between windows of one model, for Mahalanobis distances.</summary>
+/// <summary>The covariance of a model's statistics across sample windows, for Mahalanobis distances.</summary>
 /// <remarks>Holds the Cholesky factor of the covariance, pooled over models.</remarks>
 internal sealed class Scatter
 {

@@ -22,11 +22,16 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Flags that the network's consensus nodes are known to have, or <c>profile</c> for all of the
-    /// profile's. Others are treated as unknown.</summary>
+    /// <summary>
+    /// The flags that the network's consensus nodes are known to have, or <c>profile</c> if all match the profile.
+    /// Other flags are treated as unknown.
+    /// </summary>
     public string? KnownFlags { get; init; }
 
-    /// <summary>The same for the controller's gains, as in <c>KP=2,KI=0.6,KD=3</c>.</summary>
+    /// <summary>
+    /// The known controller gains, as in <c>KP=2,KI=0.6,KD=3</c>, or <c>profile</c>. Other gains are treated as
+    /// unknown.
+    /// </summary>
     public string? KnownGains { get; init; }
 
     /// <summary>What the last call of <see cref="Run"/> found.</summary>
@@ -103,8 +108,10 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         }
     }
 
-    /// <summary>Values of the unknown parameters for the profile: first estimates only where the data rule out the
-    /// plausible value, then estimates for all.</summary>
+    /// <summary>
+    /// The values of the unknown flags and gains to try in the fitted profile. The first attempt uses estimates only
+    /// where the data reject the most plausible value; the second uses estimates for all.
+    /// </summary>
     private static IEnumerable<double[]> Attempts(Fit? fit, NodeParameters parameters)
     {
         if (fit is not { Parameters.Count: > 0, IsStrange: false }) return [parameters.Plausible];
@@ -115,8 +122,10 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         return cautious.SequenceEqual(estimates) ? [cautious] : [cautious, estimates];
     }
 
-    /// <summary>Varies the profile's model, and then the closest one if the first has a value that is ruled out:
-    /// effects add up only near the model that is varied.</summary>
+    /// <summary>
+    /// Fits in rounds, starting from the profile's model. If the data reject one of its values, the next round starts
+    /// from the closest model, as effects are additive only near the base model.
+    /// </summary>
     private static (Fit? Fit, int Code) Closest(IReadOnlyList<IWitness> witnesses, CandidateWorlds worlds,
         YamlMapping profile, NodeParameters parameters, CancellationToken cancel)
     {

@@ -17,7 +17,7 @@ internal sealed record FitResult(MeasuredData Data, KnownNetwork Known)
     public ProfileCheck? Check { get; init; }
 }
 
-/// <summary>Runs of the fitted profile, compared with the data.</summary>
+/// <summary>The comparison of the fitted profile's simulated runs with the measured data.</summary>
 /// <param name="Distance">The squared Mahalanobis distance between their statistics; null if nothing was compared.
 /// </param>
 /// <param name="Statistics">How many statistics were compared.</param>
@@ -25,13 +25,17 @@ internal sealed record FitResult(MeasuredData Data, KnownNetwork Known)
 /// <param name="SimulatedSeconds">The mean block interval of the runs; null if none were needed.</param>
 internal sealed record ProfileCheck(double? Distance, int Statistics, double ViewSeconds, double? SimulatedSeconds)
 {
-    /// <summary>Whether outages affected all block intervals; the profile has none.</summary>
+    /// <summary>
+    /// Whether outages affected all measured block intervals. A profile has no outages, so it cannot match them.
+    /// </summary>
     public bool IsDisturbed { get; init; }
 
-    /// <summary>Whether the block rate is off by more than 1 %.</summary>
+    /// <summary>Whether the simulated block interval differs from the measured view time by more than 1 %.</summary>
     public bool MissesRate => Math.Abs((SimulatedSeconds ?? ViewSeconds) / ViewSeconds - 1) > 0.01;
 
-    /// <summary>Whether the distance exceeds the 99.9th percentile of chi-square (Wilson-Hilferty).</summary>
+    /// <summary>
+    /// Whether the squared Mahalanobis distance exceeds the 99.9th percentile of chi-square (Wilson-Hilferty).
+    /// </summary>
     public bool MissesStatistics => Statistics > 0
         && Distance > Statistics * Math.Pow(1 - 2.0 / 9 / Statistics + 3.09 * Math.Sqrt(2.0 / 9 / Statistics), 3);
 
@@ -45,17 +49,21 @@ internal sealed record ProfileCheck(double? Distance, int Statistics, double Vie
 /// <param name="LeadersFrom">The source of the node count.</param>
 internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Leaders, string LeadersFrom)
 {
-    /// <summary>Seconds by which the chain may deviate from its schedule at either end of the data; the controllers
-    /// keep it within this.</summary>
+    /// <summary>
+    /// The most seconds by which the block-time controllers let the chain deviate from its schedule, at either end of
+    /// the data.
+    /// </summary>
     private const double OffPlan = 3;
 
-    /// <summary>The measured rate; null if the data have none.</summary>
+    /// <summary>The measured view rate; null if the data have none.</summary>
     public ChainSpeed? Speed { get; private init; }
 
     /// <summary>Whether the measured view time differs from the profile's.</summary>
     public bool HasOwnPace { get; private init; }
 
-    /// <summary>Takes what the data show, and the profile's values for the rest.</summary>
+    /// <summary>
+    /// Reads the view time and node count from the data, and uses the profile's values where the data lack them.
+    /// </summary>
     /// <exception cref="ScenarioException">No Flow network has the measured view time.</exception>
     public static KnownNetwork Of(MeasuredData data, Profile profile)
     {

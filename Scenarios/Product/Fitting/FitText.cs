@@ -13,7 +13,7 @@ internal static class FitText
         (Saying.Open, "Open assumptions"),
     ];
 
-    /// <summary>What the data show without simulation.</summary>
+    /// <summary>The opening lines: view time, node count and lost views, all known without simulation.</summary>
     public static string Lead(FitResult result) =>
         FormattableString.Invariant($"View time: {result.Known.ViewSeconds:F3} s ({result.Known.ViewFrom}).\n")
         + FormattableString.Invariant($"Consensus nodes: {result.Known.Leaders} ({result.Known.LeadersFrom}).")
@@ -21,8 +21,7 @@ internal static class FitText
             ? FormattableString.Invariant($"\nLost views (without a finalized block): {lost:0.0} per 1,000.")
             : "");
 
-    /// <summary>What the data say about one assumption: <c>validation, not as assumed or half-validation</c>.
-    /// </summary>
+    /// <summary>Formats an assumption's verdict: which alternatives fit, and which are ruled out.</summary>
     public static string Answer(Indication finding)
     {
         string[] left = [.. finding.Left.Select(choice => choice.Name)];
@@ -53,7 +52,7 @@ internal static class FitText
             + (result.Data.Steady.Dropped > 0 ? ", outages excluded." : "."),
     };
 
-    /// <summary>How flags and gains were treated.</summary>
+    /// <summary>Describes how the fit treated the nodes' flags and controller gains.</summary>
     public static string Parameters(FitResult result)
     {
         if (result.Unknown.Count == 0) return "as given.";
@@ -96,7 +95,10 @@ internal static class FitText
             .. result.Data.Chain.Notes,
         ]);
 
-    /// <summary>Metrics that were not fitted, as the network's dashboard shows them if the model is right.</summary>
+    /// <summary>
+    /// The model's predictions of flow-go metrics that were not fitted, as text to compare with the network's
+    /// dashboard.
+    /// </summary>
     public static string Predicted(Fit fit)
     {
         string[] known = [.. fit.Figures.Select(figure => figure.Name)];
@@ -109,7 +111,7 @@ internal static class FitText
         return figures.Length == 0 ? "nothing that was simulated" : string.Join("; ", figures);
     }
 
-    /// <summary>The answers as a terminal shows them.</summary>
+    /// <summary>Prints the fit's results for a terminal.</summary>
     public static void Write(TextWriter output, FitResult result)
     {
         output.Write($"{Reproduction(result)}{Caveat(result.Fit)}\n");

@@ -20,7 +20,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
 
     private string Before => ((YamlScalar)from.Find("profile")!).Text;
 
-    /// <summary>The file's name, reduced to what a profile's name may contain.</summary>
+    /// <summary>The profile's name: the file name, reduced to the allowed characters.</summary>
     private string Name
     {
         get
@@ -32,7 +32,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         }
     }
 
-    /// <summary>The file's text.</summary>
+    /// <summary>The fitted profile's YAML text, with explanatory comments.</summary>
     public string Text(YamlMapping parameters, FitResult result)
     {
         YamlMapping profile = Of(parameters);
@@ -111,7 +111,10 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         return left.Length == 0 ? null : assumption.With("instead", left);
     }
 
-    /// <summary>The sections that the chosen alternative overrides. A profile has no faults.</summary>
+    /// <summary>
+    /// The profile sections that an assumption's chosen alternative overrides. Faults are left out, as a profile has
+    /// none.
+    /// </summary>
     private IEnumerable<YamlEntry> WorldOf(Indication finding) => finding.InProfile == 0 ? []
         : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
                 .First(one => Is(one.Find("name"), finding.Doubt.Name)).Find("instead")!).Items[finding.InProfile - 1])

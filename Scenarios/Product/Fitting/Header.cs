@@ -23,7 +23,7 @@ internal enum HeaderField
 /// <summary>Collects the headers of all input files, whatever their format.</summary>
 internal sealed class HeaderList
 {
-    /// <summary>More than a month of mainnet.</summary>
+    /// <summary>The most headers that are read: more than a month of mainnet.</summary>
     public const int Most = 4_000_000;
 
     private readonly List<List<Header>> files = [];
@@ -73,7 +73,7 @@ internal sealed class HeaderList
     private static ReadOnlySpan<char> Short(string chain) =>
         chain.AsSpan(chain.StartsWith("flow-", StringComparison.OrdinalIgnoreCase) ? "flow-".Length : 0);
 
-    /// <summary>One string per node, in hexadecimal: gRPC's JSON has the bytes of an id in base 64.</summary>
+    /// <summary>Interns a proposer's id. A base-64 id, as in gRPC's JSON, is converted to hexadecimal.</summary>
     private string ProposerOf(string text)
     {
         const int Bytes = 32;
@@ -101,23 +101,27 @@ internal sealed class HeaderList
 /// of seconds, milliseconds, microseconds or nanoseconds.</summary>
 internal static class Moment
 {
-    /// <summary>Numbers from this value up are milliseconds since 1970, then microseconds, then nanoseconds.</summary>
+    /// <summary>
+    /// The smallest timestamp that is read as milliseconds since 1970. Larger ones may be microseconds or nanoseconds.
+    /// </summary>
     private const double FirstMilliseconds = 1e11;
 
     private static readonly Regex Finest = new(@"(\.\d{7})\d+");
     private static readonly Regex DecimalComma = new(@"^([^.,]*\d),(?=\d+\D*$)");
 
-    /// <summary>Go prints the zone's name after its offset, and then a monotonic clock reading.</summary>
+    /// <summary>
+    /// Matches the end of a time printed by Go: the offset, the zone's name and a monotonic clock reading.
+    /// </summary>
     private static readonly Regex GoZone = new(@"( [-+]\d{4}) (?:[A-Za-z]{2,5}|[-+]\d{2,4})(?: m=[-+][0-9.]+)?\z");
 
     private static readonly Regex Utc = new(@" ?\(?UTC\)?(?=\z|[-+]\d)", RegexOptions.IgnoreCase);
 
-    /// <summary>Seconds since an origin that is the same for all timestamps of one format.</summary>
+    /// <summary>Parses a timestamp to seconds, from an origin that all timestamps of one format share.</summary>
     /// <exception cref="ScenarioException">It is not a timestamp.</exception>
     public static double Seconds(YamlScalar written) => Parse(written.Text) ?? throw written.At.Error(
         $"'{DataUse.Excerpt(written.Text)}' is not a time; write it as 2026-02-05T12:42:33.226Z, or as seconds");
 
-    /// <summary>The same; null if it is not a timestamp.</summary>
+    /// <summary>Parses a timestamp to seconds; null if the text is not a timestamp.</summary>
     public static double? Parse(string text)
     {
         const int Longest = 100;
@@ -132,7 +136,7 @@ internal static class Moment
             : null;
     }
 
-    /// <summary>Seconds, from a finite number in any of the units.</summary>
+    /// <summary>Converts a finite timestamp in seconds, milliseconds, microseconds or nanoseconds to seconds.</summary>
     public static double OfNumber(double number)
     {
         while (Math.Abs(number) >= FirstMilliseconds) number /= 1000;

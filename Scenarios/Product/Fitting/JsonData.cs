@@ -4,8 +4,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Streams the JSON that a loop of requests leaves in a file: one response after the other, with error pages
-/// and interrupted responses between them.</summary>
+/// <summary>
+/// Streams a file of concatenated JSON responses, which may have error pages and truncated responses between them.
+/// </summary>
 /// <param name="records">Receives the tokens of well-formed JSON.</param>
 /// <param name="use">Records text that is not JSON.</param>
 internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
@@ -114,7 +115,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         return foreignAt = PlaceOf(at);
     }
 
-    /// <summary>Reports all invalid text between two records as one entry.</summary>
+    /// <summary>Records all non-JSON text between two records as one piece of ignored input.</summary>
     private void ReportForeign()
     {
         if (foreign.Count == 0 && brokenAt is null) return;

@@ -30,7 +30,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     private int key = -1;
     private string? label;
 
-    /// <summary>Headers, series and error responses found so far.</summary>
+    /// <summary>The number of headers, series and error responses found so far.</summary>
     public int Count { get; private set; }
 
     /// <summary>Whether the next token's position is needed.</summary>
@@ -81,7 +81,9 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
                 : double.NaN;
     }
 
-    /// <summary>The depth of the series that owns this sample array; -1 if the array is not a sample.</summary>
+    /// <summary>
+    /// The nesting depth of the Prometheus series that owns a sample array; -1 if the array is not a sample.
+    /// </summary>
     private int SeriesDepth(int array) => array >= 1 && frames[array].Name is "value" ? array - 1
         : array >= 2 && frames[array - 1].Name is "values" ? array - 2 : -1;
 
@@ -179,7 +181,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
         public int Items { get; set; }
 
-        /// <summary>The index of its key in the parent; -1 if that key is not read.</summary>
+        /// <summary>The index in <c>Keys</c> of this object's or array's key; -1 if that key is not read.</summary>
         public int Key { get; private set; }
 
         public string? Name => Key < 0 ? null : Keys[Key];

@@ -13,13 +13,18 @@ namespace FlowSim.Scenarios.Fitting;
 /// </remarks>
 internal sealed class LeaderClocks
 {
-    /// <summary>An interval below this fraction of the median, and below <see cref="Soonest"/>, implies an inaccurate
-    /// timestamp, unless the network is that fast: see <see cref="Fastest"/>.</summary>
+    /// <summary>
+    /// An interval implies an inaccurate timestamp if it is below both this fraction of the median and
+    /// <see cref="Soonest"/>. On a very fast network, <see cref="Fastest"/> lowers the threshold.
+    /// </summary>
     private const double ShareOfUsual = 0.1;
 
     private const double Soonest = 0.1;
 
-    /// <summary>A leader whose clock is behind the parent's timestamp writes one millisecond more than that.</summary>
+    /// <summary>
+    /// The longest interval, in seconds, that counts as clamped: a leader whose clock is behind the parent's timestamp
+    /// writes that timestamp plus 1 ms.
+    /// </summary>
     private const double Clamped = 0.0025;
 
     /// <summary>The smallest clock lag that is reported, in seconds.</summary>
@@ -69,8 +74,10 @@ internal sealed class LeaderClocks
     /// <summary>Both blocks of each implausibly short interval, whichever clock is skewed.</summary>
     public IReadOnlySet<Header> Misdated => misdated;
 
-    /// <summary>This network's shortest plausible interval: the median, over leaders, of the shortest intervals after
-    /// their blocks. It is robust to a few skewed clocks.</summary>
+    /// <summary>
+    /// This network's shortest plausible block interval: the median, over leaders, of the shortest intervals after
+    /// their blocks. The median is robust to a few skewed clocks.
+    /// </summary>
     private static double Fastest(IReadOnlyList<(Header From, Header To, double Seconds)> steps) => At(0.5,
     [
         .. steps.Where(step => step.Seconds > Clamped)

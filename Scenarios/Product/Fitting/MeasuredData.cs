@@ -12,11 +12,11 @@ internal sealed class MeasuredData
         + "Prometheus series with flow-go's metric names (query_range JSON, OpenMetrics, or a CSV whose columns are "
         + "named after the series), or the output of ping";
 
-    /// <summary>JSON at the start of a file, or after an error page.</summary>
+    /// <summary>Matches JSON at the start of a file, or after an error page.</summary>
     private static readonly Regex Json = new(
         @"\A\s*(\{\s*[""}]|\[\s*(\{\s*""|[\[\]]))|[{,]\s*""(height|resultType)""\s*:", RegexOptions.IgnoreCase);
 
-    /// <summary>Lists and dictionaries as Python or JavaScript print them.</summary>
+    /// <summary>Matches lists and dictionaries as Python or JavaScript print them.</summary>
     private static readonly Regex Printed = new(@"\A\s*(\[\s*)?\{\s*('|\w+:)");
 
     private static readonly Regex ErrorPage = new(
@@ -72,7 +72,7 @@ internal sealed class MeasuredData
 
     public ObservedChain Chain { get; }
 
-    /// <summary>What was used and what was ignored.</summary>
+    /// <summary>Which parts of the input were used, and which were ignored.</summary>
     public DataUse Use { get; } = new();
 
     /// <summary>The network's own metrics. Evaluating them adds to <see cref="Use"/>.</summary>
@@ -81,7 +81,9 @@ internal sealed class MeasuredData
     /// <summary>The block intervals outside outages.</summary>
     public SteadyIntervals Steady => field ??= new SteadyIntervals(Chain);
 
-    /// <summary>The paths with enough precise pings. Evaluating them adds to <see cref="Use"/>.</summary>
+    /// <summary>
+    /// The network paths with enough precise pings. The first access records them in <see cref="Use"/>.
+    /// </summary>
     public IReadOnlyList<PingPath> Paths => field ??= pings.Usable();
 
     /// <summary>The measurements that candidate models can be compared with.</summary>
@@ -140,7 +142,7 @@ internal sealed class MeasuredData
         if (records.Count == 0 && Use.Ignored.Count == ignored) throw Unsupported(file);
     }
 
-    /// <summary>Turns printed objects into JSON, line by line.</summary>
+    /// <summary>Reads objects printed by Python or JavaScript, by converting them to JSON line by line.</summary>
     private void ReadPrinted(DataFile file)
     {
         using MemoryStream json = new();

@@ -45,7 +45,9 @@ internal sealed class MetricSeries(SortedDictionary<string, string> labels)
         Name + (this["instance"].Length == 0 ? "" : $" of {DataUse.Excerpt(this["instance"])}");
 }
 
-/// <summary>The series of all input files that <c>fit</c> can use; the others are only named.</summary>
+/// <summary>
+/// The Prometheus series of all input files that <c>fit</c> can use. Of other metrics, only the names are kept.
+/// </summary>
 internal sealed class MetricSamples(DataUse use)
 {
     public const string NameLabel = "__name__";
@@ -55,7 +57,10 @@ internal sealed class MetricSamples(DataUse use)
     public const string Target = "consensus_cruisectl_target_proposal_dur_s";
     public const string Delay = "consensus_cruisectl_proposal_publication_delay_s";
 
-    /// <summary>A summary of 1 / interval in flow-go: neither its quantiles nor its mean are the block rate.</summary>
+    /// <summary>
+    /// A flow-go metric that is not used: it summarizes 1 / interval, so neither its quantiles nor its mean are the
+    /// block rate.
+    /// </summary>
     private const string BlockRate = "consensus_compliance_finalized_blocks_per_second";
 
     private const int Most = 20_000_000;
@@ -107,7 +112,7 @@ internal sealed class MetricSamples(DataUse use)
     /// <summary>Records a metric that is not read.</summary>
     public void Skip(string name) => others.Add(name);
 
-    /// <summary>Counts a sample against the limit.</summary>
+    /// <summary>Counts one more sample, and throws if the input has too many.</summary>
     public void Reserve(string file)
     {
         if (++count > Most)
@@ -115,7 +120,7 @@ internal sealed class MetricSamples(DataUse use)
                 $"{file}: more than {Most:N0} samples; query fewer nodes, or use a larger step"));
     }
 
-    /// <summary>Lists the metrics that are not read as ignored.</summary>
+    /// <summary>Records the metrics that <c>fit</c> does not read as ignored input.</summary>
     public void ListOthers()
     {
         if (others.RemoveWhere(name => name.StartsWith(BlockRate, StringComparison.Ordinal)) > 0)
@@ -189,8 +194,10 @@ internal static class MetricText
         string At() => FormattableString.Invariant($"{file.Name}:{number}");
     }
 
-    /// <summary>Whether an unterminated last line is complete: a truncated timestamp is earlier than the
-    /// others.</summary>
+    /// <summary>
+    /// Whether a last line without a line break is complete. A truncated timestamp shows as far earlier than the
+    /// series' previous one.
+    /// </summary>
     private static bool IsComplete(string line, Dictionary<string, MetricSeries?> known) =>
         Sample.Match(line) is { Success: true, Groups: var parts }
         && (known.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]

@@ -17,7 +17,7 @@ internal sealed record GivenParameters(
 
     private static readonly string[] GainNames = ["KP", "KI", "KD"];
 
-    /// <summary>Parses the options <c>--flags</c> and <c>--gains</c>; null for one that is not given.</summary>
+    /// <summary>Parses the options <c>--flags</c> and <c>--gains</c>; pass null for an omitted one.</summary>
     /// <exception cref="ScenarioException">One is malformed.</exception>
     public static GivenParameters Of(string? flags, string? gains) => new(
         flags is null or AsProfile ? [] : FlagsOf(flags), gains is null or AsProfile ? [] : GainsOf(gains),
@@ -116,10 +116,10 @@ internal sealed class NodeParameters
         Unknown = [.. all.Where(one => !given.Has(one.Key) && one.Levels.Count > 1)];
     }
 
-    /// <summary>The parameters that are varied.</summary>
+    /// <summary>The flags and gains that were not given, which the fit varies.</summary>
     public IReadOnlyList<UnknownParameter> Unknown { get; }
 
-    /// <summary>The most plausible value of each.</summary>
+    /// <summary>The most plausible value of each unknown parameter.</summary>
     public double[] Plausible => [.. Unknown.Select(one => one.Levels[0])];
 
     /// <summary>The parameters of a candidate model.</summary>

@@ -61,7 +61,7 @@ internal sealed class ObservedChain
     /// <summary>Blocks whose times cannot be used, and why.</summary>
     public IReadOnlyList<(IgnoredAs Reason, string Text)> Ignored => ignored;
 
-    /// <summary>The notes about the files only, not about the chain's behaviour.</summary>
+    /// <summary>The caveats about the input files, without those about the chain's behaviour.</summary>
     public IReadOnlyList<string> NotesOfFiles { get; }
 
     /// <summary>All blocks by height. Timestamps affected by clock skew are interpolated from their
@@ -94,8 +94,9 @@ internal sealed class ObservedChain
         }
     }
 
-    /// <summary>The chain's rate. It includes gaps in the data, whose size the heights give, and excludes
-    /// stalls.</summary>
+    /// <summary>
+    /// The chain's view rate, excluding stalls. Gaps in the data count, as the heights give their size.
+    /// </summary>
     public ChainSpeed? Speed { get; }
 
     /// <summary>Consecutive blocks within a file.</summary>
@@ -107,7 +108,7 @@ internal sealed class ObservedChain
 
     private static void RefuseViewJumps(Header[] all)
     {
-        // A day of timeouts.
+        // The most views between consecutive blocks: a day of timeouts.
         const ulong MostLost = 100_000;
         Header? last = null;
         foreach (Header header in all.Where(header => header.View is not null))
@@ -144,7 +145,9 @@ internal sealed class ObservedChain
             knowsViews, moving.Sum(step => step.To.Seconds - step.From.Seconds));
     }
 
-    /// <summary>Drops long steps whose block rate differs from the latest long step's, as in years-old data.</summary>
+    /// <summary>
+    /// Drops long gaps between headers if their block rate differs from the latest long gap's, as in years-old data.
+    /// </summary>
     private (Header From, Header To)[] WithLastPace((Header From, Header To)[] steps)
     {
         const ulong Many = 1_000;

@@ -9,13 +9,15 @@ namespace FlowSim.Scenarios.Fitting;
 /// <param name="epoch">The profile's epoch plan.</param>
 internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, string profile, EpochPlan epoch)
 {
-    /// <summary>The set with the profile's parameters.</summary>
+    /// <summary>The name of the parameter set with the profile's parameters.</summary>
     public const string AsItWas = "as-it-was";
 
-    /// <summary>The set with other flags.</summary>
+    /// <summary>The name of the parameter set with the user's alternative flags.</summary>
     public const string OtherFlags = "other-flags";
 
-    /// <summary>Each unattributed outage lasts a minute, as in the Flow profiles.</summary>
+    /// <summary>
+    /// The simulated length of an outage that is not attributed to a node: a minute, as in the Flow profiles.
+    /// </summary>
     private const double OutageSeconds = 60;
 
     private const string NodesHeader = "id,role,weight,region,operator";
@@ -42,7 +44,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
         }
     }
 
-    /// <summary>The nodes as a list to which regions and operators can be added.</summary>
+    /// <summary>The proposers as a CSV node list, to which users can add regions and operators.</summary>
     public string Nodes => string.Concat(who.Leaders.Select(leader => $"{Quote.Csv(leader)}{NodesRest}\n")
         .Prepend($"{NodesHeader}\n"));
 
@@ -93,7 +95,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     {
         long from = Math.Max(0, (long)(absence.From - start));
         long until = Math.Max(from + 1, (long)(absence.Until - start));
-        // Randomly drawn nodes may already be offline, which is allowed for a pause but not for a crash.
+        // Unidentified nodes are drawn at random and may already be offline. A pause allows that; a crash does not.
         string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
             : Invariant($"pause: {{ role: consensus, count: {absence.Nodes} }}");
         return Invariant($"{{ {away}, during: {from}s..{until}s }}");

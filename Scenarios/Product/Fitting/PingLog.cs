@@ -11,7 +11,7 @@ internal sealed record PingPath(string File, string Host, List<double> Times)
 {
     public double Median => Times.Order().ElementAt(Times.Count / 2);
 
-    /// <summary>The rounding step of the upper half of the times, as a share of the median.</summary>
+    /// <summary>The resolution of the round-trip times at or above the median, as a share of the median.</summary>
     public double Rounding
     {
         get
@@ -31,14 +31,17 @@ internal sealed class PingLog(DataUse use)
     private const int Most = 10_000_000;
     private const int LongestLine = 500;
 
-    /// <summary>Rounding beyond this share of the round trip is as large as the jitter that is to be measured.
+    /// <summary>
+    /// The coarsest usable rounding, as a share of the round-trip time. Coarser rounding is as large as the jitter.
     /// </summary>
     private const double CoarsestRounding = 0.05;
 
     private const string Number = @"(?<ms>[0-9]{1,9}(?:[.,][0-9]{1,9})?)";
 
-    /// <summary>Spanish Windows truncates the unit to "m", and an unknown code page turns it into any two
-    /// characters.</summary>
+    /// <summary>
+    /// Matches a reply's round-trip time. Spanish Windows truncates the unit to "m", and an unknown code page turns it
+    /// into any two characters.
+    /// </summary>
     private static readonly Regex Time = new(
         $@"[=<] ?{Number}(?: ?(?:ms|мс|毫秒|ミリ秒)|(?:m|[^\x00-\x7F]{{2}})(?= TTL=| *\z))"
         + $@"|bytes, {Number} ms \(",
@@ -59,20 +62,19 @@ internal sealed class PingLog(DataUse use)
 
     public bool IsEmpty => count == 0;
 
-    /// <summary>Whether the beginning of a file has a reply.</summary>
+    /// <summary>Whether the beginning of a file has a ping reply.</summary>
     public static bool HasReply(string head) => head.Split('\n', '\r').Any(line => ReplyIn(line) is not null);
 
-    /// <summary>Whether it looks like the output of ping, with or without replies.</summary>
+    /// <summary>Whether the beginning of a file looks like ping output, with or without replies.</summary>
     public static bool HasBanner(string head) => Banner.IsMatch(head);
 
-    /// <summary>Reads a whole file.</summary>
     public void Read(DataFile file)
     {
         foreach (string line in file.Lines())
         {
             if (ReplyIn(line) is not var (host, time))
             {
-                // Another run of ping begins or ends, perhaps on another machine.
+                // A non-reply line with an address marks the start or end of a ping run, perhaps from another machine.
                 if (line.Length <= LongestLine && AddressIn(line) is { } named) open.Remove((file.Name, named));
             }
             else if (line.Contains("DUP", StringComparison.Ordinal))
@@ -116,7 +118,7 @@ internal sealed class PingLog(DataUse use)
         return usable;
     }
 
-    /// <summary>Runs to one host are one path if their medians agree.</summary>
+    /// <summary>Merges the ping runs to one host into one path where their medians agree.</summary>
     private static IEnumerable<PingPath> Joined(IEnumerable<PingPath> runs)
     {
         const double Same = 1.1;

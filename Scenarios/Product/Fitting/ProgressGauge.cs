@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// </remarks>
 internal sealed class ProgressGauge
 {
-    /// <summary>The typical rate is taken over this many steps, to smooth scrape jitter.</summary>
+    /// <summary>The number of gauge changes over which the typical rate is taken, to smooth scrape jitter.</summary>
     private const int Window = 5;
 
     private const double StallViews = 10;
@@ -21,7 +21,7 @@ internal sealed class ProgressGauge
         Series = series;
         MetricSample[] set = [.. series.Samples.Where(sample => sample.Value > 0)];
         Zeros = series.Samples.Count - set.Length;
-        // A value that is repeated from the start may be any age.
+        // Keep the first sample of each value. Skip an initial value that repeats, as its age is unknown.
         points = [.. set.Where((sample, i) => i > 0 ? sample.Value != set[i - 1].Value
             : set.Length == 1 || sample.Value != set[1].Value)];
         isRegular = new bool[Math.Max(0, points.Length - 1)];
@@ -59,22 +59,23 @@ internal sealed class ProgressGauge
     /// <summary>The node's rate; null if it made no progress.</summary>
     public ChainSpeed? Speed { get; }
 
-    /// <summary>The two rates if the node's rate changed; otherwise null.</summary>
+    /// <summary>The node's rates before and after a change of rate; null without a change.</summary>
     public RateChange? Change { get; }
 
-    /// <summary>The time from its first to its last progress.</summary>
+    /// <summary>The seconds from the node's first progress to its last.</summary>
     public double Seconds => points[^1].Seconds - points[0].Seconds;
 
-    /// <summary>Samples taken between a restart and the first update.</summary>
+    /// <summary>The number of zero samples, taken between a restart and the gauge's first update.</summary>
     public int Zeros { get; }
 
-    /// <summary>Time that <see cref="Speed"/> leaves out.</summary>
+    /// <summary>The seconds of stalls, stale samples and catching up that <see cref="Speed"/> leaves out.</summary>
     public double IdleSeconds { get; }
 
-    /// <summary>The sum of the first and last value: less for a node that is behind.</summary>
+    /// <summary>The sum of the gauge's first and last values, which is lower for a node that is behind.</summary>
     public double Level => points[0].Value + points[^1].Value;
 
-    /// <summary>Whether it is much further behind another advancing node than a live node of that chain can be.
+    /// <summary>
+    /// Whether this node lags another advancing node by much more than a live node of the same chain can.
     /// </summary>
     public bool IsFarBehind(ProgressGauge other)
     {
@@ -86,7 +87,7 @@ internal sealed class ProgressGauge
         return gap > Math.Clamp(own.Value, FarOnYoungChain, Far);
     }
 
-    /// <summary>Whether the node is known to have been stuck, offline or catching up at some time.</summary>
+    /// <summary>Whether the node is known to have been stuck, offline or catching up at the given time.</summary>
     public bool WasIdle(double seconds)
     {
         const double StaleAfter = 60;
@@ -96,7 +97,7 @@ internal sealed class ProgressGauge
             Comparer<MetricSample>.Create((one, other) => one.Seconds.CompareTo(other.Seconds)));
         int step = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
         if (step < 0 || step >= isRegular.Length || !isRegular[step]) return true;
-        // A step can be regular as a whole and still hide a node that was stuck and then caught up.
+        // An interval with a normal mean rate can still hide a node that was stuck and then caught up.
         return at < 0 && seconds - points[step].Seconds > StaleAfter;
     }
 }

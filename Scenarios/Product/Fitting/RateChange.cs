@@ -1,15 +1,19 @@
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Two lasting rates in one series of views or heights, each in seconds per step.</summary>
+/// <summary>
+/// A lasting change of rate in a series of views or heights. Both rates are in seconds per view or block.
+/// </summary>
 internal sealed record RateChange(double Before, double After)
 {
-    /// <summary>A window's minimum samples and seconds, to smooth scrape jitter.</summary>
+    /// <summary>The fewest samples and seconds over which a rate is averaged, to smooth scrape jitter.</summary>
     private const int WindowSamples = 6, WindowSeconds = 60;
 
     /// <summary>Rates count as distinct if they differ by more than this factor.</summary>
     private const double Factor = 1.25;
 
-    /// <summary>Null unless each of two rates lasts for two windows and 10 % of the series.</summary>
+    /// <summary>
+    /// Detects a change of rate. Returns null unless each rate lasts for two averaging windows and 10 % of the series.
+    /// </summary>
     /// <param name="points">The first sample of each value.</param>
     /// <param name="step">The median time between them.</param>
     public static RateChange? In(MetricSample[] points, double step)
@@ -19,7 +23,7 @@ internal sealed record RateChange(double Before, double After)
         foreach ((MetricSample from, MetricSample to) in points.Zip(points.Skip(1)))
         {
             (double rise, double time) = (to.Value - from.Value, to.Seconds - from.Seconds);
-            // A stall or a restart is not a rate.
+            // Skip stalls and restarts.
             if (rise <= 0 || time > 2.5 * step) continue;
             (count, views, seconds) = (count + 1, views + rise, seconds + time);
             if (count < WindowSamples || seconds < WindowSeconds) continue;
@@ -38,7 +42,9 @@ internal sealed record RateChange(double Before, double After)
         return paces[0] < middle ? new RateChange(fast, slow) : new RateChange(slow, fast);
     }
 
-    /// <summary>The mean of sorted values near their median, which leaves out a window with both rates.</summary>
+    /// <summary>
+    /// The mean of the values within 10 % of their median. This leaves out a window that spans the change of rate.
+    /// </summary>
     private static double Typical(double[] sorted) =>
         sorted.Where(pace => Math.Abs(pace / sorted[sorted.Length / 2] - 1) < 0.1).Average();
 }

@@ -15,7 +15,9 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 {
     private const int MostRows = 28;
 
-    /// <summary>The caveat on other flags when the simulation does not match.</summary>
+    /// <summary>
+    /// The warning that the effect of alternative flags is unreliable, if the simulation misses the recorded period.
+    /// </summary>
     private const string Unfounded =
         "The effect of the other flags is unreliable, because the simulation does not match";
 
@@ -53,7 +55,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         {
             double rate = blocks.Count / (double)days.Seconds;
             double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
-            // The number of missed turns is random, and each loses two views.
+            // Tolerance for lost views: the number of missed leader turns is random, and each loses two views.
             double chance = 1000 * 2 * 2 * Math.Sqrt(2 * who.Missed) / Math.Max(1, who.Views);
             return
             [
@@ -163,7 +165,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             ],
         };
 
-        // The last step may be shorter.
+        // The table's last time step may be shorter than the others.
         string PerMinute(double count, int step) => (60 * count / Math.Min(length, days.Seconds - step * length))
             .ToString("0.0", CultureInfo.InvariantCulture);
     }

@@ -6,14 +6,19 @@ namespace FlowSim.Scenarios.Fitting;
 /// only.</remarks>
 internal sealed class SteadyIntervals
 {
-    /// <summary>Blocks for which flow-go's controller remembers an error (N_itg).</summary>
+    /// <summary>The number of blocks for which flow-go's block-time controller remembers an error (N_itg).</summary>
     private const int Memory = 50;
 
-    /// <summary>The chain has settled once two windows of that length are within this share of the view time.</summary>
+    /// <summary>
+    /// The chain has settled once the mean intervals of two consecutive windows of <c>Memory</c> blocks are within this
+    /// share of the view time.
+    /// </summary>
     private const double Settled = 0.06;
 
-    /// <summary>Multiples of the usual interval that indicate a failed view (if views are unknown) or a stall
-    /// (otherwise).</summary>
+    /// <summary>
+    /// Thresholds, in multiples of the usual block interval. <c>LostView</c> detects a failed view if views are
+    /// unknown; <c>Stall</c> detects a stall if they are known.
+    /// </summary>
     private const double LostView = 2, Stall = 10;
 
     public SteadyIntervals(ObservedChain chain)
@@ -52,10 +57,10 @@ internal sealed class SteadyIntervals
             Math.Abs(Enumerable.Range(first, Memory).Average(i => all[i].Seconds) / pace - 1) < Settled;
     }
 
-    /// <summary>The intervals, in order.</summary>
+    /// <summary>The undisturbed block intervals in seconds, in order.</summary>
     public IReadOnlyList<double> Seconds { get; }
 
-    /// <summary>How many were left out.</summary>
+    /// <summary>The number of block intervals that were left out because of outages.</summary>
     public int Dropped { get; }
 
     /// <summary>The number of undisturbed periods between outages; 0 without an outage.</summary>

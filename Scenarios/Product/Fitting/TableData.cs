@@ -11,8 +11,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 {
     private const int BlockSize = 16 * 1024;
 
-    /// <summary>More damaged rows than this plus 1 % of the good ones indicate a wrong format, not an
-    /// interruption.</summary>
+    /// <summary>
+    /// How many damaged rows are tolerated, in addition to 1 % of the good rows. More indicate a wrong format, not an
+    /// interrupted download.
+    /// </summary>
     private const int FewDamaged = 3;
 
     private const int FewestGood = 5;
@@ -98,7 +100,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     {
         if (lines.TrueForAll(string.IsNullOrWhiteSpace)) return [];
         StringBuilder text = new(headingText);
-        // TableText would take a file with a title in brackets for JSON.
+        // Blank out lines in brackets before the heading, or TableText would take the file for JSON.
         foreach (string line in lines)
             text.Append(headingText.Length == 0 && line.AsSpan().TrimStart() is ['[' or '{', ..] ? "" : line)
                 .Append('\n');
@@ -165,7 +167,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
                 && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds)));
     }
 
-    /// <summary>Grafana's CSV: a time column, and a column per series whose heading is the series' selector.</summary>
+    /// <summary>
+    /// A row reader for Grafana's CSV, which has a time column and a column per series selector; null for other
+    /// headings.
+    /// </summary>
     private Action<IReadOnlyList<YamlScalar>>? SeriesReader(IReadOnlyList<YamlScalar> names)
     {
         int time = Column(names, HeaderList.Names[(int)HeaderField.Time]);
@@ -224,7 +229,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         };
     }
 
-    /// <summary>Whether the last line may be truncated; a truncated number still parses.</summary>
+    /// <summary>
+    /// Whether the last row is shorter than the previous one, and so may be truncated. A truncated number would still
+    /// parse.
+    /// </summary>
     private bool IsShort(IReadOnlyList<YamlScalar> row) => previous.Count > 0
         && (row.Count < previous.Count || (!row[^1].IsQuoted && row[^1].Text.Length < previous[^1].Text.Length));
 

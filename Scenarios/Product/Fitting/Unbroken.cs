@@ -2,7 +2,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>The longest run of consecutive headers.</summary>
+/// <summary>The longest sequence of headers with consecutive heights.</summary>
 /// <remarks>Missing headers are a gap in the data, not a stall: a stalled chain skips no height.</remarks>
 /// <param name="OfSeconds">The time spanned by all headers.</param>
 /// <param name="Note">What was left out; null if nothing was.</param>

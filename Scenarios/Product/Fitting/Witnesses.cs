@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// <summary>A measurement that candidate models can be compared with.</summary>
 internal interface IWitness
 {
-    /// <summary>The names of its statistics.</summary>
+    /// <summary>The names of the measurement's statistics.</summary>
     IReadOnlyList<string> Names { get; }
 
     /// <summary>The measured statistics.</summary>
@@ -15,10 +15,12 @@ internal interface IWitness
     /// <summary>Whether the comparison needs simulated runs.</summary>
     bool NeedsRuns { get; }
 
-    /// <summary>The same statistics for a candidate model.</summary>
+    /// <summary>The measurement's statistics as a candidate model predicts them.</summary>
     double[] Of(Candidate choice);
 
-    /// <summary>The covariance of their difference, from sampling and model error.</summary>
+    /// <summary>
+    /// The covariance of the difference between measured and predicted statistics, from sampling and model error.
+    /// </summary>
     /// <param name="choices">All candidate models.</param>
     /// <param name="held">The base model.</param>
     Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held);
@@ -28,8 +30,10 @@ internal interface IWitness
 /// <param name="times">Seconds from one block to the next, in order.</param>
 internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 {
-    /// <summary>Intervals per window for estimating the covariance; many short windows estimate it better than a few
-    /// long ones.</summary>
+    /// <summary>
+    /// Block intervals per sample window for estimating the covariance. Many short windows estimate it better than a
+    /// few long ones.
+    /// </summary>
     private const int Short = 100;
 
     private readonly int length = LengthFor(times.Count);
@@ -58,8 +62,10 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
             run.Length < length ? [Rhythm.Of(run.Length > 0 ? run : [1.0])] : Rhythm.OfEach(run, length)),
     ];
 
-    /// <summary>Intervals per window: the longest length that divides a simulated run and discards little
-    /// data.</summary>
+    /// <summary>
+    /// Block intervals per sample window: the longest length that divides a simulated run and discards little measured
+    /// data.
+    /// </summary>
     private static int LengthFor(int times)
     {
         const double Most = 0.9;
@@ -77,8 +83,10 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 /// as a failed view or a stall says nothing about the model.</remarks>
 internal static class Rhythm
 {
-    /// <summary>The fewest intervals that distinguish models. Of 15 samples with 23 intervals each, two were assigned
-    /// to the wrong model.</summary>
+    /// <summary>
+    /// The fewest block intervals that distinguish models. With only 23, two of 15 samples were assigned to the wrong
+    /// model.
+    /// </summary>
     public const int Fewest = 100;
 
     private static readonly double[] Quantiles = [0.02, 0.05, 0.1, 0.5, 0.65, 0.8, 0.9, 0.95];
@@ -112,7 +120,9 @@ internal static class Rhythm
         ];
     }
 
-    /// <summary>The statistics of each complete window.</summary>
+    /// <summary>
+    /// Splits block intervals into windows of the given length, and returns the statistics of each complete one.
+    /// </summary>
     public static double[][] OfEach(IReadOnlyList<double> intervals, int length) =>
         [.. intervals.Chunk(length).Where(stretch => stretch.Length == length).Select(Of)];
 
@@ -142,13 +152,13 @@ internal static class Rhythm
 /// <param name="rounding">The step to which they are rounded, as a share of their median.</param>
 internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWitness
 {
-    /// <summary>The minimum sample for estimating a tail.</summary>
+    /// <summary>The fewest pings from which tail quantiles are estimated.</summary>
     public const int Fewest = 50;
 
     private const int Sets = 50;
     private const double Million = 1e6;
 
-    /// <summary>Beyond this many pings, model error exceeds sampling error.</summary>
+    /// <summary>The most pings in a simulated sample. Beyond that, model error exceeds sampling error.</summary>
     private const int MostDrawn = 2_000;
 
     private static readonly double[] Shares = [0.9, 0.95, 0.99];
@@ -214,8 +224,10 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
         1.0 / held.Runs.Count,
         [Math.Sqrt(error * error + Math.Pow(metric.Criterion.Margin.InUnit(value) ?? 0, 2))]);
 
-    /// <summary>The mean that scrapes of a run would have. The target gauge holds each value until the next block, so
-    /// scrapes see long views more often than short ones.</summary>
+    /// <summary>
+    /// The gauge's mean as Prometheus scrapes of a run would show it. The target-duration gauge holds each value until
+    /// the next block, so long views weigh more.
+    /// </summary>
     private double Sampled(Measurement run)
     {
         if (metric.FlowGo is not MetricSamples.Target) return run[metric.Name] ?? value;

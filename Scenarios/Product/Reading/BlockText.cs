@@ -9,15 +9,17 @@ public static class BlockText
     private const int Width = 100;
     private const string Step = "  ";
 
-    /// <summary>Text that needs no quotes in any YAML context.</summary>
+    /// <summary>Matches text that needs no quotes in any YAML context.</summary>
     private static readonly Regex Plain = new(
         @"^(?:[\p{L}\p{N}_./+]|-(?=[^ -]|-[^ -]))(?:[^\p{C},\[\]{}:#""'`\\]|:(?! |\z))*(?<! )\z");
 
     /// <summary>The YAML text, which parses back to the same mapping.</summary>
     public static string Of(YamlMapping file) => string.Concat(Lines(file, "", "", null));
 
-    /// <summary>A command's generated scenario file. Its layout does not depend on its values, and quotes are
-    /// kept.</summary>
+    /// <summary>
+    /// The text of a scenario file that a command generates. The layout does not depend on the values, and quotes are
+    /// kept.
+    /// </summary>
     /// <param name="command">The command line.</param>
     /// <param name="advice">How to work with a file that the command overwrites.</param>
     /// <param name="blocks">The keys to write in block style; <c>key[]</c> for a list's items.</param>
@@ -50,7 +52,7 @@ public static class BlockText
         }
     }
 
-    /// <summary>A node in flow style.</summary>
+    /// <summary>Formats a YAML node in flow style.</summary>
     internal static string InLine(YamlNode node, bool keepsQuotes = true) => node switch
     {
         YamlScalar { SaysNothing: true, Text: "" or "~" } => "null",
@@ -68,10 +70,10 @@ public static class BlockText
 /// <summary>Writes a YAML node on one line, in flow style.</summary>
 public static class FlowText
 {
-    /// <summary>The text, without the outermost mapping's braces.</summary>
+    /// <summary>Formats a YAML node without the outermost mapping's braces.</summary>
     public static string Of(YamlNode node) => node is YamlMapping mapping ? Entries(mapping) : Inner(node);
 
-    /// <summary>The text with all its braces.</summary>
+    /// <summary>Formats a YAML node with all its braces.</summary>
     internal static string Inner(YamlNode node) => node switch
     {
         YamlScalar scalar => scalar.Text,

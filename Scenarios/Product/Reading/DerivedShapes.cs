@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A shape that converts another shape's value to a new type, or rejects it.</summary>
+/// <summary>A shape (YAML value schema) that converts another shape's value to a new type, or rejects it.</summary>
 /// <param name="of">The underlying shape.</param>
 /// <param name="map">Converts a value.</param>
 /// <param name="back">The inverse, for writing; null if unsupported.</param>
@@ -82,8 +82,9 @@ public sealed class EitherShape<T>(
     } ?? throw Unexpected(node);
 }
 
-/// <summary>Validates a node against another shape but defers reading it, because higher layers may override
-/// parts.</summary>
+/// <summary>
+/// Validates a YAML node but defers reading it, because higher configuration layers may override parts.
+/// </summary>
 public sealed class UnreadShape(Shape of) : Shape<YamlNode>
 {
     public override string Expected => of.Expected;

@@ -16,21 +16,22 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>A one-sentence description, shown in editors.</summary>
     public string Description => description;
 
-    /// <summary>Whether a complete section must have it.</summary>
+    /// <summary>Whether a complete section must have this key.</summary>
     public bool IsRequired => isRequired;
 
     /// <summary>An example value; null if only the user can know one.</summary>
     public string? Example { get; init; }
 
-    /// <summary>Another key of the section that makes a required one optional.</summary>
+    /// <summary>Another key whose presence makes this required key optional.</summary>
     internal Field? Unless { get; init; }
 
-    /// <summary>Other sections' names for the same thing. They are rejected here, and the error suggests this
-    /// key.</summary>
+    /// <summary>Other sections' names for this key. They are rejected here, and the error suggests this key.</summary>
     internal IReadOnlyList<string> Synonyms { get; init; } = [];
 
-    /// <summary>Whether a value is the word that the description gives as the default, as in <c>orderings: none</c>.
-    /// It counts as if the key were left out, but still overrides a lower layer.</summary>
+    /// <summary>
+    /// Whether a value is the word that the key's description gives as its default, as in <c>orderings: none</c>. Such
+    /// a key counts as omitted, but still overrides a lower configuration layer.
+    /// </summary>
     internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word }
         && Unset.Contains(word, StringComparer.Ordinal)
         && description.Contains($"Default {word}.", StringComparison.Ordinal)
@@ -79,7 +80,7 @@ public sealed class Values(YamlMapping mapping)
     /// <summary>A key's unparsed node.</summary>
     public YamlNode? Node(Field field) => mapping.Find(field.Key);
 
-    /// <summary>A validated node to merge with other layers; null if missing.</summary>
+    /// <summary>A key's validated node, to merge with other configuration layers; null if missing.</summary>
     public YamlNode? Layer(Field<YamlNode> field) =>
         mapping.Find(field.Key) is { } node ? field.Read(node) : null;
 
@@ -99,7 +100,7 @@ public sealed class Values(YamlMapping mapping)
     }
 
     /// <summary>An error about a combination of fields, located at the first one that the user wrote.</summary>
-    /// <remarks>The user cannot fix a field from a lower layer, such as a profile.</remarks>
+    /// <remarks>Fields from other files, such as a profile, are skipped, as the user cannot fix them.</remarks>
     public ScenarioException Error(string message, params IReadOnlyList<Field> about)
     {
         foreach (Field field in about)

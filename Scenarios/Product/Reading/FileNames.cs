@@ -9,7 +9,7 @@ internal static class FileNames
 {
     private const int LongestBytes = 255;
 
-    /// <summary>Windows and macOS ignore case by default.</summary>
+    /// <summary>Compares file names as the OS does by default: ignoring case on Windows and macOS.</summary>
     public static StringComparer Comparer => OperatingSystem.IsWindows() || OperatingSystem.IsMacOS()
         ? StringComparer.OrdinalIgnoreCase
         : StringComparer.Ordinal;
@@ -26,7 +26,9 @@ internal static class FileNames
             : name;
     }
 
-    /// <summary>A name if it fits; otherwise with a hash instead of its middle, so that it stays unique.</summary>
+    /// <summary>
+    /// Shortens a name that does not fit by replacing its middle with a hash, so that it stays unique.
+    /// </summary>
     public static string Shortened(string name, Func<string, bool> fits)
     {
         if (fits(name)) return name;

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Reading;
 /// </remarks>
 public static class GoDuration
 {
-    /// <summary>The same syntax as a regular expression, for editors.</summary>
+    /// <summary>Go's duration syntax as a regular expression, for editors.</summary>
     public const string Pattern = @"^[+-]?(0|((\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$";
 
     /// <summary>The magnitude of Go's most negative duration, in nanoseconds.</summary>
@@ -38,7 +38,7 @@ public static class GoDuration
         return new SimDuration(unchecked(negative ? -(long)(ulong)total : (long)(ulong)total));
     }
 
-    /// <summary>As Go prints it: <c>1h0m0s</c>, <c>1.045s</c>, <c>125ms</c>, <c>0s</c>.</summary>
+    /// <summary>Formats a duration as Go does: <c>1h0m0s</c>, <c>1.045s</c>, <c>125ms</c>, <c>0s</c>.</summary>
     public static string Format(SimDuration duration)
     {
         if (duration.Nanoseconds == 0) return "0s";
@@ -54,14 +54,14 @@ public static class GoDuration
         return duration.Nanoseconds < 0 ? "-" + text : text;
     }
 
-    /// <summary>As operators write it on a command line: whole milliseconds where that is exact.</summary>
+    /// <summary>Formats a duration for a command-line flag: in whole milliseconds where that is exact.</summary>
     public static string FormatFlag(SimDuration duration) =>
         duration.Nanoseconds % SimDuration.NanosecondsPerMillisecond == 0
             ? string.Create(CultureInfo.InvariantCulture,
                 $"{duration.Nanoseconds / SimDuration.NanosecondsPerMillisecond}ms")
             : Format(duration);
 
-    /// <summary>One number with its unit, in nanoseconds.</summary>
+    /// <summary>Consumes one number with its unit, and returns it in nanoseconds.</summary>
     private static UInt128 Component(string text, ref ReadOnlySpan<char> rest)
     {
         UInt128 digits = 0;
@@ -85,7 +85,7 @@ public static class GoDuration
         int read = 0;
         for (; read < rest.Length && char.IsAsciiDigit(rest[read]); read++)
         {
-            // Beyond 13 places even an hour's digit is below a nanosecond.
+            // Ignore decimals after the 13th: even in hours they are below a nanosecond.
             if (isFraction && read >= 13) continue;
             digits = digits * 10 + (uint)(rest[read] - '0');
             if (isFraction) scale *= 10;
@@ -199,7 +199,7 @@ public static class TypedDuration
         return GoDuration.Parse(read == typed.Length ? parts.ToString() : typed);
     }
 
-    /// <summary>The usual length of a month or a year; null for any other unit.</summary>
+    /// <summary>The usual number of days in a month or a year; null for any other unit.</summary>
     private static int? DaysIn(string name) => name.ToLowerInvariant() switch
     {
         "mo" or "mon" or "month" or "months" => 30,
@@ -207,7 +207,9 @@ public static class TypedDuration
         _ => null,
     };
 
-    /// <summary>Go's unit and its multiplier. A capital M may also mean months, so it is not converted.</summary>
+    /// <summary>
+    /// Converts a unit name to Go's unit and a multiplier. A capital M may mean months, so it is not converted.
+    /// </summary>
     private static (string Unit, int Times) Unit(string name) => (name is "M" ? name : name.ToLowerInvariant()) switch
     {
         "ns" or "nanosecond" or "nanoseconds" => ("ns", 1),

@@ -6,13 +6,13 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>A loaded text file: its display name, bytes and text.</summary>
 public sealed record InputFile(string Name, byte[] Bytes, string Text)
 {
-    /// <summary>Larger than a week of a network's block headers as a table.</summary>
+    /// <summary>The size limit for data files: more than a week of block headers as a table.</summary>
     public const int MostData = 256 * Mebibyte;
 
-    /// <summary>Larger than any scenario, yet small enough to read and reject quickly.</summary>
+    /// <summary>The default size limit: above any scenario, yet small enough to read and reject quickly.</summary>
     private const int MostBytes = 16 * Mebibyte;
 
-    /// <summary>Twice what the Flow CLI accepts as a protocol snapshot.</summary>
+    /// <summary>The size limit for protocol snapshots: twice what the Flow CLI accepts.</summary>
     private const int MostSnapshot = 128 * Mebibyte;
 
     private const int Mebibyte = 1024 * 1024;
@@ -191,7 +191,9 @@ public sealed class Closure
     public static Closure Unpack(PackedFiles files) => new(files);
 }
 
-/// <summary>Unicode composition (NFC) of accented Latin letters, which only macOS file names decompose.</summary>
+/// <summary>
+/// Composes accented Latin letters (Unicode NFC), which only macOS file names have in decomposed form.
+/// </summary>
 /// <remarks>The runtime does not normalize text in invariant globalization mode, hence this table.</remarks>
 public static class Accents
 {

@@ -21,7 +21,7 @@ public static class Nearest
             + $"{string.Join(", ", NearestOf(written, allowed))}{Suggestion(written, allowed)}";
     }
 
-    /// <summary>The same with the whole list, however long it is.</summary>
+    /// <summary>Lists all allowed words, however many, with a suggestion if one is close.</summary>
     internal static string All(string written, IReadOnlyList<string> allowed) =>
         $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
 
@@ -52,7 +52,7 @@ public static class Nearest
             .GroupBy(one => one.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
     }
 
-    /// <summary>" (did you mean 'x'?)", or nothing when no word is close.</summary>
+    /// <summary>Returns " (did you mean 'x'?)", or nothing when no word is close.</summary>
     public static string Suggestion(string written, IReadOnlyList<string> words) =>
         Closest(written, words) is { } best ? $" (did you mean '{best}'?)" : "";
 
@@ -63,7 +63,7 @@ public static class Nearest
         int least = Math.Min(3, Math.Max(1, written.Length / 2)) + 1;
         foreach (string word in words)
         {
-            // A word may have a million letters, and its edit-distance matrix would exhaust memory.
+            // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
             if (Math.Abs(word.Length - written.Length) >= least) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
             if (distance >= least) continue;

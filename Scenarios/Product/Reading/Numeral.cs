@@ -5,13 +5,13 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>The decimal separator of a text's numbers.</summary>
 public enum DecimalSign
 {
-    /// <summary>A point, or a comma that is unambiguously decimal: for numbers typed in YAML.</summary>
+    /// <summary>For numbers typed in YAML: a point, or a comma that is unambiguously decimal.</summary>
     Typed,
 
-    /// <summary>A point; commas separate thousands.</summary>
+    /// <summary>A decimal point; commas separate thousands.</summary>
     Point,
 
-    /// <summary>A comma; points separate thousands.</summary>
+    /// <summary>A decimal comma; points separate thousands.</summary>
     Comma,
 
     Unknown,
@@ -111,7 +111,7 @@ public static class Quantity
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
-    /// <summary>Bytes; k is a thousand, Ki is 1,024.</summary>
+    /// <summary>Units of size, in bytes; k is 1,000 and Ki is 1,024.</summary>
     public static readonly Units Bytes = new(["B", "kB", "MB", "KiB", "MiB"], name =>
         Regex.Match(name, @"^([kmg]?)(i?)(?:b|bytes?|(?<=[kmg]))\z", AnyCase) is { Success: true, Groups: var parts }
             ? Power(parts[2].Length > 0 ? 1_024 : 1_000, parts[1].Value)
@@ -136,7 +136,7 @@ public static class Quantity
 
     private static readonly Regex Written = new($@"^([-+]?{Numeral.Pattern}) *(.*)\z");
 
-    /// <summary>A non-negative number with one of the units, as a whole count of the smallest.</summary>
+    /// <summary>Parses a non-negative number with a unit, to a whole count of the smallest unit.</summary>
     /// <exception cref="FormatException">The text is invalid; the message says why.</exception>
     public static long WithUnit(string text, Units units, string example)
     {

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>The scalar shapes of the scenario format.</summary>
+/// <summary>The parsers and schemas of the scenario format's scalar values.</summary>
 public static class Scalars
 {
     /// <summary>A duration within bounds.</summary>
@@ -72,7 +72,7 @@ public static class Scalars
         () => new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+(\.\d+)?(B|kB|MB|KiB|MiB)$" },
         write: bytes => bytes % 1_000 == 0 ? $"{bytes / 1_000}kB" : $"{bytes}B");
 
-    /// <summary>A rate such as 1Gbps; unlimited is zero.</summary>
+    /// <summary>A bandwidth such as 1Gbps; <c>unlimited</c> reads as zero.</summary>
     public static readonly ScalarShape<long> Rate = new(
         "a rate such as 1Gbps or 'unlimited'", BitRate,
         () => new JsonObject
@@ -116,7 +116,9 @@ public static class Scalars
                 + "and use at most 100 characters and none of | < > = ` \\"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = OperatorPattern });
 
-    /// <summary>A name that is safe in file names and commands; <c>Longer timeout</c> is longer-timeout.</summary>
+    /// <summary>
+    /// A name that is safe in file names and commands: <c>Longer timeout</c> reads as <c>longer-timeout</c>.
+    /// </summary>
     public static readonly ScalarShape<string> Name = new(
         "a name such as view-time", text => Slug(WithinLimit(text)) ?? throw new FormatException(
             $"'{text}' is not a valid name; use letters and digits, with single hyphens or dots between them, as in "
@@ -132,7 +134,10 @@ public static class Scalars
                 + "only letters, digits, spaces and - . _ % + = ( ) /")),
         () => new JsonObject { ["type"] = "string", ["pattern"] = SetPattern });
 
-    /// <summary>The name of a grid's strategy: that of a set, without the plus that separates a cell's parts.</summary>
+    /// <summary>
+    /// The name of a strategy in a grid scenario. It follows the rules for set names but forbids '+', which separates
+    /// the parts of a cell's name.
+    /// </summary>
     internal static readonly ScalarShape<string> ColumnName = new(
         Name.Expected, text => Regex.IsMatch(text.Trim(), ColumnPattern)
             ? SetName.Parse(text.Trim())
@@ -140,7 +145,7 @@ public static class Scalars
                 + "or digit, and use only letters, digits, spaces and - . _ % = ( ) /"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = ColumnPattern });
 
-    /// <summary>The name of an alternative value; dots are kept.</summary>
+    /// <summary>The name of a condition or of an assumption's alternative; dots are kept.</summary>
     public static readonly ScalarShape<string> Level = new(
         "a name such as north-america or 33ms", text => Regex.IsMatch(Kebab(text, "-."), LevelPattern)
             ? Kebab(text, "-.")
@@ -157,17 +162,17 @@ public static class Scalars
                 + "ASSUMPTION=ALTERNATIVE, as in placement=north-america"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = WorldPattern });
 
-    /// <summary>Longer lists of allowed words do not help the reader.</summary>
+    /// <summary>The most allowed words that the reference lists; longer lists do not help.</summary>
     private const int MostListed = 15;
 
     private const int LongestName = 100;
 
-    /// <summary>File systems allow 255 bytes; this leaves room for a suffix.</summary>
+    /// <summary>The longest name in bytes. File systems allow 255; this leaves room for a suffix.</summary>
     private const int LongestNameBytes = 200;
 
     private const string AsciiPattern = @"^[a-z][a-z0-9]*(-[a-z0-9]+)*\z";
 
-    /// <summary>Digits and letters of any script, except capitals that have a lower case.</summary>
+    /// <summary>Matches a word of digits and letters in any script, without capitals that have a lower case.</summary>
     private const string Word = @"[\p{Ll}\p{Lo}\p{Lm}\p{Nd}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{Nd}]*";
 
     private const string Words = $"{Word}([-.]{Word})*";
@@ -203,11 +208,13 @@ public static class Scalars
         },
         words.Count <= MostListed ? string.Join(" | ", words) : null, word => word);
 
-    /// <summary>The canonical form of a user-chosen name. Sets of a sweep are named differently.</summary>
+    /// <summary>The canonical form of a user-chosen name. It does not apply to the parameter sets of a sweep.</summary>
     public static string Called(string text) =>
         Regex.IsMatch(Kebab(text, "-."), LevelPattern) ? Kebab(text, "-.") : text;
 
-    /// <summary>The set that a name refers to; any text may be the name of a swept set.</summary>
+    /// <summary>
+    /// The canonical name of a parameter set. A name without one is kept, as a sweep may have generated it.
+    /// </summary>
     internal static string SetCalled(string text) => Slug(text) ?? text;
 
     /// <summary>A valid set name generated from the user's names, shortened if they are too long together.</summary>
@@ -254,7 +261,7 @@ public static class Scalars
     private static long? ShareIn(string text) =>
         text.EndsWith('%') ? Quantity.WithUnit(text, Quantity.Shares, "2%") : null;
 
-    /// <summary>A non-negative number without a unit; otherwise null.</summary>
+    /// <summary>Parses a non-negative number without a unit; null for other text.</summary>
     private static decimal? Plain(string text) =>
         Numeral.Plain(text) is { } plain && !plain.StartsWith('-')
             && decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
@@ -291,7 +298,10 @@ public static class Scalars
         return name.ToString();
     }
 
-    /// <summary>For ranges from seconds to days, the hint for a missing unit does not suggest milliseconds.</summary>
+    /// <summary>
+    /// Parses a duration. If the range is from seconds to days, the hint for a missing unit does not suggest
+    /// milliseconds.
+    /// </summary>
     private static SimDuration Typed(string text, SimDuration least, SimDuration most) =>
         least >= SimDuration.FromSeconds(1) && most >= SimDuration.FromSeconds(7 * 86_400) && Plain(text) > 0
             ? throw new FormatException($"'{text}' has no unit; write {text}s, {text}m, {text}h or {text}d")
@@ -310,7 +320,7 @@ public static class Scalars
     private static long InRange(string text, long value, long most, string mostText) =>
         value <= most ? value : throw new FormatException($"{text} is out of range; at most {mostText}");
 
-    /// <summary>24h0m0s as 24h.</summary>
+    /// <summary>Formats a duration without zero parts: 24h0m0s becomes 24h.</summary>
     private static string Short(SimDuration duration) => Short(GoDuration.Format(duration));
 
     /// <inheritdoc cref="Short(SimDuration)"/>

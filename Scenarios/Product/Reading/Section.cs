@@ -18,10 +18,12 @@ public sealed class Section<T>(
 
     public override IReadOnlyList<Shape> Inner => ShapesOf(fields);
 
-    /// <summary>What to write instead of an unknown key and its value; null to look for a similar key.</summary>
+    /// <summary>Returns advice for an unknown key and its value, or null to suggest a similar key.</summary>
     internal Func<YamlEntry, string?>? KeyAdvice { get; init; }
 
-    /// <summary>Whether the other keys make a key invalid, so that errors under it are not reported.</summary>
+    /// <summary>
+    /// Tests whether a section's other keys make a key invalid; errors under that key are then not reported.
+    /// </summary>
     internal Func<YamlMapping, string, bool>? IsRefused { get; init; }
 
     public override JsonObject Schema(bool isPartial)
@@ -67,7 +69,7 @@ public sealed class Section<T>(
         foreach (YamlEntry entry in Examined(mapping)) FieldOf(entry.Key)!.Shape.Check(entry.Value);
     }
 
-    /// <summary>Overrides the lower section key by key, recursively.</summary>
+    /// <summary>Merges two configuration layers of this section key by key, recursively; the upper one wins.</summary>
     public override YamlNode Merge(YamlNode lower, YamlNode upper)
     {
         if (lower is not YamlMapping below || upper is not YamlMapping written) return upper;
@@ -152,7 +154,10 @@ public sealed class Section<T>(
         return Said(mapping);
     }
 
-    /// <summary>YAML reads <c>{ waves: 25%, rest }</c> as two keys, the second without a value.</summary>
+    /// <summary>
+    /// The error for a list without brackets, as in <c>{ waves: 25%, rest }</c>, which YAML reads as two keys; null if
+    /// there is none.
+    /// </summary>
     private ScenarioException? Unbracketed(YamlMapping mapping)
     {
         foreach ((int index, YamlEntry entry) in mapping.Entries.Index())
@@ -187,7 +192,7 @@ public sealed class Section<T>(
             At = entry.Key.At.AsTuple,
             Meant = meant is not null && mapping.Find(meant) is null
                 && FieldOf(entry.Key with { Text = meant })!.Shape.Takes(entry.Value) ? meant : null,
-            // A one-letter typo means this section's key, not another section's.
+            // A key within one edit of a known key is a typo, so do not look for it in other sections.
             Unknown = isSame || keys.Exists(known => Nearest.Distance(known, key) == 1) ? null
                 : new UnknownKey(key, said, keys.Find(known => known.EndsWith($"-{key}", StringComparison.Ordinal)))
                 {
@@ -214,7 +219,9 @@ public sealed class Section<T>(
     private bool IsEmpty(YamlEntry entry) =>
         entry.Value.SaysNothing && FieldOf(entry.Key) is { IsRequired: false, Shape.TakesNothing: true };
 
-    /// <summary>A value without its key, such as <c>duration: 300s</c>.</summary>
+    /// <summary>
+    /// Suggests the missing key for a bare value where a section is expected, as in <c>duration: 300s</c>.
+    /// </summary>
     protected override IEnumerable<YamlNode> Guesses(YamlNode node)
     {
         if (node is not YamlScalar) return base.Guesses(node);
@@ -258,7 +265,7 @@ public sealed class Section<T>(
         return chosen;
     }
 
-    /// <summary>The first mutually exclusive key whose section has the given key.</summary>
+    /// <summary>The first of the mutually exclusive keys whose own section allows the given key.</summary>
     private Field? ChoiceWith(string key) => exactlyOne.FirstOrDefault(choice =>
         choice.Shape.Fields.Any(field => string.Equals(field.Key, key, StringComparison.Ordinal)));
 

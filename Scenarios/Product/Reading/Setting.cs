@@ -1,21 +1,21 @@
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A key, and the property that it sets.</summary>
+/// <summary>Binds a scenario key to a property of a specification.</summary>
 public abstract class Setting<TSpec>(Field field)
 {
     public Field Field { get; } = field;
 
-    /// <summary>The value as a user writes it.</summary>
+    /// <summary>This setting's value in a specification, as a user writes it.</summary>
     public abstract string TextIn(TSpec spec);
 
     /// <summary>Applies the section's value for this key, if any.</summary>
     public abstract TSpec Read(Values at, TSpec spec);
 
-    /// <summary>Copies the value between specifications.</summary>
+    /// <summary>Copies this setting's value from one specification to another.</summary>
     public abstract TSpec Copy(TSpec from, TSpec to);
 }
 
-/// <summary>A typed key, and the property that it sets.</summary>
+/// <summary>Binds a typed scenario key to a property of a specification.</summary>
 public sealed class Setting<TSpec, T>(Field<T> field, Func<TSpec, T> get, Func<TSpec, T, TSpec> set)
     : Setting<TSpec>(field)
 {
@@ -54,7 +54,7 @@ public sealed class Settings<TSpec>(TSpec usual)
 /// <summary>Extension methods for lists of settings.</summary>
 public static class SettingsTogether
 {
-    /// <summary>Their keys.</summary>
+    /// <summary>The settings' keys.</summary>
     public static Field[] Fields<TSpec>(this IReadOnlyList<Setting<TSpec>> settings) =>
         [.. settings.Select(setting => setting.Field)];
 

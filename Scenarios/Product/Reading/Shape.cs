@@ -9,10 +9,10 @@ public abstract class Shape
     /// <summary>The expected value as messages name it, with an article.</summary>
     public abstract string Expected { get; }
 
-    /// <summary>The same with its limits, for the reference.</summary>
+    /// <summary>The expected value with its limits, for the reference documentation.</summary>
     public virtual string Allowed => Expected;
 
-    /// <summary>The allowed keys; empty unless it is a section.</summary>
+    /// <summary>The allowed keys; empty unless this shape is a section.</summary>
     public virtual IReadOnlyList<Field> Fields => [];
 
     /// <summary>The nested shapes, for traversing the whole format.</summary>
@@ -28,17 +28,17 @@ public abstract class Shape
     /// <summary>Throws if the node does not have this shape.</summary>
     public abstract void Check(YamlNode node);
 
-    /// <summary>Merges two layers: the upper one wins, unless the shape merges key by key.</summary>
+    /// <summary>Merges two configuration layers: the upper one wins, unless the shape merges key by key.</summary>
     public virtual YamlNode Merge(YamlNode lower, YamlNode upper) => upper;
 
-    /// <summary>Whether a value may refer to others, so that it can be validated alone but not read.</summary>
+    /// <summary>Whether a value may refer to other values, so that alone it can be validated but not read.</summary>
     internal virtual bool IsReadLater => false;
 
     /// <summary>Advice for a node of the wrong kind; null to guess from the node.</summary>
     internal Func<YamlNode, string?>? Advice { get; init; }
 
     /// <summary>All errors of a node: those of its children or, failing that, its own first error.</summary>
-    /// <param name="isComplete">Whether no other layer adds to it.</param>
+    /// <param name="isComplete">Whether no other configuration layer adds to the node.</param>
     internal IEnumerable<ScenarioException> Mistakes(YamlNode node, bool isComplete)
     {
         bool arePartsRight = true;
@@ -54,7 +54,7 @@ public abstract class Shape
     /// <summary>The errors of a node's children, each checked separately.</summary>
     internal virtual IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) => [];
 
-    /// <summary>Reads a complete node, and checks any other.</summary>
+    /// <summary>Validates a node: by reading it if it is complete, otherwise by checking its shape.</summary>
     internal virtual void Examine(YamlNode node, bool isComplete) => Check(node);
 
     /// <summary>The error that a check throws; null if it passes.</summary>
@@ -84,7 +84,7 @@ public abstract class Shape
         return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
     }
 
-    /// <summary>Replaces a guess's decimal commas with points, as commas separate list items.</summary>
+    /// <summary>Replaces decimal commas with points in a suggested correction, as commas separate list items.</summary>
     private YamlNode Pointed(YamlNode guess) => guess is YamlList { Items: [YamlScalar only] } list
         && list with { Items = [only with { Text = Regex.Replace(only.Text, "(?<=[0-9]),(?=[0-9])", ".") }] }
             is var pointed && Takes(pointed) ? pointed : guess;
@@ -126,7 +126,7 @@ public abstract class Shape<T> : Shape
 /// <param name="expected">Its name in messages, with an article.</param>
 /// <param name="parse">Throws <see cref="FormatException"/> with a message for the user.</param>
 /// <param name="schema">The JSON Schema.</param>
-/// <param name="allowed">The same as <paramref name="expected"/> with its limits, if it has any.</param>
+/// <param name="allowed">The expected value with its limits, if it has any.</param>
 /// <param name="write">Formats a value; null if unsupported.</param>
 public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
     Func<JsonObject> schema, string? allowed = null, Func<T, string>? write = null)
@@ -201,13 +201,13 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         Items(node);
     }
 
-    /// <remarks>Layers replace lists, so an entry is always complete.</remarks>
+    /// <remarks>Configuration layers replace whole lists, so an item is always complete.</remarks>
     internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
         node is YamlList list && list.Items.Count <= most
             ? list.Items.SelectMany(inner => item.Mistakes(inner, isComplete: true))
             : [];
 
-    /// <summary>A single item, or comma-separated items, without brackets.</summary>
+    /// <summary>Suggests lists for a single item, or for comma-separated items, written without brackets.</summary>
     protected override IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
         YamlList or YamlScalar { SaysNothing: true } => [],
@@ -235,7 +235,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         {
             YamlNode[] guesses = [.. Guesses(node)];
             YamlNode[] meant = [.. guesses.Where(guess => guess.Each.Count >= least && guess.Each.All(item.Takes))];
-            // For a single invalid item, its own error is more useful.
+            // If a single mapping is invalid, report its own error rather than "expected a list".
             if (meant.Length == 0 && node is YamlMapping && guesses.Length == 1) item.Check(node);
             items = meant is [var only] ? only.Each : throw Unexpected(node);
         }

@@ -15,7 +15,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>Possible cell separators, the most common first.</summary>
     private static readonly string[] Separators = [",", ";", "\t", "|", "  ", " "];
 
-    /// <summary>Cells in quotes, and comment lines, in which quotes need not be paired.</summary>
+    /// <summary>Matches quoted cells, and comment lines, where quotes need not be paired.</summary>
     private static readonly Regex Quoted = new(
         """(?<comment>^ *#[^\r\n]*)|(?<![^,;\t| \u00A0\r\n])(?>"[^"]*")+""", RegexOptions.Multiline);
 
@@ -25,7 +25,9 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <exception cref="ScenarioException">It is empty, or a quote is missing.</exception>
     public static TableText Read(InputFile file) => Read(file, hasComments: true);
 
-    /// <summary>The same for a file in which <c> # text</c> after the last cell may be part of that cell.</summary>
+    /// <summary>
+    /// Parses a table. Without <c>hasComments</c>, a trailing <c> # text</c> stays part of the last cell.
+    /// </summary>
     internal static TableText Read(InputFile file, bool hasComments)
     {
         List<YamlScalar> commented = [];
@@ -41,7 +43,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
 
         if (rows.Count == 0)
             throw new Place(file.Name, 1, 1).Error("the file is empty; it must begin with a header");
-        // An array, as it is sliced repeatedly.
+        // Use an array, as callers slice the rows repeatedly.
         return new TableText(rows.ToArray<IReadOnlyList<YamlScalar>>(), separator) { Commented = commented };
     }
 
@@ -61,7 +63,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         (string best, int most) = (Separators[0], 0);
         foreach (string separator in Separators)
         {
-            // Any text has spaces, so they are the last resort.
+            // Any text has spaces, so a single space is the separator of last resort.
             if (separator is " " && most > 1) break;
             Dictionary<int, int> lengths = [];
             foreach (string line in lines)
@@ -154,8 +156,10 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         private int EndOfCell(int start) =>
             text.AsSpan(start).IndexOfAny(separator[0], '\r', '\n') is >= 0 and var end ? start + end : text.Length;
 
-        /// <summary>A cell in quotes, in which a line break is a space; null if the quote is only part of its text,
-        /// as in <c>"Big" Corp</c>.</summary>
+        /// <summary>
+        /// Reads a quoted cell, turning line breaks into spaces. Null if the quotes are only part of the text, as in
+        /// <c>"Big" Corp</c>.
+        /// </summary>
         /// <param name="isComment">Whether the line is a comment, where unbalanced quotes are allowed.</param>
         private YamlScalar? QuotedCell(bool isComment)
         {
@@ -178,7 +182,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             bool isBroken = cell.ToString().AsSpan().ContainsAny(LineEnds);
             if (!isClosed || (isComment && isBroken) || (!isLast && !text.AsSpan(at).StartsWith(separator)))
             {
-                // In "a "b" c" the outer quotes are meant as CSV's, and the inner ones are not doubled.
+                // Quotes are literal text in "Big" Corp, but not in "a "b" c": that is a CSV cell with undoubled inner
+                // quotes.
                 bool isText = isClosed && closed <= EndOfCell(start)
                     && text.AsSpan(start, EndOfCell(start) - start).TrimEnd() is not [.., '"']
                     && text.AsSpan(start, EndOfCell(start) - start).Count('"') % 2 == 0;
@@ -225,7 +230,9 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     }
 }
 
-/// <summary>Structures as Cadence prints them: <c>FlowIDTableStaking.NodeInfo(id: "5b2c…", role: 2, …)</c>.</summary>
+/// <summary>
+/// Parses printed Cadence structs into table rows: <c>FlowIDTableStaking.NodeInfo(id: "5b2c…", role: 2, …)</c>.
+/// </summary>
 internal static class CadenceRows
 {
     private const string Any = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";

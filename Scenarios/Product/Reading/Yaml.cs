@@ -9,7 +9,7 @@ internal static class Yaml
 
     public static YamlScalar Word(string text) => new(Nowhere, text, false);
 
-    /// <summary>A user's text, which stays text even if it reads as null.</summary>
+    /// <summary>A quoted scalar, for user text that must stay text even if it reads as null.</summary>
     public static YamlScalar Quoted(string text) => new(Nowhere, text, true);
 
     public static YamlList List(params IEnumerable<object?> items) =>
@@ -18,7 +18,9 @@ internal static class Yaml
     public static YamlMapping Mapping(params IReadOnlyList<(string Key, object? Value)> entries) =>
         entries.Aggregate(new YamlMapping(Nowhere, []), (all, entry) => all.With(entry.Key, entry.Value));
 
-    /// <summary>A value with every node at one position in the user's file, where its errors point.</summary>
+    /// <summary>
+    /// Converts a value to YAML nodes that all have the given source position, so that errors point there.
+    /// </summary>
     public static YamlNode? At(Place at, object? value) => NodeOf(value) switch
     {
         YamlScalar scalar => new YamlScalar(at, scalar.Text, scalar.IsQuoted),
@@ -28,11 +30,11 @@ internal static class Yaml
         _ => null,
     };
 
-    /// <summary>A mapping with another's entries, which override its own or are appended.</summary>
+    /// <summary>Copies a mapping and applies another's entries, which override existing keys or are appended.</summary>
     public static YamlMapping With(this YamlMapping mapping, YamlMapping more) =>
         more.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
 
-    /// <summary>A mapping with another value under a key, or without the key.</summary>
+    /// <summary>A copy of a mapping with a key set to a value; an empty value removes the key.</summary>
     public static YamlMapping With(this YamlMapping mapping, string key, object? value)
     {
         bool IsIt(YamlEntry entry) => string.Equals(entry.Key.Text, key, StringComparison.Ordinal);

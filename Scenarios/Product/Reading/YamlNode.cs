@@ -7,10 +7,10 @@ public abstract record YamlNode(Place At)
 {
     private const int Longest = 100;
 
-    /// <summary>Its description in error messages.</summary>
+    /// <summary>The node's description in error messages.</summary>
     public abstract string Found { get; }
 
-    /// <summary>Its trailing comment in a generated file, including the spaces before the #.</summary>
+    /// <summary>The node's trailing comment in a generated file, including the spaces before the #.</summary>
     internal string? Comment { get; init; }
 
     /// <summary>A list's items; otherwise the node itself, as a single item needs no brackets.</summary>
@@ -120,7 +120,7 @@ public readonly record struct Place(string File, int Line, int Column)
     /// <summary>An error at this position.</summary>
     public ScenarioException Error(string message) => new($"{this}: {message}") { At = AsTuple };
 
-    /// <summary>The form that <see cref="ScenarioException"/> stores.</summary>
+    /// <summary>This position as the tuple that <see cref="ScenarioException"/> stores.</summary>
     internal (string File, int Line, int Column) AsTuple => (File, Line, Column);
 
     /// <summary>A position further right on the same line.</summary>
@@ -133,7 +133,7 @@ public readonly record struct Place(string File, int Line, int Column)
 /// <summary>Merges configuration layers from several files or sections.</summary>
 public static class Layers
 {
-    /// <summary>Reads a complete value from layers, the lowest first; a layer may be missing.</summary>
+    /// <summary>Merges configuration layers, the lowest first, and reads the result. Null layers are skipped.</summary>
     /// <param name="shape">What the merged layers must look like.</param>
     /// <param name="owner">The error position if all layers are missing.</param>
     /// <param name="layers">Checked nodes.</param>
@@ -158,12 +158,15 @@ public static class Home
 {
     private const int MostNamed = 2;
 
-    /// <summary>The nearest sections that have a key, for instance <c>under 'constants' in 'sets'</c>.</summary>
+    /// <summary>Describes the nearest sections that allow a key, as in <c>under 'constants' in 'sets'</c>.</summary>
     /// <param name="root">The scenario's shape, which is searched breadth first.</param>
     /// <returns>Null if no section has it, or too many do.</returns>
     public static string? Of(Shape root, string key) => Of(root, key, (_, _) => true);
 
-    /// <summary>The same, among the keys that a predicate allows, given the parent key and the key.</summary>
+    /// <summary>
+    /// Describes the nearest sections that allow a key, searching only (parent key, key) pairs that the predicate
+    /// accepts.
+    /// </summary>
     internal static string? Of(Shape root, string key, Func<string, string, bool> isAllowed)
     {
         List<(Shape Section, string Key, string Path)> level =

@@ -84,7 +84,7 @@ public sealed class YamlText
 
     private static YamlScalar Value(Place at, Scalar scalar)
     {
-        // A terminal would interpret such a character.
+        // Reject characters that a terminal would interpret when the text is printed.
         if (scalar.Value.Any(letter => ScenarioException.ActsOnReader(letter) && letter is not ('\n' or '\t')))
             throw at.Error("this text contains a control or bidirectional formatting character; remove it");
         bool isPlain = scalar.Style == ScalarStyle.Plain;
@@ -95,9 +95,9 @@ public sealed class YamlText
     {
         List<YamlNode> items = [];
         while (!parser.TryConsume<SequenceEnd>(out _)) items.Add(Node());
-        // [1,200, 3] has a space between other entries; [1,200,3] is a list that somebody typed without any.
+        // Whether any comma has a space after it. If so, 1,200 may be one number, as in [1,200, 3] but not [1,200,3].
         bool isSpaced = items.Skip(1).Where((item, before) => !IsBeside(items[before], item)).Any();
-        // No list of numbers may repeat one, so [1,1, 1,3] has decimal commas.
+        // No valid list repeats a number, so a repeat, as in [1,1, 1,3], indicates decimal commas.
         bool repeats = isSpaced && items.OfType<YamlScalar>().Where(item => IsNumber(item.Text))
             .CountBy(item => item.Text, StringComparer.Ordinal).Any(same => same.Value > 1);
         for (int i = 1; i < items.Count; i++)
@@ -238,7 +238,7 @@ public static class YamlMistake
         return null;
     }
 
-    /// <summary>A note if an unquoted text is truncated at a # that is probably not a comment.</summary>
+    /// <summary>A warning if YAML truncated an unquoted text at a # that is probably not a comment.</summary>
     public static IEnumerable<string> CutAt(InputFile input, Place text)
     {
         if (!string.Equals(text.File, input.Name, StringComparison.Ordinal)) yield break;
@@ -255,7 +255,9 @@ public static class YamlMistake
         return line[Math.Min(line.Length, from.Column - 1)..];
     }
 
-    /// <summary>The decimal that two list items may be meant as, as in <c>[1,2]</c>; otherwise null.</summary>
+    /// <summary>
+    /// The decimal number that two list items may stand for, such as 1.2 for <c>[1,2]</c>; otherwise null.
+    /// </summary>
     public static string? OneNumberAt(InputFile input, (string File, int Line, int Column)? at) =>
         PairAt(input, at) is var (whole, decimals) ? $"{whole}.{decimals}" : null;
 

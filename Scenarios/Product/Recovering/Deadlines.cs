@@ -8,14 +8,17 @@ namespace FlowSim.Scenarios.Recovering;
 /// </remarks>
 internal sealed class Deadlines
 {
-    /// <summary>The real network may catch up faster than the simulated one: its views are taken as 10 % shorter.
+    /// <summary>
+    /// The factor on simulated view times: the real network may catch up faster, so its views count as 10 % shorter.
     /// </summary>
     private const double Shortened = 0.9;
 
     /// <summary>Seconds by which the controller oscillates around the schedule.</summary>
     private const double Oscillation = 5;
 
-    /// <summary>Seconds by which its integral term can carry it past the schedule after catching up.</summary>
+    /// <summary>
+    /// Seconds by which the controller's integral term can carry the network past its schedule after catching up.
+    /// </summary>
     private const double Overshoot = 60;
 
     private readonly ViewSchedule schedule;
@@ -52,7 +55,7 @@ internal sealed class Deadlines
         return long.Max(schedule.Now, (long)time);
     }
 
-    /// <summary>The same bound, valid however far behind schedule the network is.</summary>
+    /// <summary>A lower bound on a view's start time, valid however far behind schedule the network is.</summary>
     public long EarliestIfBehind(ulong view) =>
         long.Min(Earliest(view), schedule.Now + (long)((view - schedule.View) / HighestRate));
 }

@@ -25,7 +25,7 @@ internal sealed class Outlook
         SimDuration[] tried = [.. ShortestViews.Below(order.At.Lengths.ViewTime, config)];
         Tried = [.. tried.Append(Usual).Select(
             one => new TriedView(one, SecondsOf(one), order.CanLoseANode ? SecondsOf(one, isAway: true) : null))];
-        // Views must not become so long that the network falls behind.
+        // Keep only minimum view durations with which the network does not fall behind schedule.
         Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
         if (Steps.Count > 0) Steps = [.. tried.SkipWhile(one => one > Steps[0]), Usual];
         var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Usual) * 1e9) - Usual.Nanoseconds));
@@ -48,24 +48,34 @@ internal sealed class Outlook
     /// <summary>The view time for each minimum view duration, longest first.</summary>
     public IReadOnlyList<TriedView> Tried { get; }
 
-    /// <summary>The longest minimum view duration that keeps up with one consensus node offline; null if none
-    /// does.</summary>
+    /// <summary>
+    /// The longest minimum view duration that keeps the schedule with one consensus node offline; null if none does.
+    /// </summary>
     public TriedView? WithOneAway => Tried.FirstOrDefault(one => one.SecondsWithOneAway < planned);
 
-    /// <summary>The minimum view duration that prevents a surge, then the steps down to the configured one; empty if
-    /// none prevents it.</summary>
+    /// <summary>
+    /// The minimum view durations to apply in turn: one that prevents a block-rate surge, then shorter ones down to the
+    /// configured one. Empty if none prevents a surge.
+    /// </summary>
     public IReadOnlyList<SimDuration> Steps { get; }
 
-    /// <summary>The forecast with the configured flags and the contract's current schedule.</summary>
+    /// <summary>The view-rate forecast with the configured flags and the epoch contract's current schedule.</summary>
     public Forecast Unmoved { get; }
 
-    /// <summary>The forecast with the configured flags and the schedule moved to the recovery epoch's end.</summary>
+    /// <summary>
+    /// The view-rate forecast with the configured flags and the epoch contract's schedule moved to the recovery epoch's
+    /// end.
+    /// </summary>
     public Forecast Moved { get; }
 
-    /// <summary>The forecast with the schedule moved, and the minimum view duration lowered stepwise.</summary>
+    /// <summary>
+    /// The view-rate forecast with the epoch schedule moved, and the minimum view duration lowered stepwise.
+    /// </summary>
     public Forecast? Held { get; }
 
-    /// <summary>Views per second that the first step allows, whatever the schedule; null without steps.</summary>
+    /// <summary>
+    /// The most views per second with the first minimum view duration of <c>Steps</c>; null if that list is empty.
+    /// </summary>
     public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
 
     /// <summary>The time to catch up one hour; null if the network never does.</summary>
@@ -172,10 +182,10 @@ internal sealed record Forecast(
 /// <summary>Generates the scenario that tests several minimum view durations on a network behind schedule.</summary>
 internal static class ShortestViews
 {
-    /// <summary>The set with the profile's minimum view duration.</summary>
+    /// <summary>The name of the parameter set with the profile's minimum view duration.</summary>
     public const string Usual = "usual";
 
-    /// <summary>The condition with one consensus node offline.</summary>
+    /// <summary>The name of the condition with one consensus node offline.</summary>
     public const string Away = "one-away";
 
     private const long Step = 100;
@@ -205,7 +215,7 @@ internal static class ShortestViews
     public static string FileOf(RecoverOrder order, string command, string folder, IReadOnlyList<SimDuration> steps)
     {
         EpochLengths lengths = order.At.Lengths;
-        // Short epochs are joined, so that the run stays within one and can be an hour behind in it.
+        // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.
         ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
         ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
         YamlMapping scenario = Mapping(("name", "late"),

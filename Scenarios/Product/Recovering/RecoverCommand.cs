@@ -115,13 +115,15 @@ public sealed record RecoverOrder(
     /// rate.</summary>
     public bool KnowsTargetEnd { get; init; }
 
-    /// <summary>Whether the deadline of the current extension has passed.</summary>
+    /// <summary>Whether it is too late to submit a recovery before the next epoch extension.</summary>
     public bool IsMissed { get; init; }
 
-    /// <summary>The network as it was observed, if <see cref="At"/> is the state after the next extension.</summary>
+    /// <summary>
+    /// The network's observed state. <see cref="At"/> may instead be the state after the next extension.
+    /// </summary>
     internal FallbackState? Observed { get; init; }
 
-    /// <summary>The snapshot that the order was made from.</summary>
+    /// <summary>The protocol snapshot that this request was made from.</summary>
     internal ProtocolSnapshot? Snapshot { get; init; }
 
     /// <summary>The node counts to simulate, as the value of <c>nodes</c>; null for the profile's.</summary>
@@ -136,7 +138,7 @@ public sealed record RecoverOrder(
     /// <summary>Where each value came from.</summary>
     internal RecoverSources Sources { get; init; } = new([], [], [], []);
 
-    /// <summary>The recovery to submit if the next extension comes first.</summary>
+    /// <summary>The recovery epoch to submit if the epoch is extended again first.</summary>
     internal RecoveryEpoch Later => RecoveryEpoch.EndingFrom(At.Extended, Recovery.TargetEnd, AfterStaking);
 }
 
@@ -148,6 +150,6 @@ public sealed record RecoverOrder(
 internal sealed record RecoverSources(IReadOnlyList<string> Read, IReadOnlyList<string> Given,
     IReadOnlyList<string> Assumed, IReadOnlyList<string> Conflicts)
 {
-    /// <summary>How a view or a time was completed from the snapshot; null if neither was.</summary>
+    /// <summary>A note if the options give only one of the current view and its time; otherwise null.</summary>
     public string? Note { get; init; }
 }

@@ -26,7 +26,7 @@ public sealed record RecoverInput
 
     public ulong? Extensions { get; init; }
 
-    /// <summary>When the view was read.</summary>
+    /// <summary>The time at which the current view was read.</summary>
     public long? At { get; init; }
 
     /// <summary>The current epoch's target end time, extensions included.</summary>
@@ -35,7 +35,7 @@ public sealed record RecoverInput
     /// <summary>The wanted end of the recovery epoch.</summary>
     public long? End { get; init; }
 
-    /// <summary>Its wanted duration in seconds.</summary>
+    /// <summary>The wanted duration of the recovery epoch, in seconds.</summary>
     public long? Duration { get; init; }
 
     /// <summary>The observed view time.</summary>
@@ -51,7 +51,7 @@ public sealed record RecoverInput
     public RecoverOrder ToOrder()
     {
         ProtocolSnapshot? saved = Snapshot is null ? null : InFallback(SnapshotReader.Read(Snapshot));
-        // The block rate needs no pipeline, and mainnet-2024 is mainnet without one.
+        // Predicting the block rate needs no transaction pipeline, and mainnet-2024 is mainnet without one.
         string name = Profile ?? (saved?.ChainId is "flow-mainnet" ? "mainnet-2024" : "testnet-2026");
         ProfileFile profile = ProfileOf(name);
         SnapshotLayer? layer = saved is null ? null : new SnapshotLayer(saved, profile, new Place(saved.File, 1, 1));
@@ -95,7 +95,7 @@ public sealed record RecoverInput
         long? clock = saved is null ? At : ClockOf(saved, lengths).Seconds;
         if (clock is null && (TargetEnd ?? End) is not null)
             throw new ScenarioException("--target-end and --end require --at, the time when the view was read");
-        // Without a clock only differences are shown, so any origin will do.
+        // Without a known time, only relative times are shown, so any origin will do.
         FallbackState at = new(lengths, clock ?? 50 * Year, view, final, ViewTime ?? lengths.ViewTime, 0,
             Extensions ?? (ulong?)saved?.Extensions.Count ?? 1);
         string option = FormattableString.Invariant(
@@ -127,7 +127,8 @@ public sealed record RecoverInput
         static ScenarioException Missing(string name) => new($"{name} is missing; give it, or a --snapshot");
     }
 
-    /// <summary>The time of the view from which deadlines count, and a note if the options give only one of the two.
+    /// <summary>
+    /// The time of the view from which deadlines count, with a note if only one of --view and --at is given.
     /// </summary>
     private (long Seconds, string? Note) ClockOf(ProtocolSnapshot saved, EpochLengths lengths)
     {
@@ -136,7 +137,7 @@ public sealed record RecoverInput
             + FormattableString.Invariant($"{DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC");
         switch (View, At)
         {
-            // The snapshot's own time, truncated to the minute, counts as the same reading.
+            // Allow --at up to a minute before the snapshot, as it may be the snapshot's time without seconds.
             case (null, { } at) when saved.Seconds - at >= 60:
                 throw new ScenarioException($"--at is before {own}; omit it, or add the view at that time ({Metric})");
             case (null, { } at) when at > saved.Seconds:

@@ -90,7 +90,9 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
             : ", targetEndTime unknown (give --target-end or --snapshot).");
 
-    /// <summary>flow-go's tool with every flag that it needs; values that only the operator knows are in capitals.
+    /// <summary>
+    /// The flow-go command that generates the recovery arguments. Values that only the operator knows are capitalized
+    /// placeholders.
     /// </summary>
     private string CommandOf(RecoveryEpoch epoch) =>
         $"'util epochs efm-recover-tx-args --recovery-epoch-counter {(order.Counter is null ? "N" : RecoveryCounter)} "
@@ -155,7 +157,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         $"duration {Plain(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
         + (order.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
 
-    /// <summary>The alternative plan if the next extension comes first.</summary>
+    /// <summary>The runbook's section on what to do if the epoch is extended again before the recovery.</summary>
     private SheetPart Missed()
     {
         FallbackState extended = at.Extended;
@@ -268,7 +270,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
         : After(time);
 
-    /// <summary>Rounded down to the precision that is shown, so that a deadline is never late.</summary>
+    /// <summary>Formats the time left, rounded down to the precision shown, so that a deadline is never late.</summary>
     private string After(long time)
     {
         long seconds = time - order.Asked;

@@ -41,8 +41,10 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
         }
     }
 
-    /// <summary>Seconds by which the contract's schedule ends the following epoch too early; negative if too
-    /// late.</summary>
+    /// <summary>
+    /// How many seconds too early the contract's schedule ends the epoch that follows the recovery epoch; negative if
+    /// too late.
+    /// </summary>
     public long AheadOfSchedule(FallbackState at) => TargetEnd + (long)at.Lengths.Seconds - at.Scheduled(2);
 }
 
@@ -57,12 +59,14 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
 public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, ulong FinalView, SimDuration ViewTime,
     long TargetEnd, ulong Extensions)
 {
-    /// <summary>The current epoch as it was set up, without extensions; null if that is not known.</summary>
-    /// <remarks>With it, targets are exact even if earlier extensions had another length.</remarks>
+    /// <summary>The current epoch's timing as it was set up, without extensions; null if unknown.</summary>
+    /// <remarks>It makes target end times exact even if earlier extensions had another length.</remarks>
     internal EpochTiming? Setup { get; init; }
 
-    /// <summary>The last view in which to submit: one safety threshold before the next extension, to allow for
-    /// sealing.</summary>
+    /// <summary>
+    /// The last view in which to submit the recovery: one safety threshold before the next extension, to allow for
+    /// sealing.
+    /// </summary>
     public ulong LastToSubmit => FinalView - 2 * Lengths.SafetyThreshold;
 
     /// <summary>The view whose block extends the epoch again, if no recovery is sealed by then.</summary>

@@ -34,7 +34,9 @@ internal static class RecoveryRules
                 + "--after-staking");
     }
 
-    /// <summary>Why nodes would reject the members that flow-go's tool carries over by default.</summary>
+    /// <summary>
+    /// The reasons why nodes would reject the epoch members that flow-go's recovery tool carries over by default.
+    /// </summary>
     /// <remarks>The tool can include and exclude nodes, so this does not invalidate the other arguments.</remarks>
     public static IReadOnlyList<string> MemberProblems(ProtocolSnapshot snapshot)
     {

@@ -8,18 +8,22 @@ public sealed record ChangedFigure(string Name, string? Older, string? Newer)
 {
     private const string Metrics = "metrics";
 
-    /// <summary>Fields that identify the build or run, or derive from the others.</summary>
+    /// <summary>
+    /// Record fields that are not compared: they identify the build or run, or derive from other fields.
+    /// </summary>
     private static readonly string[] NoFigures = ["format", "id", "build", "digest", "checkpoints", "check"];
 
-    /// <summary>Members that every build writes only for the runs in which they happened.</summary>
+    /// <summary>Record fields that are written only if their event occurred in the run.</summary>
     private static readonly string[] Occasional =
         ["haltedSince_ns", "awaitedTimeout_ns", "unsealedSince_ns", "forkedSince_ns"];
 
-    /// <summary>The differences between two records, in order; only the first of each array.</summary>
+    /// <summary>
+    /// The differences between two run records, in order. Of each array, only the first difference is listed.
+    /// </summary>
     public static IReadOnlyList<ChangedFigure> Between(string older, byte[] newer) =>
         Between(older, newer, _ => true);
 
-    /// <summary>The same, ignoring members that the older build does not write.</summary>
+    /// <summary>The differences between two run records, ignoring fields that the older build never writes.</summary>
     internal static IReadOnlyList<ChangedFigure> KnownToBoth(string older, byte[] newer) =>
         Between(older, newer, member => Occasional.Contains(member, StringComparer.Ordinal));
 

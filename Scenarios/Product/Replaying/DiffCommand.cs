@@ -48,16 +48,20 @@ public sealed record OlderProgram(string Name, string Path)
 {
     private const string Library = "flowsim.dll";
 
-    /// <summary>The build of release 19dbc6b9.</summary>
+    /// <summary>The build id of release 19dbc6b9, whose trace digests are not comparable with this build's.</summary>
     private const string BuildWithOldDigests = "ffec01a75119";
 
     private static readonly string[] Executables = ["flowsim", "flowsim.exe"];
 
-    /// <summary>Whether its digests also cover timeout objects that change nothing, so that they differ from today's
-    /// for the same run.</summary>
+    /// <summary>
+    /// Whether the older build's trace digests also cover timeout objects that have no effect. They then differ from
+    /// this build's for the same run.
+    /// </summary>
     internal bool HasOldDigests { get; init; }
 
-    /// <summary>Queries the build's version, to set whether it has the old digests.</summary>
+    /// <summary>
+    /// Queries the older build's version, and returns a copy with <c>HasOldDigests</c> set accordingly.
+    /// </summary>
     internal OlderProgram Identified()
     {
         using OlderAnswer version = new(this, ["--version"]);
@@ -96,7 +100,7 @@ public sealed record OlderProgram(string Name, string Path)
             "--seed", seed, .. view is null ? [] : (string[])["--view", $"{view}"]]);
     }
 
-    /// <remarks>A checkout has a script of that name, which builds FlowSim first.</remarks>
+    /// <remarks>A checkout has a script named flowsim, which builds FlowSim first.</remarks>
     private static bool IsScript(string path) => Directory.Exists(
         System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, "Scenarios"));
 
@@ -214,8 +218,10 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         : IsByRecords ? "these values differ (the builds' trace digests are not comparable)"
         : "the traces are identical, but these values differ";
 
-    /// <remarks>Message and event counts changed with the digests, so they are ignored, as are values that the older
-    /// build does not measure.</remarks>
+    /// <remarks>
+    /// Compares only the run records. Message and event counts changed along with the digests, so they are ignored, as
+    /// are values that the older build does not measure.
+    /// </remarks>
     private static Parting? ByRecords(PlannedRun run, OlderAnswer answer, CancellationToken cancel)
     {
         Task<IReadOnlyList<string>> told = Task.Run(answer.Rest, cancel);

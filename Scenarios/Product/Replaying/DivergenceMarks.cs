@@ -7,7 +7,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Replaying;
 
-/// <summary>Adds a line to a timeline where a node diverges, and repeats all of them at its end.</summary>
+/// <summary>Marks each node divergence in a replay's timeline, and lists all of them again at the end.</summary>
 internal sealed class DivergenceMarks : IProbe
 {
     private readonly TextWriter text;
@@ -35,7 +35,8 @@ internal sealed class DivergenceMarks : IProbe
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
-        // The network's reference results are known only after the run, so the marks come from a first simulation.
+        // The reference execution results are known only after the run, so simulate it once first to find the
+        // divergences.
         Simulation.Run(spec, [new Relay(observer)], cancel: cancel);
         (log, observer) = (observer.Log, null);
     }
@@ -59,7 +60,7 @@ internal sealed class DivergenceMarks : IProbe
         log ??= observer?.Log;
     }
 
-    /// <summary>Lists the divergences and stuck nodes of the whole run, as a timeline has thousands of lines.</summary>
+    /// <summary>Lists the run's divergences and stuck nodes, which are easy to miss in a long timeline.</summary>
     public void Recap()
     {
         if (log?.Heights?.UnplannedChange is { } height)

@@ -230,7 +230,8 @@ public sealed class HeaderLog(NodeDirectory directory) : IProbe
                 + "or in .json, for heights and times in the format of the REST API");
     }
 
-    /// <summary>Whether a file begins as one that <see cref="Write"/> wrote: with height 1, on the simulated date.
+    /// <summary>
+    /// Whether <see cref="Write"/> wrote a file, judging by its first header: height 1, on the simulated date.
     /// </summary>
     internal static bool IsSimulated(string path) => File.ReadLines(path).Skip(1).FirstOrDefault() is { } first
         && Regex.IsMatch(first, """^(1,|\{"header":\{"height":"1","timestamp":")(2026-01-01T00|2025-12-31T23):""");

@@ -66,8 +66,10 @@ public sealed class Trail(PlannedRun run)
         }
     }
 
-    /// <summary>Simulates the run, with a checkpoint at every event while a view is the highest, including the event
-    /// that ends it.</summary>
+    /// <summary>
+    /// Simulates the run, with a digest checkpoint at every event while the given view is the highest. The event that
+    /// ends the view is included.
+    /// </summary>
     public ViewStory Within(View view, CancellationToken cancel)
     {
         var directory = new NodeDirectory(run.Spec);
@@ -111,7 +113,7 @@ public readonly record struct Waymark(string Digest, string Name)
     /// <summary>Serializes the checkpoint as a line.</summary>
     public override string ToString() => $"{Digest} {Name}";
 
-    /// <summary>Parses such a line.</summary>
+    /// <summary>Parses a serialized checkpoint.</summary>
     public static Waymark Of(string line) => new(line[..DigestLength], line[(DigestLength + 1)..]);
 }
 
@@ -120,10 +122,10 @@ public readonly record struct Waymark(string Digest, string Name)
 /// <param name="Sentences">The output of <c>explain</c>.</param>
 public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<string> Sentences)
 {
-    /// <summary>Serializes it: the events, an empty line, the explanation.</summary>
+    /// <summary>The serialized form: the events, an empty line, the explanation.</summary>
     public IEnumerable<string> Lines => [.. Deeds.Select(deed => deed.ToString()), "", .. Sentences];
 
-    /// <summary>Parses such lines.</summary>
+    /// <summary>Parses the output of <c>Lines</c>.</summary>
     public static ViewStory Of(IReadOnlyList<string> lines)
     {
         int empty = lines.TakeWhile(line => line.Length > 0).Count();
@@ -133,7 +135,7 @@ public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<strin
     /// <summary>Describes the differences from an older build.</summary>
     public IEnumerable<string> Since(ViewStory older)
     {
-        // A digest covers only the events before its own.
+        // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
         int same = older.Deeds.Zip(Deeds).TakeWhile(pair => Same(pair.First.Digest, pair.Second.Digest)).Count();
         int first = Math.Max(same - 1, 0);
         int named = first;

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Sharding;
 /// <param name="Text">Writes the script.</param>
 public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
 {
-    /// <summary>A gigabyte is more than the largest scenario on record takes.</summary>
+    /// <summary>The memory requested per shard: more than the largest measured scenario needs.</summary>
     private const string Memory = "1G";
 
     /// <summary>All schedulers, the most common first.</summary>

@@ -9,13 +9,15 @@ namespace FlowSim.Scenarios.Sharding;
 /// <summary>A scenario file's runs, split into shards for separate machines.</summary>
 public sealed class ShardedStudy
 {
-    /// <summary>A scheduler takes seconds to start a shard, so each should last minutes.</summary>
+    /// <summary>The target duration of a shard: minutes, as a scheduler takes seconds to start one.</summary>
     private const double SecondsOfPart = 300;
 
     /// <summary>Slurm's default limit on array indexes.</summary>
     private const int UsualMost = 1000;
 
-    /// <summary>Keeps a shard of very short runs well within the memory that the scripts request.</summary>
+    /// <summary>
+    /// The target limit on runs per shard. It keeps a shard of very short runs well within the requested memory.
+    /// </summary>
     private const double RunsOfPart = 20_000;
 
     private readonly RunOptions options;
@@ -37,19 +39,21 @@ public sealed class ShardedStudy
     /// <summary>The number of shards.</summary>
     public int Parts { get; }
 
-    /// <summary>Whether a Slurm array of that size needs a raised limit.</summary>
+    /// <summary>Whether the shard count exceeds Slurm's default array limit.</summary>
     internal bool ExceedsUsualArray => Parts > UsualMost;
 
     /// <summary>All runs, each once.</summary>
     /// <remarks>This plans the whole study in memory, which no command does.</remarks>
     public IReadOnlyList<PlannedRun> Runs => field ??= [.. Distinct.Select(one => one.Run)];
 
-    /// <summary>Some runs of every set, enough for the notes on the plan.</summary>
+    /// <summary>A sample of every set's runs, enough to print the warnings about the plan.</summary>
     public IReadOnlyList<PlannedRun> Sample => Plan.Sample;
 
     internal IndexedPlan Plan { get; }
 
-    /// <summary>What scripts start: <c>flowsim</c>, or the program that has the user's rules.</summary>
+    /// <summary>
+    /// The command that job scripts start: <c>flowsim</c>, or the program with the user's custom rules.
+    /// </summary>
     internal string Program { get; } = RuleRegistry.Host is { } host ? $"dotnet {Quote.Shell(host)}" : Build.Program;
 
     /// <summary>Enumerates the distinct runs lazily.</summary>
@@ -58,8 +62,9 @@ public sealed class ShardedStudy
     /// <summary>The estimated CPU time of all runs.</summary>
     private double Seconds => LikelyTime.Seconds(Sample.DistinctBy(run => run.Id, StringComparer.Ordinal));
 
-    /// <summary>The shards of the given runs, ascending. A variant's run belongs to the shard of its base-case
-    /// run.</summary>
+    /// <summary>
+    /// The shard numbers of the given runs, ascending. A scenario variant's run shares the shard of its base-case run.
+    /// </summary>
     public IReadOnlyList<int> PartsOf(IEnumerable<PlannedRun> runs)
     {
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];

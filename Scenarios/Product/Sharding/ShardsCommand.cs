@@ -49,7 +49,8 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Verify(int count, CancellationToken cancel)
     {
-        // Ids are hashes, so the first ones are a random sample. Verified runs get their own records and are skipped.
+        // Ids are hashes, so the lowest are a random sample. Runs verified earlier have standalone records and are
+        // skipped.
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         PlannedRun[] some =
         [

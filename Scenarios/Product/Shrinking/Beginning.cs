@@ -15,7 +15,7 @@ public static class Beginning
     private static readonly Role[] Roles =
         [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];
 
-    /// <summary>The standalone scenario, whose run has an identical trace.</summary>
+    /// <summary>Builds a standalone scenario that reproduces a run with an identical trace.</summary>
     /// <param name="question">The question of its report.</param>
     /// <exception cref="ScenarioException">The run is a cell of a map or a grid, or belongs to a variant.</exception>
     public static YamlMapping Of(InputFile file, PlannedRun run, string question)
@@ -42,8 +42,12 @@ public static class Beginning
             .With("expect", Expectations(written.Find("expect"), set.Name));
     }
 
-    /// <summary>An expanded study with one arm, as a hand-written scenario. A halt is a failure there.</summary>
-    /// <remarks>An arm is a strategy of the expansion's grid, over its only set, or else one of its sets.</remarks>
+    /// <summary>
+    /// Converts one arm (compared alternative) of an upgrade study to a plain scenario, in which a halt is a failure.
+    /// </summary>
+    /// <remarks>
+    /// If the expanded study has a grid, the arm is one of its strategies; otherwise it is a parameter set.
+    /// </remarks>
     private static YamlMapping Alone(YamlMapping expanded, StudyArm arm)
     {
         YamlNode? grid = (expanded.Find("grid") as YamlMapping)?.Find("strategies"), sets = expanded.Find("sets");
@@ -65,11 +69,11 @@ public static class Beginning
     public static YamlMapping Counts(Scenario scenario) => Yaml.Mapping([.. Roles.Select(role =>
         (NodesFormat.NameOf(role), (object?)scenario.Nodes.Count(node => node.Role == role)))]);
 
-    /// <summary>A node list is kept, as are weights.</summary>
+    /// <summary>The <c>nodes</c> section with explicit counts. A node-list file is kept, as are weights.</summary>
     private static YamlNode Nodes(Scenario scenario, YamlNode? written) => written is YamlScalar list ? list
         : Counts(scenario).With("weight", (written as YamlMapping)?.Find("weight"));
 
-    /// <summary>The set's resolved epoch lengths.</summary>
+    /// <summary>The <c>epoch</c> section with the parameter set's resolved lengths.</summary>
     private static YamlMapping Epoch(EpochPlan epoch, params IEnumerable<YamlNode?> written)
     {
         decimal view = epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
@@ -82,7 +86,7 @@ public static class Beginning
                 .FirstOrDefault()));
     }
 
-    /// <summary>The set alone; a swept set is renamed, as its name may be invalid.</summary>
+    /// <summary>The run's parameter set as YAML. A set from a sweep is renamed, as its name may be invalid.</summary>
     private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
         ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
@@ -90,7 +94,7 @@ public static class Beginning
                 : "swept")).With(set.Sections.With("epoch", null).With(SetFormat.ConsensusNodes.Key, null))
         .With(set.Parameters);
 
-    /// <summary>The set's expectations, under any of its names.</summary>
+    /// <summary>The expectations that apply to the parameter set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
         (written?.Each ?? []).OfType<YamlMapping>()
             .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))

@@ -15,7 +15,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
 {
     private const string CrashRate = "crash-every";
 
-    /// <summary>For instance <c>role execution, case restore, new image, state from before the activation</c>.
+    /// <summary>
+    /// The cause in words: <c>role execution, case restore, new image, state from before the activation</c>.
     /// </summary>
     public string Text => $"role {DivergenceText.NameOf(Role)}, case {DivergenceText.NameOf(Kind)}"
         + (Group is { IsStateOld: { } isOld, IsImageNew: var isNew }
@@ -24,8 +25,10 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
 
     public static DivergenceCause Of(DivergenceCase one) => new(one.Role, one.Kind, one.Group);
 
-    /// <summary>The cases of a run that diverged: execution nodes first, then by time. A later divergence often follows
-    /// from the first.</summary>
+    /// <summary>
+    /// The node starts in a run that led to a divergence: execution nodes first, then by time. A later divergence often
+    /// follows from the first.
+    /// </summary>
     public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
         (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
             .OrderByDescending(one => one.Role == Role.Execution).ThenBy(one => one.Divergence!.At);
@@ -35,8 +38,10 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         [.. scenario.Find("expect")?.Each ?? [],
             Yaml.Mapping(("metric", DivergenceMetrics.DivergedNodes.Name), ("max", 0))]));
 
-    /// <summary>The scenario with operator actions instead of random restores and restarts. Each candidate has the
-    /// action behind one divergence with this cause; later ones also have the node's action before that.</summary>
+    /// <summary>
+    /// Candidate scenarios that replace random restores and restarts with scripted operator actions. Each scripts the
+    /// action behind one divergence with this cause. Later candidates also script the node's previous action.
+    /// </summary>
     /// <remarks>Random events depend on the names of nodes and on every duration, so they would hardly survive any
     /// other reduction.</remarks>
     public IEnumerable<YamlMapping> Scripted(Attempt attempt)
@@ -64,7 +69,9 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
             entry.Key.Text is "restores" || entry.Key.Text.EndsWith(CrashRate, StringComparison.Ordinal);
     }
 
-    /// <summary>The restore or crash that began a case, to the second; null for other cases.</summary>
+    /// <summary>
+    /// The scripted restore or crash that began a divergence case (a node start), to the second; null if neither did.
+    /// </summary>
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {
         ProcessStart? ended = attempt.Ending.Record!.Measurement.Starts.LastOrDefault(start =>
@@ -74,7 +81,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         YamlMapping act = Yaml.Mapping(("act", one.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),
             ("of", Yaml.Mapping(("nodes", Yaml.List(one.Node)))), ("at", SimDuration.FromSeconds(at)));
         if (one.Kind is not CaseKind.Restore) return act;
-        // The backup was taken about when the restored height was due.
+        // Date the backup to about when the chain was due to reach the restored height.
         long backup = (long)PlannedLength.TimeOf(one.StateHeight ?? 0, attempt.Run.Set).TotalSeconds;
         return act.With("backup", SimDuration.FromSeconds(long.Min(long.Max(1, backup), at - 1)));
     }

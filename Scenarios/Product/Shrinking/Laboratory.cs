@@ -24,7 +24,7 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
     /// <summary>Runs that exceeded an event budget, with that budget.</summary>
     private readonly Dictionary<string, long> dear = new(StringComparer.Ordinal);
 
-    /// <summary>Runs simulated so far.</summary>
+    /// <summary>The number of runs simulated so far.</summary>
     public int Runs { get; private set; }
 
     /// <summary>Simulates a scenario, or reuses its outcome.</summary>
@@ -123,7 +123,7 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
     private readonly SimTime[] outdated = new SimTime[nodes.Count];
     private readonly HashSet<(Role, bool)> known = [];
 
-    /// <summary>The roles of such nodes, and whether they were outdated.</summary>
+    /// <summary>The roles of nodes that exited on their own, and whether they were outdated.</summary>
     public IReadOnlySet<(Role Role, bool IsOutdated)> Known => known;
 
     public void On(in TraceEvent entry)
@@ -149,12 +149,12 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
 /// <param name="Scenario">The scenario as written.</param>
 public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending)
 {
-    /// <summary>How it fails; null if it does not.</summary>
+    /// <summary>How the run fails; null if it does not.</summary>
     public Symptom? Symptom { get; } = Ending.Broken is { } broken
         ? Shrinking.Symptom.Of(broken)
         : Shrinking.Symptom.Of(Run.Scenario, Measured(Run, Ending.Record!));
 
-    /// <summary>The file that has only this scenario.</summary>
+    /// <summary>The text of a file with only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
 
     /// <summary>The failure message of 'run', without the file position.</summary>
@@ -165,7 +165,9 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
         _ => BrokenChains.Lines(Run.Scenario, [Ending.Record!.Measurement], []).First(),
     };
 
-    /// <summary>A record has no window metrics, which an expectation may name.</summary>
+    /// <summary>
+    /// A run's measurements. Adds observation-window metrics, which records lack, if an expectation names one.
+    /// </summary>
     private static Measurement Measured(PlannedRun run, RunRecord record) =>
         run.Scenario.Expectations.Any(one => MetricCatalogue.Named(one.Metric).IsOfWindow)
             ? run.Scenario.InWindow(record.Measurement, run.Spec, PlannedWindow.Of([run]))
@@ -217,19 +219,19 @@ public abstract record Symptom
     /// <param name="IsStill">Whether finalization had stalled, which the scenario allows.</param>
     public sealed record Missed(string Metric, Miss How, Bound? Bound, bool IsStill) : Symptom;
 
-    /// <summary>How a value misses its expected range.</summary>
+    /// <summary>How a metric misses its expected range.</summary>
     public enum Miss
     {
-        /// <summary>It was not measured.</summary>
+        /// <summary>The metric was not measured.</summary>
         Unmeasured,
 
-        /// <summary>It is below the minimum.</summary>
+        /// <summary>The value is below the minimum.</summary>
         Below,
 
-        /// <summary>It is above the maximum.</summary>
+        /// <summary>The value is above the maximum.</summary>
         Above,
 
-        /// <summary>It is censored: the run ended too early to decide.</summary>
+        /// <summary>The value is censored: the run ended too early to decide.</summary>
         Open,
     }
 

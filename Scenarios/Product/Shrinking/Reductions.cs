@@ -7,23 +7,29 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <summary>The shrinker's reductions; each lists smaller candidate scenarios.</summary>
 internal static class Reductions
 {
-    /// <summary>Paths of possible failure causes. Other keys give the scenario's size and expectations.</summary>
+    /// <summary>
+    /// Matches the YAML paths of possible failure causes. Other keys give the scenario's size and expectations.
+    /// </summary>
     private static readonly Regex Cause = new(
         @"^/((faults|liars)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
-    /// <summary>Paths that are never removed: those that limit the number of nodes or a selection, and the set, whose
-    /// name identifies the run.</summary>
+    /// <summary>
+    /// Matches YAML paths that are never removed: node counts, limits on a node selection, and the parameter set, whose
+    /// name identifies the run.
+    /// </summary>
     private static readonly Regex Bound = new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
-    /// <summary>Paths of values that are not sizes, so smaller is not simpler.</summary>
+    /// <summary>
+    /// Matches the YAML paths of values that are not sizes, so that reducing them simplifies nothing.
+    /// </summary>
     private static readonly Regex NoSize = new(
         @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
         + @"|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
     private static readonly Regex OfPeople = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");
 
-    /// <summary>Paths of unitless values that determine timing.</summary>
+    /// <summary>Matches the YAML paths of unitless values that determine timing.</summary>
     private static readonly Regex OfTime = new("/([a-z-]*(views?|height)|safety-threshold|freeze-period)$");
 
     private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
@@ -53,7 +59,9 @@ internal static class Reductions
     private static IEnumerable<YamlMapping> Fewer(YamlMapping scenario) =>
         Edits.Without(scenario, path => !Bound.IsMatch(path));
 
-    /// <summary>Keeps only consensus nodes, under the consensus-only profiles, nearest name first.</summary>
+    /// <summary>
+    /// Candidates with only consensus nodes: one per consensus-only profile, the most similarly named first.
+    /// </summary>
     private static IEnumerable<YamlMapping> ConsensusAlone(YamlMapping scenario)
     {
         string profile = ((YamlScalar)scenario.Find("profile")!).Text;

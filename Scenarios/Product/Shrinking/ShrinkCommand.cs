@@ -126,7 +126,9 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
 /// <param name="progressed">Called with each smaller run.</param>
 public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attempt> progressed)
 {
-    /// <summary>A candidate's event budget relative to the original: a live chain costs more than a halted one.
+    /// <summary>
+    /// A candidate's event budget, as a multiple of the original run's events: a live chain costs more than a halted
+    /// one.
     /// </summary>
     private const long MostTimesDearer = 4;
 
@@ -194,7 +196,10 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     private bool NeedsAll(Attempt attempt) => !Reductions.FewerCauses(attempt.Scenario)
         .Any(fewer => laboratory.Make(fewer, patience) is { } other && likeness.Has(other));
 
-    /// <summary>Removing a key can enlarge a run: its default may be hundreds of nodes, or a week.</summary>
+    /// <summary>
+    /// Whether a run has more nodes or views than another. Removing a key can enlarge a run, as its default may be
+    /// hundreds of nodes, or a week.
+    /// </summary>
     private static bool IsLarger(PlannedRun run, PlannedRun than) => run.Spec.Nodes.Count > than.Spec.Nodes.Count
         || run.Set.Timeline.PlannedViews > than.Set.Timeline.PlannedViews;
 }
@@ -215,7 +220,7 @@ internal sealed class Likeness(Attempt first)
     private readonly IReadOnlySet<string> topics = PlanNotes.Topics(first.Run);
     private readonly HashSet<DivergenceCause> causes = [.. CausesOf(first)];
 
-    /// <summary>The divergence to keep; null if the run has none.</summary>
+    /// <summary>The divergence cause that shrinking must preserve; null if the run has none.</summary>
     public DivergenceCause? Cause { get; init; } = CausesOf(first).FirstOrDefault();
 
     /// <summary>Whether a run fails like the reference.</summary>
@@ -241,8 +246,10 @@ internal sealed class Likeness(Attempt first)
             ? 1 - (double)since.Nanoseconds / record.EndedAtNanoseconds
             : 0;
 
-    /// <summary>The faulty or Byzantine nodes per role. A larger share could make a small scenario fail simply for lack
-    /// of nodes.</summary>
+    /// <summary>
+    /// The faulty or Byzantine nodes and the total, per role. With a larger share, a small scenario could fail merely
+    /// for lack of nodes.
+    /// </summary>
     private static IEnumerable<(long Nodes, long Of)> InTrouble(Attempt attempt)
     {
         RunSpec spec = attempt.Run.Spec;
@@ -257,7 +264,7 @@ internal sealed class Likeness(Attempt first)
         }
     }
 
-    /// <summary>Whether one share is at most another, rounded up to whole nodes.</summary>
+    /// <summary>Whether a share of nodes is at most a reference share, which is rounded up to whole nodes.</summary>
     private static bool IsNoMore((long Nodes, long Of) part, (long Nodes, long Of) than) =>
         part.Nodes == 0 || part.Nodes * than.Of < than.Nodes * part.Of + than.Of;
 

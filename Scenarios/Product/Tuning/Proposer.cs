@@ -1,14 +1,18 @@
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Finds the sets to propose: first with flags only, then with the constants that need a release.</summary>
+/// <summary>
+/// Searches for parameter sets to propose: first varying only flags, then also the constants that need a release.
+/// </summary>
 /// <remarks>The flags-only search keeps every constant at the reference set's value. Its proposals are found
 /// separately, never by taking the flags of a set that also changes a constant.</remarks>
 internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
 {
     private readonly TuneBudget budget = new(tuned.Scenario);
 
-    /// <summary>Called after each generation with the leading set and its mean differences from the reference set, in
-    /// margins.</summary>
+    /// <summary>
+    /// Called after each generation with the leading set and its mean differences from the reference set, in
+    /// equivalence margins.
+    /// </summary>
     public Action<Point, IReadOnlyList<double>>? Leading { get; init; }
 
     private Point Home => tuned.Space.Home;
@@ -57,7 +61,10 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         return (search, [.. found.Select(Whole).Where(set => !set.Equals(Home))]);
     }
 
-    /// <summary>Prunes the candidates, the best of each track first, as far as the budget allows.</summary>
+    /// <summary>
+    /// Reverts the candidates' unnecessary changes as far as the budget allows. Each search's best candidate goes
+    /// first.
+    /// </summary>
     private IEnumerable<Point> Pruned(List<Point[]> tracks, Search search)
     {
         int sets = budget.Tracks.Sum(varied => varied + 1) + budget.References;
@@ -73,7 +80,7 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
                 pruned.Add(pruner.Pruned(set, () => Left >= sample.Count));
         }
 
-        // Whether a release is worth it is left to the confirmation, which has more seeds.
+        // Keep proposals with and without changed constants; the confirmation runs decide whether a release pays off.
         return pruned.Distinct().GroupBy(tuned.NeedsRelease).OrderBy(track => track.Key).SelectMany(track =>
             pruner.Merged(track.OrderBy(pruner.Changes)).OrderBy(pruned.IndexOf).Take(TuneBudget.Found / tracks.Count));
     }

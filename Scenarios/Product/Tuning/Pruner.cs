@@ -1,6 +1,7 @@
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Reverts the changes of a candidate whose effect is within the margin, and merges equivalent candidates.
+/// <summary>
+/// Reverts a candidate set's changes whose effect is within the equivalence margin, and merges equivalent candidates.
 /// </summary>
 /// <remarks>This only selects what is proposed. Every reported value comes from fresh seeds.</remarks>
 /// <param name="home">The reference set.</param>
@@ -12,7 +13,8 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     Func<IReadOnlyList<(Point Set, int Seed)>, IReadOnlyList<Trial>> make,
     IReadOnlyList<(int Seed, double Weight)> sample)
 {
-    /// <summary>A mean loss of this many margins is never attributed to noise, as it may come from rare failures.
+    /// <summary>
+    /// A mean loss of this many equivalence margins is never attributed to noise, as it may come from rare failures.
     /// </summary>
     private const double LargeLoss = 3;
 
@@ -43,7 +45,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
         return kept;
     }
 
-    /// <summary>The candidates that gain something over every simpler one that is kept.</summary>
+    /// <summary>Drops each candidate that does not improve on every simpler candidate kept so far.</summary>
     /// <param name="simplestFirst">Pruned candidates.</param>
     public IReadOnlyList<Point> Merged(IEnumerable<Point> simplestFirst)
     {
@@ -66,7 +68,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
             || Differences(set, other).Any(gain => gain.Mean > Math.Clamp(2 * gain.Error, 1, noise));
     }
 
-    /// <summary>By how many margins a set is better than another, in each metric under each condition.</summary>
+    /// <summary>By how many equivalence margins a set is better than another, per metric and condition.</summary>
     private IEnumerable<(double Mean, double Error)> Differences(Point set, Point other)
     {
         (IReadOnlyList<Trial> own, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));

@@ -51,7 +51,7 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     /// <summary>The minimum number of trials for a search.</summary>
     public const int Fewest = 200;
 
-    /// <summary>Trials of the smallest generation.</summary>
+    /// <summary>The number of trials in the smallest generation.</summary>
     internal const int Smallest = 90;
 
     /// <summary>Sets per generation; the first has twice as many.</summary>
@@ -66,7 +66,9 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     /// <summary>The outlier threshold, in median absolute deviations.</summary>
     private const double Otherwise = 8;
 
-    /// <summary>Per stage of a race: the numbers of new seeds, outlier seeds and survivors.</summary>
+    /// <summary>
+    /// For each stage of a generation's race: the numbers of new seeds, outlier seeds and surviving sets.
+    /// </summary>
     private static readonly (int New, int Telling, int Left)[] Stages =
         [(1, 1, 12), (4, 2, 5), (Block, MostTelling, 4)];
 
@@ -169,7 +171,8 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
         })];
     }
 
-    /// <summary>Ranks sets by picking in turn the least Pareto-dominated one, then the best in each objective.
+    /// <summary>
+    /// Ranks sets round-robin: first the least Pareto-dominated one, then the best in each objective, and so on.
     /// </summary>
     private List<Point> InOrder(IReadOnlyList<Point> sets, int[] seeds)
     {
@@ -200,7 +203,7 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     private static bool Beats(double[] one, double[] other) =>
         one.Zip(other).All(aim => aim.First <= aim.Second) && one.Zip(other).Any(aim => aim.First < aim.Second);
 
-    /// <summary>Records the seeds with which a set's difference is an outlier.</summary>
+    /// <summary>Records the seeds for which a set's difference from the reference set is an outlier.</summary>
     private void Learn(IReadOnlyList<Point> left)
     {
         foreach (Point set in left)

@@ -9,8 +9,10 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Evaluates the confirmation runs of a search. It also tests the chosen sets one step away in each parameter,
-/// and under the model variants.</summary>
+/// <summary>
+/// Evaluates the confirmation runs of a parameter search. It also tests the chosen sets' robustness to one step in each
+/// parameter, and to the model variants.
+/// </summary>
 /// <param name="proposals">The scenario with the proposals as sets.</param>
 /// <param name="found">The proposals.</param>
 /// <param name="source">Supplies the runs of the tests.</param>
@@ -33,7 +35,9 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel).Of(on);
     }
 
-    /// <summary>The outcome of the confirmation runs. A reversed verdict does not fail a search.</summary>
+    /// <summary>
+    /// Evaluates the confirmation runs. A verdict that a model variant reverses is not treated as a failure.
+    /// </summary>
     public ScenarioOutcome Of(OnRecord on)
     {
         JudgedStudy judged = on.Judged;
@@ -96,10 +100,12 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         where !Same(change.Value, change.Today)
         select change;
 
-    /// <summary>A set that the search found; null for one that the scenario lists.</summary>
+    /// <summary>The search-space point of a proposed set; null for a set that the user listed.</summary>
     private Point? PointOf(string set) => found.FirstOrDefault(one => Same(one.Name, set)).Set;
 
-    /// <summary>Evaluates sets in the base case, under the assumed model and each model variant.</summary>
+    /// <summary>
+    /// Evaluates sets without the scenario's conditions, under the assumed model and each model variant.
+    /// </summary>
     private IReadOnlyList<JudgedThere> UnderVariants(string[] sets)
     {
         Scenario scenario = proposals.Scenarios[0];
@@ -116,8 +122,10 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return on.Runs.Count == 0 ? [] : on.Robustness.Worlds;
     }
 
-    /// <summary>The most harmful step to a neighbouring value. A step back to the reference set is skipped as
-    /// uninformative.</summary>
+    /// <summary>
+    /// The one-step change of a parameter that harms a set most. A step back to the reference set is skipped as
+    /// uninformative.
+    /// </summary>
     private ParameterStep? WorstStep(Point set, JudgedStudy judged)
     {
         (string Parameter, string Value, Point Set)[] steps =

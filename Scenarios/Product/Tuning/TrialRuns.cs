@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Tuning;
 /// <remarks>Cached runs are reused, so an interrupted search resumes.</remarks>
 public sealed partial class TrialRuns
 {
-    /// <summary>The penalty, in margins, for a run that halted or forked.</summary>
+    /// <summary>The penalty, in equivalence margins, for a run that halted or forked.</summary>
     private const double Broken = 1_000;
 
     private readonly TunedScenario tuned;
@@ -34,7 +34,7 @@ public sealed partial class TrialRuns
         TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
         : this(tuned, Cached(options, progress), options.IsWatched, cancel) => this.firstSeed = firstSeed;
 
-    /// <summary>Trials on the seeds after the scenario's own, which stay fresh for the confirmation.</summary>
+    /// <summary>Uses the seeds after the scenario's own, so that those stay fresh for the confirmation runs.</summary>
     internal TrialRuns(TunedScenario tuned, IRunSource source, bool isWatched, CancellationToken cancel)
     {
         (this.tuned, this.source, this.isWatched, this.cancel) = (tuned, source, isWatched, cancel);

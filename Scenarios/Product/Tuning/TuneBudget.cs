@@ -16,7 +16,10 @@ public sealed record TuneBudget(Scenario Scenario)
     /// <summary>The maximum number of proposals.</summary>
     public const int Found = 4;
 
-    /// <summary>The maximum number of sets run under model variants: the reference set and one per track.</summary>
+    /// <summary>
+    /// The most sets that run under model variants: the reference set, and one each from the flags-only and full
+    /// searches.
+    /// </summary>
     public const int Closer = 3;
 
     /// <summary>Seeds for comparing a set with its neighbours.</summary>
@@ -40,38 +43,48 @@ public sealed record TuneBudget(Scenario Scenario)
     /// conditions.</summary>
     public int Trials => Math.Max(FewestTrials, (Scenario.Tune!.Runs - Fresh - Doubts) / Worlds);
 
-    /// <summary>The smallest budget that is accepted. It leaves out the runs of <c>challenge</c>, which released
-    /// versions did not count.</summary>
+    /// <summary>
+    /// The smallest accepted budget, in runs. It excludes the runs for the scenario's <c>challenge</c> key, which
+    /// released versions did not count.
+    /// </summary>
     public int Fewest => (Math.Max(Search.Fewest, Tracks.Count * Search.Smallest + PrunedSets * StepSeeds) + Confirmed)
         * Worlds + Doubts;
 
-    /// <summary>For instance <c>up to 3,000 runs: 1,662 to search, 600 to confirm on 40 fresh seeds, …</c>.</summary>
+    /// <summary>
+    /// The budget in words: <c>up to 3,000 runs: 1,662 to search, 600 to confirm on 40 fresh seeds, …</c>.
+    /// </summary>
     public string Text => FormattableString.Invariant(
             $"up to {Math.Max(Scenario.Tune!.Runs, Trials * Worlds + Fresh + Doubts):N0} runs: ")
         + FormattableString.Invariant($"{Trials * Worlds:N0} to search, {Fresh:N0} to confirm on ")
         + FormattableString.Invariant($"{Scenario.Seeds.Count} fresh seeds, {Doubts:N0} for robustness");
 
-    /// <summary>The number of parameters that each track varies. One track searches the flags; if there are constants,
-    /// another searches all parameters.</summary>
+    /// <summary>
+    /// The number of parameters varied in each track (separate search). One track varies the flags; if there are
+    /// constants, another varies all parameters.
+    /// </summary>
     internal IReadOnlyList<int> Tracks => [.. ((int[])[Scenario.Tune!.Ranges.Count(range => range.IsFlag),
         Scenario.Tune.Ranges.Count]).Where(varied => varied > 0).Distinct()];
 
-    /// <summary>The number of sets, other than the first, that limits refer to. They are run with every seed of the
-    /// search.</summary>
+    /// <summary>
+    /// The number of sets, besides the first, that the scenario's limits compare with. They run with every seed of the
+    /// search.
+    /// </summary>
     internal int References => Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
         .Except([Scenario.Sets[0].Name], StringComparer.Ordinal).Count();
 
-    /// <summary>Trials of the smallest generation, with those of the references.</summary>
+    /// <summary>The trials of the smallest generation, including those of the sets that limits compare with.</summary>
     internal int Generation => Search.Smallest + References * Search.Block;
 
-    /// <summary>Trials that the searches leave for pruning: for two candidates of each track, if there is room.
+    /// <summary>
+    /// The trials reserved for reverting unnecessary changes: enough for two candidates per search, if the budget
+    /// allows.
     /// </summary>
     internal int Pruning => Math.Clamp(Math.Min(Trials / 4, 2 * PrunedSets * Search.Block), PrunedSets * StepSeeds,
         Trials - Tracks.Count * Generation);
 
     private int Confirmed => (Scenario.Sets.Count + Found) * Scenario.Seeds.Count;
 
-    /// <summary>Sets that are tried to prune the best candidate of each track.</summary>
+    /// <summary>The number of sets tried to revert the unnecessary changes of each search's best candidate.</summary>
     private int PrunedSets => Tracks.Sum(varied => varied + 1);
 
     private int FewestTrials => Tracks.Count * Generation + PrunedSets * StepSeeds;

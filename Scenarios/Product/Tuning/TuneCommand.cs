@@ -105,7 +105,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
     {
         batch.Export(outcome);
         if (outcome.Runs.Count == 0) return;
-        // Commands on the proposals overwrite their reports, so the search's own folder gets the result too.
+        // Also write the result to the search's own folder, as later commands on the proposals overwrite their reports.
         string own = batch.Folder.Write(
             options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json);
         output.Write($"Results: {own} (summary.md, result.json); all runs: {batch.Files.Last}\n"

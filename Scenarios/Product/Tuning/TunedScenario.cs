@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Tuning;
 /// <remarks>Every stage of a search is thus an ordinary scenario file, and any command can run the proposals.</remarks>
 public sealed partial class TunedScenario
 {
-    /// <summary>Keys that are dropped during the search; they apply only to the sets that it finds.</summary>
+    /// <summary>Scenario keys that are dropped during the search, as they apply only to the final proposals.</summary>
     private static readonly string[] OfReports = ["challenge", "expect", "sweep"];
 
     private readonly PackedFiles files;
@@ -42,7 +42,9 @@ public sealed partial class TunedScenario
 
     public Space Space { get; }
 
-    /// <summary>The parameters that are flags; the others are constants, which only a release changes.</summary>
+    /// <summary>
+    /// The indexes of the parameters that are flags; the others are constants, which only a release changes.
+    /// </summary>
     internal IReadOnlyList<int> Flags { get; }
 
     /// <summary>The error of the most recently rejected set; null if none was rejected.</summary>
@@ -59,7 +61,9 @@ public sealed partial class TunedScenario
     /// <summary>The changed parameters whose values are at an end of their range.</summary>
     internal IReadOnlyList<string> NamesAtEnds(Point set) => [.. Ends(set).Select(NameOf)];
 
-    /// <summary>The neighbours that differ by one step in one parameter; only in flags if the set changes no constant.
+    /// <summary>
+    /// The sets that differ from this one by one step in one parameter. Constants are varied only if the set already
+    /// changes one.
     /// </summary>
     internal IEnumerable<(string Parameter, string Value, Point Set)> Steps(Point set) =>
         from at in NeedsRelease(set) ? Enumerable.Range(0, parameters.Count) : Flags
@@ -96,12 +100,12 @@ public sealed partial class TunedScenario
     public string Proposing(IReadOnlyList<(string Name, Point Set)> sets, string from, string to) =>
         LoneScenario.TextOf(Extended(sets), files, from, to);
 
-    /// <summary>Names that no set of the user's has: <c>tuned-1</c>, <c>tuned-2</c> and so on.</summary>
+    /// <summary>Unused names for generated sets: <c>tuned-1</c>, <c>tuned-2</c> and so on.</summary>
     public IEnumerable<string> NamesOf(string kind) => Enumerable.Range(1, int.MaxValue)
         .Select(number => FormattableString.Invariant($"{kind}-{number}"))
         .Except(Scenario.Sets.Select(set => set.Name), StringComparer.Ordinal);
 
-    /// <summary>Whether a set changes a constant.</summary>
+    /// <summary>Whether a set changes a flow-go constant, which needs a release.</summary>
     internal bool NeedsRelease(Point set) =>
         Enumerable.Range(0, parameters.Count).Except(Flags).Any(at => set.Levels[at] != Space.Home.Levels[at]);
 

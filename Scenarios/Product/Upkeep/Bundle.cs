@@ -7,7 +7,7 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>A bundle's manifest, stored in the file <see cref="Name"/>.</summary>
+/// <summary>The manifest of a bundle (a zip of a scenario file and its runs), stored as <see cref="Name"/>.</summary>
 /// <remarks>It has machine-readable fields, instructions, and every file's hash in <c>sha256sum</c> format, because
 /// .NET does not verify a zip's checksums.</remarks>
 /// <param name="Scenario">The scenario file, as a path in the bundle.</param>
@@ -23,7 +23,7 @@ public sealed partial record Bundle(string Scenario, int Runs, int Planned, stri
     private const string Family = "flowsim-bundle/";
     private const string Format = Family + "1";
 
-    /// <summary>The earliest date that a zip can hold, so that dates do not affect the content.</summary>
+    /// <summary>The date of every zip entry, fixed for reproducible bytes: the earliest that a zip can hold.</summary>
     private static readonly DateTimeOffset NoDate = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>The SHA-256 of each file, by path.</summary>
@@ -33,7 +33,7 @@ public sealed partial record Bundle(string Scenario, int Runs, int Planned, stri
     /// <summary>The default results folder, beside the scenario file.</summary>
     public string Results => Beside(Scenario, ResultsFolder.Usual);
 
-    /// <summary>Whether it includes a baseline file, which any build can check against.</summary>
+    /// <summary>Whether the bundle includes a baseline file, which any build can check against.</summary>
     public bool HasBaseline => Sums.ContainsKey(Baseline.PathOf(Scenario));
 
     public string RunsText => FormattableString.Invariant($"{Runs} of {Planned} runs");

@@ -43,14 +43,17 @@ internal sealed class OlderNames
             AddConsistent(StoredScenarioFiles.OrNothing(() => Planned(file)) ?? []);
     }
 
-    /// <summary>The named runs, once per name, sorted by set and seed. Two runs may share a name.</summary>
+    /// <summary>
+    /// The runs with a known name (scenario, set and seed), once per name, sorted by set and seed. Two runs may share a
+    /// name.
+    /// </summary>
     public IReadOnlyList<Measurement> Named => [.. build.Records
         .SelectMany(Of, (record, key) => record.Measurement with { Key = key })
         .OrderBy(run => PositionOf(run.Key)).ThenBy(run => run.Key.Seed)];
 
     private bool IsComplete => names.Count == build.Records.Count;
 
-    /// <summary>All names of a run; none if they are unknown.</summary>
+    /// <summary>Every (scenario, set, seed) that a run is known by; empty if unknown.</summary>
     public IEnumerable<RunKey> Of(RunRecord record) => names.GetValueOrDefault(record.Id, []);
 
     /// <summary>The position of a set among those of its scenario; the baseline set is first.</summary>
@@ -63,12 +66,14 @@ internal sealed class OlderNames
     /// <summary>The primary metrics and margins of a scenario; null if its file was not found.</summary>
     public Criteria? CriteriaOf(string scenario) => ScenarioOf(scenario)?.Criteria;
 
-    /// <summary>Whether a scenario of this name has a search.</summary>
+    /// <summary>Whether a scenario of this name has a <c>tune</c> section.</summary>
     public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
         .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal));
 
-    /// <summary>Whether the runs have screened seeds, judging by the scenario file, its reports or the seeds'
-    /// form.</summary>
+    /// <summary>
+    /// Whether the runs' seeds were screened for a rare cause, judging by the scenario file, its reports or the seeds'
+    /// form.
+    /// </summary>
     public bool IsScreened(string scenario, IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
         || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))
         || Directory.EnumerateDirectories(results)
@@ -77,7 +82,7 @@ internal sealed class OlderNames
     private Format.Scenario? ScenarioOf(string name) => files.All.SelectMany(file => file.Scenarios)
         .FirstOrDefault(one => one.Name.Equals(OtherWorlds.Parts(name).Scenario, StringComparison.Ordinal));
 
-    /// <summary>Names become folder names, and a bundle is untrusted input.</summary>
+    /// <summary>Whether a scenario name is safe as a folder name. It may come from an untrusted bundle.</summary>
     public static bool IsFolderName(string scenario) =>
         scenario.Trim('.').Length > 0 && !scenario.AsSpan().ContainsAny('/', '\\');
 
@@ -92,8 +97,10 @@ internal sealed class OlderNames
         if (!sets.Contains(key.Set, StringComparer.Ordinal)) sets.Add(key.Set);
     }
 
-    /// <summary>Adds a source's names, except for scenarios in which a name would refer to two different runs. Those
-    /// come from two versions of the scenario, and must not be pooled.</summary>
+    /// <summary>
+    /// Adds run names (scenario, set, seed) from one source. Skips scenarios in which one name would refer to two
+    /// different runs: those come from two versions of the scenario, and must not be pooled.
+    /// </summary>
     private void AddConsistent(IEnumerable<(RunRecord Record, RunKey Key)> source)
     {
         foreach (IGrouping<string, (RunRecord Record, RunKey Key)> scenario in
@@ -106,8 +113,9 @@ internal sealed class OlderNames
         }
     }
 
-    /// <summary>The records that match a file's planned run ids. A sharded study may be too large to plan at
-    /// once.</summary>
+    /// <summary>
+    /// The records that match a file's planned run ids. Planning is lazy, as a sharded study may be very large.
+    /// </summary>
     private (RunRecord, RunKey)[] Planned(ScenarioFile file) =>
     [
         .. RecordsOf(new IndexedPlan(file, new Selection(null, null, null), isWatched: true).All

@@ -31,7 +31,7 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
     }
 
-    /// <summary>A build's runs whose names are known: one version of each scenario.</summary>
+    /// <summary>A build's runs whose scenario, set and seed are known, from one version of each scenario.</summary>
     internal IReadOnlyList<Measurement> Named(string build, IReadOnlyList<StoredFile> files)
     {
         StoredBuild stored = new(build, files, error);

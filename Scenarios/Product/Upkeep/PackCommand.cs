@@ -52,7 +52,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
                 + $"{CommandHint.Options(null, results)}");
         (string scenario, IReadOnlyList<(string, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
         Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
-        // Records have no names, and a later build cannot derive them from the scenario file.
+        // Pack each run's scenario, set and seed: records lack them, and a later build cannot derive them.
         byte[] names =
             Encoding.UTF8.GetBytes(string.Concat(RunNames.Lines(named.Select(run => (run.Digest, run.Key)))));
         NewFile.Replace(zip, stream => bundle.Write(stream,

@@ -13,13 +13,13 @@ namespace FlowSim.Scenarios.Upkeep;
 public sealed class RecordsCommand(
     string results, IReadOnlyList<string> keep, TextWriter output, TextWriter error)
 {
-    /// <summary>Another job may still need records used within this time.</summary>
+    /// <summary>Records used within this time are not pruned, as another job may still need them.</summary>
     private static readonly TimeSpan Recently = TimeSpan.FromDays(1);
 
     /// <summary>The scenario file of another build's runs; null to look for it.</summary>
     public string? Source { get; init; }
 
-    /// <summary>The runs of a build whose names are known.</summary>
+    /// <summary>A build's runs whose scenario, set and seed are known.</summary>
     /// <param name="program">A prefix of its fingerprint.</param>
     /// <exception cref="ScenarioException">There is no such build.</exception>
     public IReadOnlyList<Measurement> RunsOf(string program)

@@ -31,22 +31,22 @@ internal sealed class StoredBuild
         }
 
         Copies = copies;
-        // A run may be in a shard too; its own record has the views.
+        // If a run is also in a shard file, prefer its standalone record, which has the per-view data.
         Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(one => one.Id, StringComparer.Ordinal)];
         foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
     }
 
     public string Hash { get; }
 
-    /// <summary>Its distinct runs.</summary>
+    /// <summary>The build's distinct runs.</summary>
     public IReadOnlyList<RunRecord> Records { get; }
 
-    /// <summary>Its runs, including duplicates.</summary>
+    /// <summary>The build's runs, including duplicates.</summary>
     public IReadOnlyList<RunRecord> Copies { get; }
 
     public IEnumerable<Violation> Violations => violations.OrderBy(one => one.Key).Select(one => one.Value);
 
-    /// <summary>Whether it is release 0.2.0, the only one whose divergence logs have no heights.</summary>
+    /// <summary>Whether the build is release 0.2.0, the only one whose divergence logs have no heights.</summary>
     public bool IsRelease020 => Records.Any(record => record.Measurement.Divergence is { Heights: null });
 
     /// <summary>The record with an id, as <see cref="RunId.Short"/> gives it; null for none.</summary>

@@ -19,13 +19,13 @@ namespace FlowSim.Scenarios.Upkeep;
 internal sealed class StoredReports(
     string results, StoredBuild build, OlderNames names, TextWriter output, TextWriter error)
 {
-    /// <summary>The value of the column <c>file</c>.</summary>
+    /// <summary>The value of the reports' <c>file</c> column.</summary>
     private const string Origin = "records";
 
     private readonly List<ReportFolder> written = [];
     private readonly HashSet<string?> reported = new(StringComparer.Ordinal);
 
-    /// <summary>The digests of the runs that only shards have.</summary>
+    /// <summary>The digests of the runs that are stored only in shard files.</summary>
     private readonly HashSet<string?> packed =
         new(build.Records.Where(record => record.IsPacked).Select(record => record.Digest), StringComparer.Ordinal);
 
@@ -46,7 +46,7 @@ internal sealed class StoredReports(
         ScenarioOutcome? own = scenario is { Runs: var on } && on.Runs.Count + on.Failures.Count > 0
             ? Evaluation.Of(on)
             : null;
-        // The scenario's own runs have the metrics of its window.
+        // Prefer the runs evaluated with their scenario, as they have its observation-window metrics.
         Dictionary<RunKey, Measurement> evaluated = (own?.On!.Others.Prepend(own.On) ?? [])
             .SelectMany(there => there.Measured).ToDictionary(run => run.Key);
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
@@ -64,8 +64,10 @@ internal sealed class StoredReports(
         TellFailures();
     }
 
-    /// <summary>Accounts for the runs that no scenario has reported. Those whose names are unknown are exported,
-    /// without a set or a seed and without any comparison.</summary>
+    /// <summary>
+    /// Reports the remaining runs, which no scenario's report covers. Runs with unknown names are exported without set,
+    /// seed or comparison.
+    /// </summary>
     public void WriteRest()
     {
         int replaced = build.Records.Count(record => names.Of(record).Any() && !reported.Contains(record.Digest));
@@ -86,7 +88,7 @@ internal sealed class StoredReports(
         TellFailures();
     }
 
-    /// <summary>The reports of the scenario's kind, for the sets and seeds in its file.</summary>
+    /// <summary>Writes the reports that <c>run</c> would write, for the sets and seeds in the scenario file.</summary>
     private void WriteAnswer(ScenarioOutcome own, StoredVersion version, Dictionary<RunKey, Measurement> evaluated)
     {
         (string name, StoredScenario scenario) = (own.Result.Scenario, version.Scenario!);
@@ -114,14 +116,15 @@ internal sealed class StoredReports(
         if (own.Report is ReportKind.Summary) reports.Text("views.csv", text => reports.Csv.Views(text, runs));
     }
 
-    /// <summary>The metrics of one variant's runs, and their comparison by set.</summary>
+    /// <summary>Writes the metrics of one scenario variant's runs, and their comparison by parameter set.</summary>
     private void WriteTables(Measurement[] runs, StoredVersion version, bool isShown)
     {
         (string name, StoredScenario? scenario) = (runs[0].Key.Scenario, version.Scenario);
         ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
         if (scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null)
         {
-            // Medians and verdicts over screened seeds would be mistaken for those of all upgrades.
+            // Skip medians and verdicts: the seeds were screened for a rare cause, so they do not represent all
+            // upgrades.
             reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
             if (isShown)
                 output.Write($"\n{name}: {Count(runs.Length, "run")} not compared, as their seeds were screened for a "

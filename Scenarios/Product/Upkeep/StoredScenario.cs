@@ -8,7 +8,8 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>A scenario whose plan gives the ids of another build's runs, so that they can be evaluated like any others.
+/// <summary>
+/// A scenario whose planned run ids match another build's stored runs, so that those can be evaluated as usual.
 /// </summary>
 /// <remarks>An id is the hash of all inputs of a run. A file that was edited since, or that this build plans
 /// differently, therefore matches no run, so its window and time compression are never misapplied.</remarks>
@@ -40,24 +41,28 @@ internal sealed class StoredScenario
         }
     }
 
-    /// <summary>The path of its scenario file.</summary>
+    /// <summary>The path of the scenario file.</summary>
     public string Source { get; }
 
-    /// <summary>That file's name.</summary>
+    /// <summary>The scenario file's name.</summary>
     public string File => Path.GetFileName(Source);
 
-    /// <summary>The runs of the base case, with those under its conditions and challenges.</summary>
+    /// <summary>
+    /// The runs of the base case, and of the scenario's <c>conditions</c> and <c>challenge</c> entries.
+    /// </summary>
     public OnRecord Runs => field ??= OnRecord.Of(variants[0],
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
             .Concat(variants[0].Challenge.SelectMany(one.Chances.WorldsUnder))
             .Contains(one.World, StringComparer.Ordinal)),
         plan, run => records.GetValueOrDefault(run.Key), violations, asked: null);
 
-    /// <summary>How many of its runs violated an invariant, and so have no record.</summary>
+    /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int Violations => violations.Count;
 
-    /// <summary>The first scenario that plans some of the runs, or a later one that plans those and more; null if none
-    /// plans any. The file that the user named is never passed over.</summary>
+    /// <summary>
+    /// Finds a scenario that plans some of the stored runs; null if none does. A later file replaces the first match
+    /// only if it plans the same runs and more. A match in the user's file is final.
+    /// </summary>
     /// <param name="build">The build's stored records.</param>
     /// <param name="files">The files that may have the scenario.</param>
     /// <param name="name">The scenario's name in its file.</param>
@@ -82,8 +87,10 @@ internal sealed class StoredScenario
         return best;
     }
 
-    /// <summary>Its stored runs, plus those of the given runs that match its plan under other seeds, sorted by set and
-    /// seed.</summary>
+    /// <summary>
+    /// This scenario's stored runs, plus the given runs that differ from its plan only in the seed, sorted by set and
+    /// seed.
+    /// </summary>
     public Measurement[] RunsAmong(IEnumerable<Measurement> others)
     {
         List<string> sets = [.. variants[0].Sets.Select(set => set.Name)];
@@ -96,10 +103,10 @@ internal sealed class StoredScenario
         ];
     }
 
-    /// <summary>Whether it has a parameter set.</summary>
+    /// <summary>Whether the scenario has the named parameter set.</summary>
     public bool Has(string set) => variants[0].Sets.Any(one => one.Name.Equals(set, StringComparison.Ordinal));
 
-    /// <summary>The time compression of all its variants; null for none.</summary>
+    /// <summary>The time compression of the scenario and its variants; null for none.</summary>
     public TimeCompression? Compression => variants[0].Compression;
 
     private Measurement? UnderOtherSeed(RunKey key) =>

@@ -30,17 +30,21 @@ internal sealed class StoredScenarioFiles
     /// <summary>The file that the user named; null for none.</summary>
     public ScenarioFile? Given { get; }
 
-    /// <summary>The paths of the named file, and of those that the results folder or its bundle names.</summary>
+    /// <summary>
+    /// The paths of the user's scenario file, and of those that the results folder or its bundle refers to.
+    /// </summary>
     public IReadOnlyList<string> Owners { get; }
 
     /// <summary>The files that can be read, the likeliest first. Each is read when it is first needed.</summary>
     public IEnumerable<ScenarioFile> All => files.Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
 
-    /// <summary>Only the files of <see cref="Owners"/>.</summary>
+    /// <summary>The readable scenario files among <see cref="Owners"/>.</summary>
     public IEnumerable<ScenarioFile> OfOwners => files.Take(Owners.Count - (Given is null ? 0 : 1))
         .Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
 
-    /// <summary>A file with further variants of its scenarios; null if it has no such variants.</summary>
+    /// <summary>
+    /// Reads a scenario file again with the named scenario variants added; null if they do not exist.
+    /// </summary>
     public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
         OrNothing(() => Read(file.Files, others));
 
@@ -61,7 +65,9 @@ internal sealed class StoredScenarioFiles
     private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
         isOfRelease020 ? ScenarioFile.OfRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
 
-    /// <summary>The scenario file of the folder's bundle, and those whose reports are in the folder.</summary>
+    /// <summary>
+    /// The paths of the unpacked bundle's scenario file, and of those with reports in the results folder.
+    /// </summary>
     private static IEnumerable<string> OwnerPaths(string results)
     {
         string whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(results));
@@ -80,13 +86,16 @@ internal sealed class StoredScenarioFiles
         }
     }
 
-    /// <summary>The files that commands wrote: the copy that <c>check</c> accepted, and the proposals of a search.
+    /// <summary>
+    /// The scenario files that commands wrote: the copy that <c>check</c> accepted, and the proposals of <c>tune</c>.
     /// </summary>
     private static IEnumerable<string> CopyPaths(string results) =>
         YamlIn(Directory.EnumerateDirectories(results).Prepend(results));
 
-    /// <summary>The files beside the results folder and in the current folder, as shards do not record their scenario
-    /// file.</summary>
+    /// <summary>
+    /// The YAML files beside the results folder and in the current folder. They are tried because shards do not record
+    /// their scenario file.
+    /// </summary>
     private static IEnumerable<string> NearbyPaths(string results) => YamlIn([Path.Combine(results, ".."), "."]);
 
     private static IEnumerable<string> YamlIn(IEnumerable<string> folders) => folders.Select(Path.GetFullPath)

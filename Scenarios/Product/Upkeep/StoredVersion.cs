@@ -10,13 +10,15 @@ namespace FlowSim.Scenarios.Upkeep;
 /// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
 internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
 {
-    /// <summary>The versions of every scenario that has named runs.</summary>
+    /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
         names.Named.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
             .SelectMany(runs => Of(build, files, runs.Key, [.. runs]));
 
-    /// <summary>Time compression and the divergence log were both introduced in release 0.2.0.</summary>
+    /// <summary>
+    /// Whether a run may have time compression: only if it has a divergence log, as release 0.2.0 introduced both.
+    /// </summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
     private static List<StoredVersion> Of(
@@ -32,13 +34,14 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
                 [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
             taken.Add(scenario.Source);
-            // A renamed set keeps its runs. Two sets can share a digest, so it does not identify an edited set.
+            // Drop the runs that this version covers, also under a renamed set. Sets can share a digest, so compare
+            // keys too.
             ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);
             left = [.. left.Where(run => !used[run.Digest].Any(key => key == run.Key || !scenario.Has(run.Key.Set)))];
         }
 
         if (left.Length == 0) return versions;
-        // A set of a plain comparison was edited or removed after its runs. They still compare with the other sets.
+        // If a set of a plain comparison was edited or removed later, keep its old runs with the other sets' runs.
         if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
             && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set), StringComparer.Ordinal)
                 .Any())
