@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <remarks>The templates are in the folder Beginnings; each one's first line states its question.</remarks>
 public static class NewVerb
 {
-    /// <summary>The kinds of question; the main one comes first.</summary>
+    /// <summary>The kinds of question that have a template, <c>divergence</c> first.</summary>
     public static readonly IReadOnlyList<string> Kinds =
         [.. InputFile.BuiltInNames("Beginnings", ".yaml").OrderBy(kind => kind is not "divergence")];
 
@@ -233,7 +233,7 @@ internal static partial class CompletionVerb
         position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(one => one.Label)
             .Distinct(StringComparer.Ordinal);
 
-    /// <remarks>Set and condition names are indented further, so they do not match.</remarks>
+    /// <summary>Matches scenario names. Set and condition names are indented further, so they do not match.</summary>
     [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]
     private static partial Regex Names();
 }

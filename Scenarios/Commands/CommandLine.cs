@@ -103,7 +103,7 @@ public sealed class CommandLine
         }
     }
 
-    /// <summary>A command line, for the user to repeat.</summary>
+    /// <summary>The parsed command line as text that the user can paste to repeat it.</summary>
     internal static string AsTyped(ParseResult parsed) =>
         $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Argument(word.Value)))}";
 
@@ -130,7 +130,7 @@ public sealed class CommandLine
             return ExitCode.Ok;
         }
 
-        // Without response files: a file name may begin with @.
+        // Disable response files (@file), because a file name may begin with @.
         ParseResult parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Errors.Count > 0) return Refuse($"flowsim: {Usage(parsed)}");
         return parsed.Invoke(new InvocationConfiguration
@@ -196,7 +196,7 @@ public sealed class CommandLine
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed)) with
             {
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
-                // A shard logs its progress to the output; with JSON, only a terminal gets progress.
+                // No separate progress stream for a shard, which logs to stdout, or for JSON without a terminal.
                 ProgressOutput = parsed.GetValue(shard) is not null
                     || (parsed.GetValue(json.Option) && progress is { IsTerminal: false }) ? null : progress,
             };

@@ -99,7 +99,9 @@ internal static class ExportVerb
         return verb;
     }
 
-    /// <summary>Requiring the export's extension prevents overwriting a scenario file or other data.</summary>
+    /// <summary>
+    /// Rejects a path without the export's extension, so that no scenario or other data is overwritten.
+    /// </summary>
     private static void RefuseEnding(string option, string path, string ending)
     {
         if (!path.EndsWith(ending, StringComparison.OrdinalIgnoreCase))

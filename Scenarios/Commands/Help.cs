@@ -15,7 +15,7 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
 
     private readonly int width = Math.Clamp(columns ?? Widest, Narrowest, Widest);
 
-    /// <summary>Help needs none of a command's required arguments.</summary>
+    /// <summary>True, so that help works without a command's required arguments.</summary>
     public override bool ClearsParseErrors => true;
 
     public override int Invoke(ParseResult parseResult)
@@ -54,7 +54,7 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
             .. verb.Options.Where(option => option.Required).Select(UsageOf),
             verb.Options.Any(option => !option.Required) ? "[options]" : "",
         ]));
-        // Never wrapped, so that they can be pasted.
+        // Examples are never wrapped, so that they can be pasted.
         if (CommandGuide.ExamplesOf(verb) is { Count: > 0 } examples)
             yield return $"Examples:\n{string.Concat(examples.Select(example => $"  {example}\n"))}";
         yield return Rows("Arguments", [.. arguments.Select(argument => (argument.Name, argument.Description ?? ""))]);

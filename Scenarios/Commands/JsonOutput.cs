@@ -14,7 +14,7 @@ internal sealed class JsonOutput
         Description = "Print the result as JSON instead of text. Files and the exit code are the same.",
     };
 
-    /// <summary>Runs a command, with or without the option.</summary>
+    /// <summary>Runs a command. With <c>--json</c>, discards its text output and prints its results as JSON.</summary>
     /// <param name="command">Runs with the given options and writer, and returns the exit code.</param>
     public int Run(ParseResult parsed, RunOptions options, TextWriter output, Func<RunOptions, TextWriter, int> command)
     {

@@ -154,11 +154,11 @@ internal static class MeasuringVerbs
         return verb;
     }
 
-    /// <summary>The writer for stage progress, one line per write; throttled in a pipe.</summary>
+    /// <summary>The writer for progress lines; rate-limited if output is redirected.</summary>
     private static TextWriter StagesTo(TextWriter error, int? columns) =>
         columns is null ? new Throttled(error) : error;
 
-    /// <summary>The report's path. The default is in the results folder, which may need creating.</summary>
+    /// <summary>The validation report's path. Without a given path, creates the default results folder.</summary>
     private static string PageOf(string? asked)
     {
         if (asked is null) Directory.CreateDirectory("results");

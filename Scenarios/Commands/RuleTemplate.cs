@@ -29,7 +29,7 @@ internal static class RuleTemplate
         }
     }
 
-    /// <summary>The program and scenario files for a name, with or without an extension.</summary>
+    /// <summary>The paths and contents of the C# program and the scenario. The name's extension is optional.</summary>
     public static (string Path, byte[] Bytes)[] Files(string name)
     {
         string stem = Path.GetExtension(name) is ".cs" or ".yaml" or ".yml" ? Path.ChangeExtension(name, null) : name;

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <summary>The commands that manage cached runs.</summary>
 internal static class UpkeepVerbs
 {
-    /// <summary>Lists or prunes cached runs.</summary>
+    /// <summary>The <c>records</c> command: lists or prunes cached runs.</summary>
     public static Command Records(TextWriter output, TextWriter error)
     {
         Option<string> results = MakingOptions.ResultsOption();
@@ -43,7 +43,7 @@ internal static class UpkeepVerbs
         return verb;
     }
 
-    /// <summary>Bundles cached runs for sharing.</summary>
+    /// <summary>The <c>pack</c> command: zips a scenario file with its cached runs.</summary>
     public static Command Pack(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
@@ -68,7 +68,7 @@ internal static class UpkeepVerbs
         return verb;
     }
 
-    /// <summary>Extracts a bundle.</summary>
+    /// <summary>The <c>unpack</c> command: extracts a zip file written by <c>pack</c>.</summary>
     public static Command Unpack(TextWriter output)
     {
         Argument<string> zip = new("ZIP") { Description = "A zip file written by 'flowsim pack'." };

@@ -45,8 +45,7 @@ public static class Build
     internal static bool IsIdOf(string id, string hash) => id.Length == 2 * Half && id.All(char.IsAsciiHexDigitLower)
         && hash.StartsWith(id[..Half], StringComparison.Ordinal);
 
-    /// <summary>The lines of a list that Product.csproj embeds. Each begins with the hash of a file's content.
-    /// </summary>
+    /// <summary>Reads an embedded list of source files. Each line begins with the hash of a file's content.</summary>
     internal static string[] Listed(string resource)
     {
         using StreamReader text = new(typeof(Build).Assembly.GetManifestResourceStream(resource)!);

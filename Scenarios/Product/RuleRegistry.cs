@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios;
 /// <summary>The custom rules of a host program, by the names that scenario files use under <c>rules</c>.</summary>
 public sealed class RuleRegistry
 {
-    /// <summary>The names of built-in choices.</summary>
+    /// <summary>The reserved names of the built-in rules.</summary>
     internal const string FlowGo = "flow-go", Reputation = "reputation";
 
     private static readonly AsyncLocal<RuleRegistry?> Ambient = new();

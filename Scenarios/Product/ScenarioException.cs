@@ -28,13 +28,13 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     /// <summary>The message without the position.</summary>
     internal string Problem => At is null ? Message : Regex.Replace(Message, @"^.*?:\d+:\d+: ", "");
 
-    /// <summary>The key that a misspelt one probably means, if the value is valid for it.</summary>
+    /// <summary>For a misspelt key, the key that was probably intended, if the value is valid for it.</summary>
     internal string? Meant { get; init; }
 
     /// <summary>The required key that is missing.</summary>
     internal string? Lacking { get; init; }
 
-    /// <summary>The plan rule that raised this error; null if none did.</summary>
+    /// <summary>The name of the plan validation rule that raised this error; null if none did.</summary>
     internal string? Rule { get; set; }
 
     /// <summary>Finds all errors in the same file; null if this error is not about a scenario file.</summary>
@@ -42,7 +42,8 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     /// </remarks>
     internal Func<IReadOnlyList<string>>? FindAll { get; set; }
 
-    /// <summary>A line for this error and each other independent one in the same scenario file, in file order.
+    /// <summary>
+    /// This error and all other independent errors in the scenario file, one per line, in file order.
     /// </summary>
     public string Report() => string.Join('\n', FindAll?.Invoke() ?? [Message]);
 

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Reference;
 /// the values of its first argument.</remarks>
 internal static class CommandGuide
 {
-    /// <summary>Every visible command once, the everyday ones first. Examples follow the command's name.</summary>
+    /// <summary>The visible commands by group, each with the arguments of its examples.</summary>
     public static readonly IReadOnlyList<CommandGroup> Groups =
     [
         new("Everyday commands",
@@ -60,10 +60,10 @@ internal static class CommandGuide
         ]),
     ];
 
-    /// <summary>The command in one line.</summary>
+    /// <summary>A command's one-line summary.</summary>
     public static string SummaryOf(Command verb) => LinesOf(verb)[0];
 
-    /// <summary>The paragraph after the summary.</summary>
+    /// <summary>The paragraph of a command's description that follows its summary.</summary>
     public static string DetailsOf(Command verb) => string.Join('\n', LinesOf(verb)[1..].Where(line => !IsRow(line)));
 
     /// <summary>The values of the first argument, if the description explains them.</summary>

@@ -62,13 +62,13 @@ internal sealed class Page
     public static string Anchor(string heading) => "#" + string.Concat(heading.ToLowerInvariant()
         .Where(c => char.IsAsciiLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
 
-    /// <summary>A heading of the second level.</summary>
+    /// <summary>Appends a second-level heading.</summary>
     public void Heading(string heading) => Line($"## {heading}");
 
-    /// <summary>A paragraph.</summary>
+    /// <summary>Appends a paragraph.</summary>
     public void Line(string paragraph) => text.Append(paragraph).Append("\n\n");
 
-    /// <summary>A table; a cell may contain any text.</summary>
+    /// <summary>Appends a table, escaping the cells.</summary>
     public void Table(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows)
     {
         Row(heads);
@@ -122,7 +122,9 @@ internal sealed class KeysPage
         ];
     }
 
-    /// <summary>A section is headed by its path in a scenario, or by its own name if several keys lead to it.</summary>
+    /// <summary>
+    /// Assigns headings recursively: a section's key path, or its own name if several keys lead to it.
+    /// </summary>
     private void Name(Shape section, string path)
     {
         string own = Capital(section.Expected);
@@ -203,7 +205,7 @@ internal sealed class KeysPage
 
     private static YamlNode? Under(YamlNode? profile, Field field) => (profile as YamlMapping)?.Find(field.Key);
 
-    /// <summary>The sections allowed under a key, at any depth of wrapping.</summary>
+    /// <summary>The sections that a value of this shape may contain, looking inside wrappers such as lists.</summary>
     private static IEnumerable<Shape> Sections(Shape shape) =>
         shape.Fields.Count > 0 ? [shape] : shape.Inner.SelectMany(Sections).Distinct();
 

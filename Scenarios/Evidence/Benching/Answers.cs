@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Evidence.Benching;
 /// <summary>End-to-end benchmark: <c>run</c> on a template of <c>new</c>, from process start to report.</summary>
 public sealed class Answers(BenchPlan plan, CancellationToken cancel)
 {
-    /// <summary>Measures the files in turn, each time in a new process.</summary>
-    /// <exception cref="WorkerLostException">A process ended.</exception>
+    /// <summary>Times each template in turn, each time in a new process.</summary>
+    /// <exception cref="WorkerLostException">A worker process exited.</exception>
     /// <exception cref="WorkFailedException">The run failed.</exception>
     public BenchTable Table()
     {

@@ -228,7 +228,7 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
     /// <summary>Measures each profile at two run lengths, to expose growth with simulated time.</summary>
     public BenchTable Table()
     {
-        // Without this, the first row would include compiling the four other roles.
+        // Warm up, or the first row would include JIT compilation of the non-consensus roles.
         MeasuredRun.Of(Spec("mainnet-2025", Math.Min(plan.RolesViews, WarmupViews), 1), true, cancel);
         List<IReadOnlyList<object>> rows = [];
         foreach (string profile in (string[])["mainnet-2025", "hundreds-each"])
@@ -303,7 +303,7 @@ public static class HoldLoop
     /// <summary>Events per CPU-second of the timing wheel.</summary>
     /// <param name="pending">The constant queue length.</param>
     /// <param name="events">Events to dequeue; delays are exponential with a mean of 100 ms.</param>
-    /// <param name="seed">Decides the delays.</param>
+    /// <param name="seed">Seeds the delays.</param>
     public static double EventsPerSecond(int pending, long events, ulong seed)
     {
         var delays = Quantiles.Exponential(MeanDelay);

@@ -32,8 +32,8 @@ internal sealed partial class BenchJson : JsonSerializerContext;
 
 /// <summary>The <c>bench</c> command: reports FlowSim's speed and the method, so that others can reproduce
 /// it.</summary>
-/// <param name="output">Gets the report.</param>
-/// <param name="error">Gets progress.</param>
+/// <param name="output">Receives the report.</param>
+/// <param name="error">Receives progress.</param>
 public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWriter error)
 {
     private static readonly string[] Method =
@@ -65,7 +65,7 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
         if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Default, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
         Tell("upgrade run");
-        // Last, so that the released sections keep their positions in the JSON report.
+        // Add this section last, so that the released sections keep their positions in the JSON report.
         tables.Add(UpgradeBench.Measure(plan.LongRepeats, options.IsQuick, cancel));
         foreach (BenchTable table in tables) table.Write(output);
         if (options.IsQuick) output.Write("\nThis was a smoke test: too short for meaningful timings.\n");
@@ -91,18 +91,20 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
 /// <param name="Messages">Target deliveries per measurement; determines the views.</param>
 /// <param name="FewestViews">Minimum views per measurement.</param>
 /// <param name="MemoryViews">Views of the shorter of the two runs whose memory is compared.</param>
-/// <param name="WeekViews">Views of mainnet from which its week is extrapolated.</param>
+/// <param name="WeekViews">Simulated views from which the cost of a mainnet week is extrapolated.</param>
 /// <param name="HoldEvents">Events of the queue-only loop.</param>
 /// <param name="RolesViews">Views of the shorter of two runs of all five roles.</param>
-/// <param name="Rounds">Rounds of the parallel benchmark: one worker, both, the other.</param>
-/// <param name="AnswerFiles">Files of <c>new</c> that are run as a user would.</param>
-/// <param name="AnswerSeeds">Seeds of each of their sets; null for all.</param>
+/// <param name="Rounds">Rounds of the parallel benchmark; each runs one worker, then both, then the other.</param>
+/// <param name="AnswerFiles">The templates of <c>flowsim new</c> that are timed end to end.</param>
+/// <param name="AnswerSeeds">Seeds per parameter set of those templates; null for all.</param>
 public sealed record BenchPlan(
     IReadOnlyList<int> Sizes, IReadOnlyList<int> OfflineSizes, IReadOnlyList<int> ShippedSizes, int Repeats,
     long Messages, long FewestViews, long MemoryViews, long WeekViews, long HoldEvents, long RolesViews,
     int Rounds, IReadOnlyList<string> AnswerFiles, int? AnswerSeeds = null)
 {
-    /// <summary>Mainnet's committee and its views in a week (Scenarios/Profiles/mainnet-2024.yaml).</summary>
+    /// <summary>
+    /// Mainnet's number of consensus nodes, and of views per week (Scenarios/Profiles/mainnet-2024.yaml).
+    /// </summary>
     public const int MainnetNodes = 94;
 
     /// <inheritdoc cref="MainnetNodes"/>
@@ -116,8 +118,10 @@ public sealed record BenchPlan(
         new([64, 100, 128, 256, 512, 1024], [64, 100, 128, 256], [100, 512], 3, 1_500_000, 30, 22_000, 15_000,
             5_000_000, 500, 12, ["compare.yaml", "transactions.yaml"]);
 
-    /// <summary>The plan without options, about a minute: the same sections and rows from shorter runs.</summary>
-    /// <remarks>The memory runs keep their length, which has to exceed a run's retained history.</remarks>
+    /// <summary>The default plan, about a minute: the sections and rows of <c>--full</c>, from shorter runs.</summary>
+    /// <remarks>
+    /// The memory benchmark is not shortened: its runs must be longer than the history that a run retains.
+    /// </remarks>
     public static readonly BenchPlan Short = Default with
     {
         Messages = 200_000,
@@ -140,8 +144,9 @@ public sealed record BenchPlan(
     public long ViewsOf(int nodes, bool withFaults) =>
         Math.Max(FewestViews, (long)(Messages / MessagesPerView(nodes, withFaults)));
 
-    /// <summary>A view takes one proposal broadcast and a vote per node; a failed view takes all-to-all
-    /// timeouts.</summary>
+    /// <summary>
+    /// Expected messages per view: a proposal and a vote per node, or all-to-all timeouts if it fails.
+    /// </summary>
     private static double MessagesPerView(int nodes, bool withFaults)
     {
         double online = withFaults ? 1 - OfflineShare : 1;
@@ -151,11 +156,11 @@ public sealed record BenchPlan(
 }
 
 /// <summary>One section of a benchmark's report.</summary>
-/// <param name="Name">A word, for JSON.</param>
+/// <param name="Name">The section's key in the JSON report.</param>
 /// <param name="Title">What was measured.</param>
 /// <param name="Columns">Headings with units.</param>
 /// <param name="Rows">Texts, whole numbers and <see cref="Spread"/>s, one per column.</param>
-/// <param name="Notes">What follows from the rows.</param>
+/// <param name="Notes">Conclusions printed below the rows.</param>
 public sealed record BenchTable(
     string Name, string Title, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<object>> Rows,
     IReadOnlyList<string> Notes)
@@ -222,8 +227,9 @@ public sealed record Machine(
         output.Write($"{System}; {Runtime}\n");
     }
 
-    /// <summary>Read from a file on Linux and the environment on Windows; elsewhere only the architecture is
-    /// known.</summary>
+    /// <summary>
+    /// The CPU model, from a file on Linux or the environment on Windows; elsewhere only the architecture.
+    /// </summary>
     private static string CpuModel()
     {
         if (File.Exists(CpuInfo))
@@ -244,7 +250,7 @@ public sealed record Machine(
 /// <param name="N">The sample size.</param>
 public sealed record Spread(double Median, double Min, double Max, int N)
 {
-    /// <summary>Requires at least one value.</summary>
+    /// <summary>Summarizes one or more values.</summary>
     public static Spread Of(IEnumerable<double> figures)
     {
         double[] sorted = [.. figures.Order()];
@@ -253,7 +259,7 @@ public sealed record Spread(double Median, double Min, double Max, int N)
         return new Spread(median, sorted[0], sorted[^1], sorted.Length);
     }
 
-    /// <summary>For instance <c>1,020 (998..1,031)</c>.</summary>
+    /// <summary>The median and range as text, as in <c>1,020 (998..1,031)</c>.</summary>
     public string Text => Min.Equals(Max) ? Round(Median) : $"{Round(Median)} ({Round(Min)}..{Round(Max)})";
 
     private static string Round(double value) => value.ToString(

@@ -115,7 +115,7 @@ public static class BenchWorld
     public static RunSpec Of(int nodes, long views, ulong seed, double offline = 0, bool isPatient = false) =>
         Plan.Of(File(nodes, views, FormattableString.Invariant($"[{seed}]"), offline, isPatient))[0].Spec;
 
-    /// <summary>The same under several seeds, as a scenario.</summary>
+    /// <summary>A benchmark scenario of a given committee size and length, with several seeds.</summary>
     /// <param name="seeds">Seeds in scenario syntax.</param>
     public static ScenarioFile File(int nodes, long views, string seeds, double offline = 0, bool isPatient = false)
     {

@@ -20,7 +20,7 @@ public static class ParallelRuns
     /// <summary>The queue-only loop's length, as a multiple of the plan's events.</summary>
     private const int BareLoops = 4;
 
-    /// <summary>Uses wall-clock time, so other load on the machine affects the result.</summary>
+    /// <summary>Measures parallel efficiency in wall-clock time, so other load affects the result.</summary>
     /// <exception cref="WorkerLostException">A worker ended.</exception>
     public static BenchTable Measure(BenchPlan plan, CancellationToken cancel)
     {
@@ -96,7 +96,9 @@ public static class ParallelRuns
                 Rates(alone[i]), Rates(atOnce[i]), Costs(alone[i]), Costs(atOnce[i]),
             });
 
-        /// <summary>The first worker alternates, so that a slowing machine favours neither.</summary>
+        /// <summary>
+        /// Runs one round. The workers take turns to go first, so that drift in machine speed favours neither.
+        /// </summary>
         public void Next()
         {
             int first = alone[0].Count % Workers;
@@ -144,7 +146,7 @@ public static class Cores
     /// <summary>Whether this system can pin a process to a core.</summary>
     public static bool CanBeChosen { get; } = OperatingSystem.IsLinux() || OperatingSystem.IsWindows();
 
-    /// <summary>Numbers of cores, ascending; none where they cannot be chosen.</summary>
+    /// <summary>The usable core numbers, ascending; empty if pinning is unsupported.</summary>
     public static IReadOnlyList<int> Usable { get; } = Told();
 
     /// <summary>Pins a worker to one of <see cref="Usable"/>.</summary>
@@ -165,7 +167,7 @@ public static class Cores
     }
 }
 
-/// <summary>A repeatable benchmark job that takes a worker seconds.</summary>
+/// <summary>A repeatable benchmark job of a few seconds.</summary>
 /// <param name="RunViews">Views of a run of mainnet's committee, oracles on; 0 for the queue-only loop.</param>
 /// <param name="HoldEvents">Events of the queue-only loop, if selected.</param>
 public sealed record BenchJob(long RunViews, long HoldEvents, ulong Seed)

@@ -32,7 +32,7 @@ public static class UpgradeBench
         Spread Over(Func<RunCost, double> value) => Spread.Of(runs.Select(value));
     }
 
-    /// <summary>The runs by seed.</summary>
+    /// <summary>The benchmark's runs, one per seed.</summary>
     /// <param name="isSmall">Whether a small network replaces mainnet's, for a smoke test.</param>
     public static IEnumerable<RunSpec> Specs(bool isSmall)
     {

@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 /// <remarks>Floating-point numbers are compared bitwise, so a zero's sign or a last digit counts.</remarks>
 internal sealed class Comparison(TextWriter output, TextWriter error)
 {
-    /// <summary>How many mismatches, and replay errors, are reported individually.</summary>
+    /// <summary>The maximum number of mismatches, and of replay errors, that are reported individually.</summary>
     private const int MostTold = 20;
 
     private string recording = "";
@@ -17,7 +17,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 
     public Tally Tally { get; private set; }
 
-    /// <summary>Sets the family or file name that prefixes messages.</summary>
+    /// <summary>Sets the name of the test family or file that prefixes messages.</summary>
     public void Enter(string name) => recording = name;
 
     /// <summary>Runs a replay. If it cannot run, reports and counts the error; the caller continues.</summary>
@@ -38,10 +38,12 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         }
     }
 
-    /// <summary>Replays one case, if it can be.</summary>
+    /// <summary>Replays one test case; an error is reported and counted instead of thrown.</summary>
     /// <param name="name">The case's name in messages.</param>
     /// <param name="replay">Compares its values.</param>
-    /// <param name="steps">The word for its steps in messages; any but "step" is omitted at step zero.</param>
+    /// <param name="steps">
+    /// What messages call a step, such as "view". At step zero, only the word "step" is printed.
+    /// </param>
     public void Case(string name, Action replay, string steps = "step")
     {
         (this.name, this.steps) = (name, steps);
@@ -73,7 +75,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         }
     }
 
-    /// <summary>Sets the current step, counted from one; zero is the whole case.</summary>
+    /// <summary>Sets the test case's current step, counted from one; zero means the case as a whole.</summary>
     public void Step(int number) => step = number;
 
     public void Same(string field, long expected, long actual) =>
@@ -125,7 +127,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         output.Write($"known difference: {recording}: case {name}: {what}\n");
     }
 
-    /// <summary>Reports something about the case that is no mismatch.</summary>
+    /// <summary>Prints a note about the test case that does not count as a mismatch.</summary>
     public void Remark(string what) => output.Write($"note: {recording}: case {name}: {what}\n");
 
     /// <summary>The replay's current position, for messages.</summary>
@@ -146,7 +148,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 
 /// <summary>A replay's outcome counts.</summary>
 /// <param name="Cases">Cases that were replayed to their end.</param>
-/// <param name="Mismatches">Answers that differ.</param>
+/// <param name="Mismatches">Values that differ from flow-go's.</param>
 /// <param name="Refusals">Cases, files and folders that cannot be replayed.</param>
 /// <param name="Known">Cases with a documented difference.</param>
 internal readonly record struct Tally(int Cases, int Mismatches, int Refusals, int Known)

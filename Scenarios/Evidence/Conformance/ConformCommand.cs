@@ -23,10 +23,10 @@ public static class ConformCommand
         new OrderingRecordings(),
     ];
 
-    /// <summary>Replays a folder of families, one family's folder, or one recorded network.</summary>
+    /// <summary>Replays a folder of test families, one family's folder, or one recorded network.</summary>
     /// <param name="directory">The folder; or a ZIP archive of families, or a folder of such archives.</param>
-    /// <param name="output">Gets differences, a line per family, and the total.</param>
-    /// <param name="error">Gets one line for each thing that cannot be replayed.</param>
+    /// <param name="output">Receives mismatches, a line per test family, and the total.</param>
+    /// <param name="error">Receives a line for each recording that cannot be replayed.</param>
     /// <param name="rules">flow-go's by default; a test passes others to check that mismatches are detected.</param>
     /// <returns>0 when all agrees, 1 when something differs, 2 when something cannot be replayed.</returns>
     public static int Run(string directory, TextWriter output, TextWriter error,
@@ -49,7 +49,7 @@ public static class ConformCommand
         return total.Tally.Refusals > 0 ? NotReplayable : total.Tally.Mismatches > 0 ? Differed : Agreed;
     }
 
-    /// <summary>Uses a folder as it is, or archives in a temporary folder.</summary>
+    /// <summary>Calls the action on the folder. ZIP archives are first extracted to a temporary folder.</summary>
     private static void Unpacked(string path, Action<string> use)
     {
         string[] archives = File.Exists(path) && Path.GetExtension(path) is ".zip" ? [path]
@@ -123,7 +123,9 @@ public static class ConformCommand
 /// <param name="Files">Their paths, in order of name.</param>
 internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> Files)
 {
-    /// <summary>The folders of families in a folder, in order of name; the folder itself if it has none.</summary>
+    /// <summary>
+    /// The subfolders, one per test family, sorted by name; the folder itself if it is a single family.
+    /// </summary>
     /// <param name="directory">The folder.</param>
     /// <param name="isFamily">Whether a folder is one family, regardless of its subfolders.</param>
     /// <exception cref="RecordingException">The folder is missing, or recordings lie beside folders.</exception>

@@ -3,20 +3,22 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Networks of flow-go's consensus replicas: a folder for each case, compared view by view.</summary>
+/// <summary>
+/// Replays recorded networks of flow-go's consensus replicas, one per folder, and compares each view.
+/// </summary>
 /// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
 internal sealed class ConsensusRecordings : IRunRecordings
 {
     private const string ScenarioName = "scenario.yaml";
     private const string ViewsName = "flow-go.csv";
 
-    /// <summary>Recorded times are rounded to 1 ns.</summary>
+    /// <summary>The tolerance for times, in seconds. Recorded times are rounded to 1 ns.</summary>
     private const decimal Microsecond = 0.000_001m;
 
-    /// <summary>A view has a write at its beginning, one for the vote and one for the proposal.</summary>
+    /// <summary>Disk writes per view: on entering it, for the vote and for the proposal.</summary>
     private const int WritesPerView = 3;
 
-    /// <summary>The stand-in for flow-go's storage took time only for safety data.</summary>
+    /// <summary>Makes view changes take no disk time: in the recording, only writes of safety data took time.</summary>
     internal static Seams AsRecorded { get; } = Seams.Default with { HasFreeViewChanges = true };
 
     public string Name => "consensus";
@@ -45,8 +47,10 @@ internal sealed class ConsensusRecordings : IRunRecordings
         else throw new RecordingException($"{ViewsName} is missing, and no table beside the case has its statistics");
     }
 
-    /// <remarks>Where disk writes take time, FlowSim's times are known to differ by up to a view's writes; all else
-    /// must still agree.</remarks>
+    /// <remarks>
+    /// If disk writes take time, FlowSim's times may differ by up to one view's writes, a known difference. All other
+    /// values must agree.
+    /// </remarks>
     private static void CompareViews(RunSpec spec, List<RecordedRow> rows, Comparison comparison)
     {
         var log = new ViewLog();

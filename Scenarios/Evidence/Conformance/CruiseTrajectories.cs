@@ -2,7 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Trajectories of the block-time controller: one per file, with open or closed loop.</summary>
+/// <summary>Replays trajectories of the block-time controller, one per file, in open or closed loop.</summary>
 /// <remarks>In a closed loop, each block's time follows from the controller's previous output, by the recorded rule;
 /// the recorded times are then outputs to compare, not inputs.</remarks>
 internal sealed class CruiseTrajectories(string name) : IRecordings
@@ -172,7 +172,7 @@ internal sealed class ClosedLoop(JsonElement rule, View initialView)
     private SimDuration Duration(string field) => new(rule.Get(field)[index].GetInt64());
 }
 
-/// <summary>The controller's two filters, sample by sample.</summary>
+/// <summary>Replays the controller's EWMA and leaky integrator, sample by sample.</summary>
 internal sealed class CruiseFilters : IRecordings
 {
     public string Name => "cruisectl-filters";

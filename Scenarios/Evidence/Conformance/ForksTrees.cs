@@ -4,8 +4,10 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 
 /// <summary>Replays block trees on <c>Forks</c>, block by block, comparing events, finality, known blocks and finality
 /// proofs.</summary>
-/// <remarks>flow-go reports a finalized block twice, to storage and to listeners; the simulator has one event for both,
-/// which is compared with the pair.</remarks>
+/// <remarks>
+/// flow-go reports a finalized block twice, to storage and to listeners. The simulator's single event is compared with
+/// both.
+/// </remarks>
 internal sealed class ForksTrees(string name) : IRecordings
 {
     public string Name => name;
@@ -145,11 +147,11 @@ internal sealed class RecordedTree
         return block;
     }
 
-    /// <summary>A block's index in the list, which lacks the root's parent.</summary>
+    /// <summary>A block's id: its index among the recorded names. The root's parent is not among them.</summary>
     private BlockId IdOf(string name) => new(unchecked((ulong)names.IndexOf(name)));
 }
 
-/// <summary>The leaders of an epoch's views.</summary>
+/// <summary>Compares leader selection with flow-go's recorded leaders.</summary>
 internal sealed class LeaderSequences : IRecordings
 {
     public string Name => "leader-selection";
@@ -198,7 +200,7 @@ internal sealed class LeaderSequences : IRecordings
     }
 }
 
-/// <summary>The weight a certificate needs, by the committee's weight.</summary>
+/// <summary>Compares the QC and timeout weight thresholds with flow-go's.</summary>
 internal sealed class QuorumThresholds : IRecordings
 {
     public string Name => "quorum-thresholds";

@@ -2,7 +2,7 @@ using FlowSim.Assignment;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>The protocol's PRG; each kind of draw uses a fresh stream.</summary>
+/// <summary>Compares the protocol's PRG with flow-go's output; each kind of draw uses a fresh stream.</summary>
 internal sealed class GeneratorOutputs : IRecordings
 {
     public string Name => "prg";
@@ -64,7 +64,7 @@ internal sealed class GeneratorOutputs : IRecordings
     }
 }
 
-/// <summary>Which verifiers check which chunk.</summary>
+/// <summary>Compares the assignment of chunks to verification nodes with flow-go's.</summary>
 internal sealed class VerifierAssignments : IRecordings
 {
     public string Name => "chunk-assignment";
@@ -87,7 +87,7 @@ internal sealed class VerifierAssignments : IRecordings
     });
 }
 
-/// <summary>Which collection nodes form which cluster, and which cluster takes which transaction.</summary>
+/// <summary>Compares cluster assignment and transaction routing with flow-go's.</summary>
 internal sealed class ClusterAssignments : IRecordings
 {
     public string Name => "cluster-assignment";

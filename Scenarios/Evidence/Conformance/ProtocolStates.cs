@@ -2,11 +2,13 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Block trees with service events: each block's protocol state, and each event's outcome.</summary>
+/// <summary>
+/// Replays block trees with service events, comparing each block's protocol state and each event's outcome.
+/// </summary>
 /// <remarks>
-/// Recorded without epochs, so the epoch never ends here, and without storage, so every state version can be read.
-/// Events that flow-go's state machines ignored have no content in the recording; a version beacon, which no state
-/// machine reads, replaces them.
+/// The recordings have no epochs and no storage, so here the epoch never ends and every state version is readable.
+/// Events that flow-go ignored were recorded without content. Each is replaced by a version beacon, which no state
+/// machine reads.
 /// </remarks>
 internal sealed class ProtocolStates(string name, VersionSupport support) : IRecordings
 {
@@ -123,7 +125,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
     }
 }
 
-/// <summary>Which protocol states a chain can bootstrap from, and which versions a state can upgrade to.</summary>
+/// <summary>Compares with flow-go which protocol state versions can be bootstrapped from and upgraded to.</summary>
 internal sealed class VersionReplications(VersionSupport support) : IRecordings
 {
     public string Name => "kvstore-replicate";
@@ -168,7 +170,7 @@ internal sealed class VersionReplications(VersionSupport support) : IRecordings
     }
 }
 
-/// <summary>An epoch's target duration and end time after an extension.</summary>
+/// <summary>Compares an extended epoch's target duration and end time with flow-go's.</summary>
 internal sealed class EpochExtensions : IRecordings
 {
     public string Name => "epoch-extension-timing";

@@ -5,11 +5,11 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Compares a recording whose random draws are independent of FlowSim's, by the statistics of the run.
-/// </summary>
-/// <remarks>flow-go's run is one sample. A statistic agrees if it lies in the 99.9 % prediction interval from ten seeds
-/// of the same scenario, widened by the rounding of the recorded value. One outside the interval is reported. It is a
-/// mismatch unless it is within the metric's equivalence margin, below which no verdict of FlowSim tells sets apart.
+/// <summary>Compares summary statistics with a flow-go run whose random draws are independent of FlowSim's.</summary>
+/// <remarks>
+/// flow-go's run is one sample. A statistic agrees if it lies in the 99.9 % prediction interval from ten seeds of the
+/// same scenario, widened by the recorded value's rounding. A statistic outside the interval is reported, but is a
+/// mismatch only if it also exceeds the metric's equivalence margin.
 /// </remarks>
 internal static class RecordedStatistics
 {
@@ -19,7 +19,9 @@ internal static class RecordedStatistics
     /// <summary>The 99.95th percentile of Student's t with nine degrees of freedom.</summary>
     private const double StudentsT = 4.781;
 
-    /// <summary>The columns; the one without a metric is the standard deviation of block intervals.</summary>
+    /// <summary>
+    /// The compared columns and their metrics. The standard deviation of block intervals has no metric.
+    /// </summary>
     private static readonly (string Column, MetricDefinition? Metric)[] Statistics =
     [
         ("local_timeouts_per_1000", ViewTimes.LocalTimeouts),

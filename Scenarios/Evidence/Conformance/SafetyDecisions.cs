@@ -2,7 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Safety rules: what a replica may sign, given its safety data and the committee.</summary>
+/// <summary>Replays the safety rules: what a replica may sign, given its safety data and the committee.</summary>
 internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
 {
     private static readonly BlockId SomeBlock = new(1);
@@ -183,7 +183,7 @@ internal sealed class ViewChanges : IRecordings
         var other => throw new RecordingException($"unknown kind {other}"),
     };
 
-    /// <remarks>The recording leaves out a zero.</remarks>
+    /// <remarks>The recording omits the field if it is zero.</remarks>
     private static ulong NewestQcView(JsonElement step) =>
         step.TryGetProperty("newestQcView", out JsonElement view) ? view.GetUInt64() : 0;
 
@@ -207,7 +207,7 @@ internal sealed class ViewChanges : IRecordings
         QuorumCertificate.Trusted(new View(view), new BlockId(view));
 }
 
-/// <summary>The pacemaker's timeout over sequences of failed and successful rounds.</summary>
+/// <summary>Replays failed and successful rounds, comparing the pacemaker's timeout with flow-go's.</summary>
 internal sealed class TimeoutSequences : IRecordings
 {
     public string Name => "pacemaker-timeout";

@@ -6,15 +6,17 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>Networks of flow-go's sealing and verification engines after a divergence: a scenario for each situation,
-/// and a row for each of its seeds.</summary>
+/// <summary>
+/// Compares with recorded networks of flow-go's sealing and verification engines after an execution divergence. Each
+/// situation has a scenario, and a CSV row per seed.
+/// </summary>
 /// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
 internal sealed class SealingRecordings : IRunRecordings
 {
     private const string ScenariosName = "situations.yaml";
     private const string RowsName = "situations.csv";
 
-    /// <summary>The height whose chunk is affected.</summary>
+    /// <summary>The height of the block whose chunk diverges.</summary>
     private const ulong Affected = 40;
 
     /// <summary>FlowSim and flow-go draw leaders and verifiers independently, so heights agree only within this
@@ -78,7 +80,7 @@ internal sealed class SealingRecordings : IRunRecordings
         string WhoExits(decimal count) => count == 0 ? "none" : count < all ? "only leaders" : "all";
     }
 
-    /// <summary>The run with the recorded kind of divergence in all its bugs and behaviours.</summary>
+    /// <summary>A copy of the run in which all bugs and behaviour changes cause the named kind of divergence.</summary>
     private static RunSpec WithDifference(RunSpec spec, string name)
     {
         if (spec.Pipeline is not { } pipeline) throw new RecordingException("the scenario has no 'pipeline'");
@@ -108,7 +110,9 @@ internal sealed class SealingRecordings : IRunRecordings
     /// execution fork.</summary>
     private sealed class SealLog(RunSpec spec) : IProbe
     {
-        /// <summary>In a run without images, the original rules are the correct ones.</summary>
+        /// <summary>
+        /// Identifies incorrect results. Without an upgrade, the original execution rules count as correct.
+        /// </summary>
         private readonly Lineage lineage = new Scene(spec with
         {
             Upgrade = spec.Upgrade ?? new UpgradeSpec { Images = [new Image("original", null, default, [])] },
@@ -121,12 +125,14 @@ internal sealed class SealingRecordings : IRunRecordings
 
         public ulong Sealed { get; private set; }
 
-        /// <summary>Null as long as the affected height has no finalized seal.</summary>
+        /// <summary>Whether the seal at the divergent height is incorrect; null until that seal is finalized.</summary>
         public bool? IsSealWrong { get; private set; }
 
         public HashSet<NodeId> Exited { get; } = [];
 
-        /// <summary>The height of the first conflict found, and that of the block that was due then.</summary>
+        /// <summary>
+        /// For the first exit on an execution fork: the fork's height, and the next block's height at that time.
+        /// </summary>
         public (ulong Fork, ulong Due)? FirstExit { get; private set; }
 
         public void On(in TraceEvent entry)

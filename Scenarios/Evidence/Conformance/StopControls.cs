@@ -2,7 +2,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>An execution node's stop control, call by call.</summary>
+/// <summary>Replays recorded calls on an execution node's stop control.</summary>
 internal sealed class StopControls(string name) : IRecordings
 {
     public string Name => name;
@@ -141,7 +141,7 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
     }
 }
 
-/// <summary>Which version beacons are valid.</summary>
+/// <summary>Compares version beacon validation with flow-go's.</summary>
 internal sealed class BeaconChecks : IRecordings
 {
     public string Name => "version-beacon-validate";
@@ -149,7 +149,7 @@ internal sealed class BeaconChecks : IRecordings
     public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, c =>
         comparison.Same("valid", c.Flag("valid"), BeaconValidity.IsValid(Beacon(c, 0))));
 
-    /// <summary>The beacon of a recording.</summary>
+    /// <summary>Parses a recorded version beacon.</summary>
     public static ServiceEvent.VersionBeacon Beacon(JsonElement json, ulong sequence)
     {
         List<VersionBoundary> boundaries = [];
@@ -159,7 +159,7 @@ internal sealed class BeaconChecks : IRecordings
     }
 }
 
-/// <summary>Which of two semantic versions is the lower one.</summary>
+/// <summary>Compares the ordering of semantic versions with flow-go's.</summary>
 internal sealed class VersionOrder : IRecordings
 {
     public string Name => "semver";

@@ -32,7 +32,7 @@ internal static class IdealWorld
 
     /// <summary>A network without latency, jitter, processing time or faults.</summary>
     /// <param name="nodes">Consensus nodes.</param>
-    /// <param name="seed">Decides the leaders.</param>
+    /// <param name="seed">Seeds the leader selection.</param>
     /// <param name="views">The run's length in views.</param>
     /// <param name="epoch">The epoch that the controller steers by; another follows.</param>
     public static RunSpec Of(int nodes, ulong seed, ulong views, EpochTiming epoch) => new()
@@ -61,7 +61,7 @@ internal static class IdealWorld
         Stop = new StopCondition(new View(views), SimTime.FromSeconds(100 * (long)views)),
     };
 
-    /// <summary>One region.</summary>
+    /// <summary>A network with a single region.</summary>
     /// <param name="oneWay">Base latency, nanoseconds.</param>
     /// <param name="jitterPerMillion">Extra delay in millionths of the base latency.</param>
     public static NetworkSpec Network(long oneWay, Quantiles jitterPerMillion) => new()
@@ -84,7 +84,7 @@ internal static class IdealWorld
         return Network(Base, Quantiles.Of(p => nanoseconds(p) / Base * 1e6));
     }
 
-    /// <summary>The first nodes by name are permanently offline.</summary>
+    /// <summary>A fault that keeps the first <paramref name="offline"/> nodes permanently offline.</summary>
     public static NodeFault Off(int nodes, int offline) => new NodeFault.Crash(
         new Window(SimTime.Zero, SimTime.Never), new NodeSet(nodes, Enumerable.Range(0, offline)));
 }
@@ -143,8 +143,9 @@ internal sealed class QuorumDelays : IPublishedFigures
         "a block that arrives before its parent has to wait for it, which the closed form ignores";
 
     /// <summary>
-    /// The mean of max(L, X): L is the next leader's one-way delay, and X the (q-2)-th smallest of n-2 two-hop delays,
-    /// as proposer and next leader vote without further delay. If one node leads twice, the published form applies.
+    /// The expected view time: the mean of max(L, X). L is the next leader's one-way delay. X is the (q-2)-th smallest
+    /// of n-2 two-hop delays, as proposer and next leader vote without further delay. If one node leads twice in a row,
+    /// the published formula applies.
     /// </summary>
     private static double OwnLeg(int nodes)
     {
@@ -323,7 +324,7 @@ internal sealed class FirstFinality : IProbe
     }
 }
 
-/// <summary>How the timeout grows with failed rounds.</summary>
+/// <summary>Compares the timeout backoff after failed rounds with its closed form.</summary>
 internal sealed class PacemakerTable : IPublishedFigures
 {
     private static readonly int[] Rounds = [0, 1, 6, 7, 10, 20, 28, 29, 40];

@@ -6,15 +6,15 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>The setup of the published controller plots: 483,000 views a week, views of 0.47 to 2.01 s.</summary>
 /// <remarks>
-/// The limits come from flow-go's regression test (block_time_controller_test.go); the plots do not state theirs. The
-/// published curves start in steady state; here the first blocks are published immediately, so views count from 500.
+/// The view duration limits come from flow-go's regression test (block_time_controller_test.go); the plots state none.
+/// The plots start in steady state, while a run publishes its first blocks immediately, so 500 views are skipped.
 /// </remarks>
 internal static class CruiseWorld
 {
-    /// <summary>The plots' view 0.</summary>
+    /// <summary>The simulated view that corresponds to view 0 of the plots.</summary>
     public const ulong Origin = 500;
 
-    /// <summary>τ0 in seconds.</summary>
+    /// <summary>The target view time τ0, in seconds.</summary>
     public const double Tau = 604_800.0 / 483_000;
 
     public const double ShortestView = 0.47;
@@ -62,8 +62,10 @@ internal static class CruiseWorld
     }
 }
 
-/// <summary>Wraps an honest core, and stretches some views to scripted durations.</summary>
-/// <remarks>A view lasts from one block's publication to the next; the leader of the next one stretches it.</remarks>
+/// <summary>Wraps an honest replica, and delays its proposals so that given views last a scripted time.</summary>
+/// <remarks>
+/// A view lasts from one block's publication to the next, so the next view's leader applies the delay.
+/// </remarks>
 /// <param name="script">Views and their minimum durations.</param>
 internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : ICore
 {
@@ -106,7 +108,7 @@ internal sealed class ErrorCurve(int node) : IProbe
     /// <summary>The largest error from one view to another.</summary>
     public double Max(ulong from, ulong to) => Extreme(from, to, Math.Max);
 
-    /// <summary>The smallest.</summary>
+    /// <summary>The smallest error from one view to another.</summary>
     public double Min(ulong from, ulong to) => Extreme(from, to, Math.Min);
 
     /// <summary>The first view from a given one whose error matches; the last view if none does.</summary>
@@ -219,13 +221,17 @@ internal sealed class CruisePartition : IPublishedFigures
     private const ulong PublishedStart = 38;
     private const double PublishedCrossing = 535;
 
-    /// <summary>Mean view time during recovery, read off the figure: 100 s in the views to the crossing.</summary>
+    /// <summary>
+    /// Mean view time while the controller makes up the 100 s, from the figure's views until the error crosses 0.
+    /// </summary>
     private const double Recovering = CruiseWorld.Tau - 100 / (PublishedCrossing - PublishedStart);
 
     private static readonly double LostShare =
         (Recovering - CruiseWorld.ShortestView) / (CruiseWorld.Timeout - CruiseWorld.ShortestView);
 
-    /// <summary>Rounded down, as timeout backoff makes failed views longer than the formula assumes.</summary>
+    /// <summary>
+    /// The number of offline nodes; rounded down, as backoff makes failed views longer than the formula assumes.
+    /// </summary>
     private static readonly int Offline = (int)(Nodes * (1 - Math.Sqrt(1 - LostShare)));
 
     public string Id => "cruise-partition";

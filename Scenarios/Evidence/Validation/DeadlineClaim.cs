@@ -95,10 +95,12 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
 {
     private const int Nodes = 94;
 
-    /// <summary>A faulty leader near the end costs two timeouts, 2.09 s, which cannot be recovered.</summary>
+    /// <summary>
+    /// Allowed epoch-end error, s. A faulty leader near the end costs two timeouts (2.09 s) that cannot be made up.
+    /// </summary>
     private const double Tolerance = 2.5;
 
-    /// <summary>Runs whose epoch ended on time; one that never ended did not.</summary>
+    /// <summary>The number of runs whose epoch ended on time. An epoch that never ended counts as late.</summary>
     public int OnTime => Cells.Count(cell => Math.Abs(cell.Error) <= Tolerance);
 
     public int Runs => Cells.Count;
@@ -128,7 +130,9 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
             + $"| {Mean(cell => cell.ViewTime, 4)} | {Mean(cell => cell.Timeouts, 0)} |";
     }
 
-    /// <summary>Describes at which share the deadline is missed, given ascending shares.</summary>
+    /// <summary>
+    /// Describes from which share of faulty nodes the epoch's deadline is missed. The rows must be in ascending order.
+    /// </summary>
     public static string Answer(string how, IReadOnlyList<DeadlineRow> series)
     {
         DeadlineRow holds = series.TakeWhile(row => row.OnTime == row.Runs).LastOrDefault(series[0]);
@@ -143,7 +147,7 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
 
     private static string Text(DeadlineRow row) => string.Create(CultureInfo.InvariantCulture, $"{row.Percent} %");
 
-    /// <summary>Runs that never ended count as later than any other.</summary>
+    /// <summary>The median epoch-end error with its CI. Epochs that never ended rank last.</summary>
     private string MedianError()
     {
         Estimate median = Median.Of([.. Cells.Select(cell => cell.Error)], "s")!;

@@ -17,7 +17,7 @@ public enum FigureVerdict
     /// <summary>The model was calibrated on this value or on the same data: no evidence.</summary>
     Fit,
 
-    /// <summary>The run and the reference differ in a known way, so the comparison is no evidence either way.</summary>
+    /// <summary>The run and the reference are not comparable, for a known reason: no evidence either way.</summary>
     Unlike,
 }
 
@@ -55,7 +55,7 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
         return new Finding(figure, share, verdict, explanation) { IsShare = true };
     }
 
-    /// <summary>The kind of reference; null for its family's.</summary>
+    /// <summary>The kind of reference; null to use the validation family's default.</summary>
     public HeldAgainst? Against { get; init; }
 
     /// <summary>Whether it is a proportion, with an asymmetric CI.</summary>
@@ -78,16 +78,18 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
     /// <summary>Marks a value that the model was calibrated on.</summary>
     public Finding AsFit() => this with { Verdict = FigureVerdict.Fit };
 
-    /// <summary>A value that a constant was fitted on.</summary>
+    /// <summary>Marks a value that a model constant was fitted on.</summary>
     /// <param name="constant">Names the constant and its data.</param>
     internal Finding AsFit(string constant) => AsFit() with { Explanation = constant };
 
-    /// <summary>A value from the data that a model input was taken from: it can refute the model, not support it.
+    /// <summary>
+    /// Downgrades agreement to a fit, for a value from the same data as a model input. Such a value can refute the
+    /// model, but not support it.
     /// </summary>
     /// <param name="reason">Names the input.</param>
     internal Finding NotIndependent(string reason) => Verdict == FigureVerdict.Agrees ? AsFit(reason) : this;
 
-    /// <summary>A comparison of unlike things, whatever its result.</summary>
+    /// <summary>Marks the run and the reference as not comparable, whatever the result.</summary>
     /// <param name="reason">What the run and the reference differ in.</param>
     internal Finding AsUnlike(string reason) => this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
 
@@ -117,7 +119,7 @@ public enum HeldAgainst
 /// <summary>A validation family: reference values that share one simulation setup.</summary>
 public interface IPublishedFigures
 {
-    /// <summary>The name that selects it.</summary>
+    /// <summary>The id that <c>validate --only</c> accepts.</summary>
     string Id { get; }
 
     string Title { get; }
@@ -128,7 +130,7 @@ public interface IPublishedFigures
     /// <summary>The simulated setup and its assumptions, in Markdown.</summary>
     string Setup { get; }
 
-    /// <summary>Schedules its runs on the bench.</summary>
+    /// <summary>Schedules the family's runs.</summary>
     /// <returns>The comparison, to call once the runs are done.</returns>
     Func<FamilyResult> Prepare(Workbench bench);
 }

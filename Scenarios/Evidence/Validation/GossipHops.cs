@@ -12,7 +12,7 @@ internal sealed class GossipHops : IPublishedFigures
     private const int WhiteblockNodes = 95;
     private const int WakuNodes = 1000;
 
-    /// <summary>Waku's sender flood-publishes: 5.3 % of the 999 receivers got its messages directly.</summary>
+    /// <summary>Waku's sender flood-publishes: 53 of the 999 receivers (5.3 %) got its messages directly.</summary>
     private const int Flooded = 53;
 
     /// <summary>Shares of Waku's receivers by hop count.</summary>
@@ -59,7 +59,9 @@ internal sealed class GossipHops : IPublishedFigures
         ], []);
     };
 
-    /// <summary>Hops to each receiver if node 0 sends to its mesh peers and further nodes, and they relay.</summary>
+    /// <summary>
+    /// Hop counts to each receiver when node 0 flood-publishes and the direct receivers relay through the mesh.
+    /// </summary>
     /// <param name="hops">Hops in the mesh from every node to every node.</param>
     /// <param name="peers">How many nodes get the message directly.</param>
     private static int[] AfterFloodPublish(int[][] hops, int peers)

@@ -2,19 +2,26 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Consensus latency of Jolteon's testbed, by the network alone and with the fitted constant.</summary>
+/// <summary>
+/// Compares consensus latency with Jolteon's testbed, both without processing time and with the fitted one.
+/// </summary>
 internal sealed class JolteonLatency : IPublishedFigures
 {
     private const string Testbed = "Jolteon testbed, 2021";
     private const ulong WarmupViews = 20;
 
-    /// <summary>At 10,000 transactions per second; the code is v0.3.0.</summary>
+    /// <summary>
+    /// Measured latency by committee size at 10,000 transactions per second, with the testbed's v0.3.0.
+    /// </summary>
     private static readonly (int Nodes, double Seconds)[] Measured = [(50, 0.515), (20, 0.609), (10, 0.845)];
 
-    /// <summary>At 20,000, on the branch of the paper.</summary>
+    /// <summary>Measured latency by committee size at 20,000 transactions per second, on the paper's branch.</summary>
     private static readonly (int Nodes, double Seconds)[] OfPaper = [(20, 0.385), (10, 0.373)];
 
-    /// <summary>Ten nodes with some offline, at 10,000: mean and standard deviation of five runs.</summary>
+    /// <summary>
+    /// Latency of ten nodes with some offline, at 10,000 transactions per second: mean and standard deviation of five
+    /// runs.
+    /// </summary>
     private static readonly (int Off, double Seconds, double Deviation)[] WithFaults =
         [(1, 1.58, 0.34), (3, 6.82, 2.13)];
 
@@ -122,8 +129,10 @@ internal sealed class JolteonLatency : IPublishedFigures
 
 /// <summary>Consensus latency as Jolteon's testbed averages it: over batches of transactions, from the first block that
 /// has the batch to its first commit anywhere.</summary>
-/// <remarks>Batches arrive at a constant rate, and a block takes all since the previous block, so it is weighted by
-/// that interval. An orphaned block's batches are never committed, and do not count.</remarks>
+/// <remarks>
+/// Batches arrive at a constant rate, so each block is weighted by the time since the previous block. An orphaned
+/// block's batches are never committed, and do not count.
+/// </remarks>
 /// <param name="warmupViews">Views at the start that do not count.</param>
 internal sealed class BatchLatency(ulong warmupViews) : IProbe
 {

@@ -9,7 +9,7 @@ internal sealed class MainnetFigures : IPublishedFigures
 {
     private const string Source = "working group, 2024";
 
-    /// <summary>Flags before Crescendo.</summary>
+    /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>
     private const string Before = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
         + "cruise-ctl-max-view-duration: 1600ms";
 
@@ -124,7 +124,7 @@ internal sealed class MainnetFigures : IPublishedFigures
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>Compares views without a block with mainnet's epochs.</summary>
+/// <summary>Compares the rate of failed views (views without a block) with mainnet's epochs.</summary>
 internal sealed class EpochLosses : IPublishedFigures
 {
     private const string Source = "mainnet's epochs, May 2023 to June 2025, n=99";

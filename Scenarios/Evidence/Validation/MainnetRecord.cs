@@ -18,7 +18,7 @@ internal sealed record RecordedIncident(string Date, string Cause, double? Minut
 /// <summary>Mainnet's published upgrades and incidents (Scenarios/Data).</summary>
 internal static class MainnetRecord
 {
-    /// <summary>Incidents were collected up to this day, so the outcome of a later upgrade is unknown.</summary>
+    /// <summary>The last day for which incidents were collected. The outcome of a later upgrade is unknown.</summary>
     private const string LastDay = "2026-07-31";
 
     public static IReadOnlyList<RecordedUpgrade> Upgrades { get; } =

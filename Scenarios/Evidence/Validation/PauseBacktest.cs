@@ -106,13 +106,13 @@ internal sealed class PauseBacktest : IPublishedFigures
         return wanted => [.. pauses.Select(pause => pause * wanted / median)];
     }
 
-    /// <summary>A fitted constant.</summary>
-    /// <param name="Name">Its short name.</param>
-    /// <param name="Fitted">What it is.</param>
+    /// <summary>A model of the upgrade pause with one fitted constant.</summary>
+    /// <param name="Name">The model's short name.</param>
+    /// <param name="Fitted">The fitted constant, in words.</param>
     /// <param name="Booked">The upgrades that it applies to.</param>
     /// <param name="Decimals">Decimal places of the recorded minutes.</param>
     /// <param name="Pauses">The simulated pauses, fitted to a given median.</param>
-    /// <param name="Explanation">Explains the misses.</param>
+    /// <param name="Explanation">Why recorded pauses fall outside the prediction intervals.</param>
     private sealed record Fit(string Name, string Fitted, BookedPauses Booked, int Decimals,
         Func<double, double[]> Pauses, string Explanation)
     {
@@ -142,7 +142,9 @@ internal sealed class PauseBacktest : IPublishedFigures
 
 /// <summary>A mainnet HCU and its recorded execution pause.</summary>
 /// <param name="Date">Its day.</param>
-/// <param name="Minutes">Whole minutes while the state was in-process, hundredths since.</param>
+/// <param name="Minutes">
+/// The pause; recorded in whole minutes before the ledger service, and in hundredths since.
+/// </param>
 internal sealed record BookedPause(string Date, double Minutes);
 
 /// <summary>The recorded execution pauses of mainnet's HCUs, in minutes (Scenarios/Data).</summary>
@@ -167,7 +169,7 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
     public BookedPauses WithoutRepeats => new([.. Updates.Where((update, i) =>
         i == 0 || update.Minutes != Updates[i - 1].Minutes)]);
 
-    /// <summary>For instance <c>8.32; 9.00 (5.00 to 13.00, n=22)</c>: mean, median, range.</summary>
+    /// <summary>Mean, median and range as text, as in <c>8.32; 9.00 (5.00 to 13.00, n=22)</c>.</summary>
     public string ToText() => string.Create(CultureInfo.InvariantCulture,
         $"{Mean:F2}; {Median(Minutes):F2} ({Minutes[0]:F2} to {Minutes[^1]:F2}, n={Minutes.Count})");
 
@@ -186,10 +188,13 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private const string Booked = "agendas of onflow/flow, mean of ";
     public const double SecondsPerMinute = 60;
 
-    /// <summary>Half the recorded pause, which is rounded to seconds and always the same.</summary>
+    /// <summary>
+    /// The equivalence margin with a ledger service, in minutes: half the recorded pause, which is rounded to seconds
+    /// and never varies.
+    /// </summary>
     private const double ServiceMargin = 0.065;
 
-    /// <summary>10 % of the median operator delay.</summary>
+    /// <summary>The closed form's equivalence margin, in minutes: 10 % of the median operator delay.</summary>
     private const double ReturnMargin = 0.5;
 
     public string Id => "hcu-pause";
@@ -269,7 +274,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     private static Finding Of(Swap way) => Of(way.Name, way.Booked, way.Minutes);
 
-    /// <summary>Simulated pauses, in minutes, compared with the recorded ones of one period.</summary>
+    /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
     public static Finding Of(string name, BookedPauses recorded, double[] minutes) => Finding.Of(
         new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
             string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,

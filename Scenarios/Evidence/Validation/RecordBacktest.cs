@@ -61,7 +61,7 @@ public sealed class RecordBacktest : IPublishedFigures
             .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))]);
     }
 
-    /// <summary>Schedules a run; returns its metrics, including those of the study's window.</summary>
+    /// <summary>Schedules a run; returns its metrics, including those of the divergence window.</summary>
     public static Func<RunFigures> Ask(Workbench bench, PlannedRun run)
     {
         Func<RunFigures[]> values = bench.Each([run.Spec], measured => RunFigures.Of(
@@ -70,7 +70,10 @@ public sealed class RecordBacktest : IPublishedFigures
         return () => values()[0];
     }
 
-    /// <summary>Compares the sets of hcu-record.yaml, each scenario's in ascending shares, with the record.</summary>
+    /// <summary>
+    /// Compares the results of hcu-record.yaml with mainnet's history. Each scenario's sets must be in ascending order
+    /// of changed chunks.
+    /// </summary>
     public static FamilyResult Compare(IReadOnlyList<BacktestArm> all)
     {
         ILookup<string, BacktestArm> arms = all.ToLookup(arm => arm.Scenario, StringComparer.Ordinal);
@@ -97,7 +100,10 @@ public sealed class RecordBacktest : IPublishedFigures
         + "Both are assumptions; the table below varies them")
     { IsShare = true };
 
-    /// <summary>The interval weights the limits of the two arms, which makes it wider than necessary.</summary>
+    /// <summary>
+    /// The halt rate of all upgrades, with and without early nodes. Its CI is the weighted mean of both CIs, so it is
+    /// conservative.
+    /// </summary>
     private static Finding Overall(BacktestArm planned, BacktestArm early)
     {
         (int upgrades, int forks) = (MainnetRecord.Surveyed.Count, MainnetRecord.Forks.Count);
@@ -118,7 +124,10 @@ public sealed class RecordBacktest : IPublishedFigures
     private static Finding Pause(string name, BookedPauses recorded, BacktestArm arm) => CoordinatedPause.Of(
         name, recorded, [.. arm.Runs.Select(run => run[ExecutionPauses.Pause] / CoordinatedPause.SecondsPerMinute)]);
 
-    /// <summary>Only runs in which consensus nodes exited on conflicting seals are like the recorded outage.</summary>
+    /// <summary>
+    /// Compares the outage's length with mainnet's, using only runs in which consensus nodes exited on conflicting
+    /// seals.
+    /// </summary>
     private static Finding Outage(BacktestArm arm)
     {
         RecordedIncident halt = MainnetRecord.Halts.Single();
@@ -193,7 +202,9 @@ public sealed class RecordBacktest : IPublishedFigures
         return Invariant($"{halts} of {upgrades} ({100 * share.Low:F0} to {100 * share.High:F0} %)");
     }
 
-    /// <summary>A way to upgrade without early nodes. No recorded upgrade of that kind halted.</summary>
+    /// <summary>
+    /// An upgrade procedure in which no node runs the new software early. No such mainnet upgrade halted.
+    /// </summary>
     /// <param name="Scenario">Its scenario in hcu-record.yaml.</param>
     /// <param name="Restarts">When verification nodes restart.</param>
     /// <param name="HasService">Whether it stands for the period with a ledger service.</param>

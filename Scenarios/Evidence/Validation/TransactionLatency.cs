@@ -10,13 +10,15 @@ internal sealed class TransactionLatency : IPublishedFigures
     private const string Probe = "mainnet probe, 2025";
     private const string WorkingGroup = "working group, 2024";
 
-    /// <summary>Roughly the spread of the monthly medians, like every margin here.</summary>
+    /// <summary>
+    /// The equivalence margin, s. Like every margin here, it is roughly the spread of the monthly medians.
+    /// </summary>
     private const double LargeMargin = 0.3;
 
     /// <summary>Transactions per second, fitted on the median of told-executed (fit-load-2025.yaml).</summary>
     private const string FittedLoad = "2.5";
 
-    /// <summary>Flags before Crescendo.</summary>
+    /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>
     private const string Before = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
         + "cruise-ctl-max-view-duration: 1600ms";
 
@@ -86,7 +88,7 @@ internal sealed class TransactionLatency : IPublishedFigures
         return new FamilyResult(findings, [.. AtProfileLoad(now), .. Predictions(before, now)]);
     }
 
-    /// <summary>The constant that was fitted on a latency's median, if any.</summary>
+    /// <summary>Describes the model constant that was fitted on this latency's median; null if none was.</summary>
     private static string? FitOf(string name) => name switch
     {
         "submission" => "`serve-call` (497 ms) is fitted on the median of this sample",

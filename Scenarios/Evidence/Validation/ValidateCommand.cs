@@ -8,8 +8,8 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>The <c>validate</c> command: compares FlowSim with every published or closed-form value.</summary>
 /// <remarks>A value that is not reproduced is a finding, not a failure.</remarks>
-/// <param name="output">Gets a line per finding and the report's path.</param>
-/// <param name="error">Gets progress.</param>
+/// <param name="output">Receives a line per finding and the report's path.</param>
+/// <param name="error">Receives progress.</param>
 public sealed class ValidateCommand(IReadOnlyList<IPublishedFigures> families, TextWriter output, TextWriter error)
 {
     /// <summary>Measures and writes the report.</summary>

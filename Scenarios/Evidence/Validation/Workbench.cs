@@ -12,8 +12,9 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>Job queue for a validation family's runs, which execute in parallel under the oracles.</summary>
-/// <remarks>Scenarios and measurements are code and cannot be serialized, so each process has the family prepare
-/// them.</remarks>
+/// <remarks>
+/// Jobs are delegates and cannot be serialized, so each worker process rebuilds the queue from the family.
+/// </remarks>
 public sealed partial class Workbench : IWork
 {
     public const string Kind = "figures";
@@ -25,7 +26,7 @@ public sealed partial class Workbench : IWork
     private string[] results = [];
     private CancellationToken cancel;
 
-    /// <summary>Rebuilds a family's bench in a worker process.</summary>
+    /// <summary>Rebuilds a validation family's job queue in a worker process.</summary>
     public static Workbench Of(WorkOrder order)
     {
         Workbench bench = new();
@@ -108,7 +109,7 @@ public sealed partial class Workbench : IWork
 /// <summary>Runs written as a scenario, as a user would write them.</summary>
 internal static class WrittenRuns
 {
-    /// <summary>Flow's networks broadcast over GossipSub, and so do the runs that test them.</summary>
+    /// <summary>The scenario key for GossipSub broadcast, which Flow's networks use.</summary>
     public const string Gossip = "network: { broadcast: gossip }";
 
     /// <summary>One run per seed of the scenario's only set.</summary>

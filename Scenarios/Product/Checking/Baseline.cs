@@ -50,10 +50,10 @@ public static class BaselineText
     private const string Family = "flowsim baseline ";
     private const string Format = Family + "2";
 
-    /// <summary>Format 1 has the same layout, but its digests also covered messages that have no effect.</summary>
+    /// <summary>The header of format 1. Its layout is the same, but its digests also covered no-op messages.</summary>
     private const string First = Family + "1";
 
-    /// <summary>Prefixes a format-1 digest that remains after only other scenarios were accepted.</summary>
+    /// <summary>Marks a digest that is still in format 1, because only other scenarios were accepted since.</summary>
     private const string OldMark = "1:";
     private const string AcceptedMark = "accepted ";
     private const string ScenarioMark = "scenario: ";
@@ -173,7 +173,7 @@ public static class BaselineText
             text.Write(string.Join("  ", row.Select((word, i) => word.PadRight(widths[i]))).TrimEnd() + "\n");
     }
 
-    /// <summary>Joins the two tables of each set.</summary>
+    /// <summary>Reads the runs of a baseline file by joining the two tables of each parameter set.</summary>
     /// <param name="areDigestsOld">Whether the file's digests cannot be compared with current ones.</param>
     private sealed class BlockReader(bool areDigestsOld)
     {
@@ -267,10 +267,10 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>Whether the digest is in an earlier format and cannot be compared.</summary>
     public bool IsDigestOld { get; init; }
 
-    /// <summary>Begins the line of <see cref="Plan"/> that has a hash of the scenario as it is written.</summary>
+    /// <summary>The prefix of the <see cref="Plan"/> line that holds a hash of the scenario's YAML.</summary>
     internal const string WrittenMark = "as written: ";
 
-    /// <summary>The plan line with that hash; null in baselines of 0.2.0 or earlier.</summary>
+    /// <summary>The plan line with the hash of the scenario's YAML; null in baselines of 0.2.0 or earlier.</summary>
     internal string? Written => Plan.FirstOrDefault(line => line.StartsWith(WrittenMark, StringComparison.Ordinal));
 
     /// <summary>Whether this is a current run whose inputs derive from an <c>upgrade-study</c>.</summary>
@@ -279,7 +279,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
     private PlannedRun? Planned { get; init; }
 
-    /// <summary>The line of a completed run.</summary>
+    /// <summary>Creates the baseline entry of a completed run.</summary>
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked), record.Digest,
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
@@ -290,8 +290,10 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
         Planned = run,
     };
 
-    /// <summary>The line of a run that violated an invariant because more nodes were faulty than the protocol
-    /// tolerates.</summary>
+    /// <summary>
+    /// Creates the baseline entry of a run that violated an invariant because more nodes were faulty than the protocol
+    /// tolerates.
+    /// </summary>
     public static RunLine OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked),
         failure.Digest!, [], [WrongRun.Broken], new Dictionary<string, Bounded>(StringComparer.Ordinal), plan)

@@ -7,8 +7,10 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>The paired tests of a check: each metric of each changed set against the baseline.</summary>
-/// <remarks>The tests share one family-wise error rate, so that a large file raises no extra false alarms. As in a
-/// comparison, the primary metrics get most of that rate.</remarks>
+/// <remarks>
+/// The tests share one family-wise error rate, so that a large file raises no extra false alarms. The primary metrics
+/// get most of that rate, as in <c>compare</c>.
+/// </remarks>
 internal sealed class ChangeTests
 {
     private const string Baseline = "baseline";
@@ -45,7 +47,7 @@ internal sealed class ChangeTests
         .Where(run => run is { Before: not null, Now: not null }).GroupBy(run => (run.Key.Scenario, run.Key.Set))
         .Where(set => set.Any(run => !run.IsUnchanged)).Select(set => set.ToArray());
 
-    /// <summary>The test of a metric in the set of a run; null if the change is within the margin.</summary>
+    /// <summary>A metric's paired test in the given run's set; null if the change is within the margin.</summary>
     public MovedFigure? Find(RunKey run, MetricDefinition metric) =>
         Array.Find(judged, one => (one.Scenario, one.Set, one.Metric) == (run.Scenario, run.Set, metric));
 
@@ -86,7 +88,7 @@ internal sealed class ChangeTests
             SafetyMeasure.WithHalt(line(run)).As(name) with { Key = run.Key with { Set = name } })]);
     }
 
-    /// <summary>A metric of one set, in the baseline and now.</summary>
+    /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>
     private sealed record Pairs(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
         Estimate Now, Differences Differences, int Longer)
     {
@@ -94,7 +96,7 @@ internal sealed class ChangeTests
 
         private (Estimate Before, Estimate Now)? Absolute { get; init; }
 
-        /// <summary>Also true if the value's censoring changed.</summary>
+        /// <summary>Whether the change exceeds the equivalence margin, or the value's censoring changed.</summary>
         public bool IsBeyondMargin => Now.Bound != Before.Bound
             || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
 

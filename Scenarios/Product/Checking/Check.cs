@@ -22,7 +22,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>A line for each run with a new seed that halted, forked or violated an invariant.</summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
-    /// <summary>The runs with new seeds that have a result. Only those in <see cref="Found"/> fail the check.</summary>
+    /// <summary>The finished runs with new seeds. Only those in <see cref="Found"/> fail the check.</summary>
     internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];
 
     /// <summary>The runs with new seeds that have no result.</summary>
@@ -31,7 +31,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>Each scenario's history, including this check; empty if this check could not be added.</summary>
     internal IReadOnlyList<ScenarioHistory> History { get; init; } = [];
 
-    /// <summary>A line for each skipped history file and each pool with unfinished runs.</summary>
+    /// <summary>A note for each skipped history file, and for each scenario with unfinished pooled runs.</summary>
     internal IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     /// <summary>A line for each run that has no result.</summary>
@@ -40,7 +40,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>Changes in halts, incorrect seals and divergence, the gravest first. They lead every report.</summary>
     internal IReadOnlyList<SafetyChange> Safety { get; init; } = [];
 
-    /// <summary>The findings of the current runs with the file's seeds. They do not affect the verdict.</summary>
+    /// <summary>The warnings and notes about runs with the file's seeds. They do not affect the verdict.</summary>
     internal IReadOnlyList<(string Scenario, ResultFinding Finding)> Findings { get; init; } = [];
 
     /// <summary>Why the check is incomplete and has no verdict; null if it is complete.</summary>
@@ -53,7 +53,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// such studies.</summary>
     internal bool HasScreenedChanges { get; init; }
 
-    /// <summary>The options that a printed command needs to act on the same runs.</summary>
+    /// <summary>The command-line options that make a suggested command select the same runs.</summary>
     internal string Options { get; init; } = "";
 
     /// <summary>The edits to the scenario file since the last passing check, if a copy was saved then.</summary>
@@ -62,19 +62,24 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>A line for each verdict that a model variant reverses, unless the baseline accepts that.</summary>
     public IReadOnlyList<string> Turned { get; init; } = [];
 
-    /// <summary>A line for each new reversal that arises only because this build evaluates unchanged runs differently.
-    /// These do not count as changes.</summary>
+    /// <summary>
+    /// A line for each verdict that a model variant now reverses although the runs are unchanged. The cause is this
+    /// build's evaluation, so these lines do not count as changes.
+    /// </summary>
     public IReadOnlyList<string> Rejudged { get; init; } = [];
 
     /// <summary>For each changed run, the date since which it has had its current digest, if known.</summary>
     public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
 
-    /// <summary>Where the trace of <see cref="Asked"/> first differs from an older build's; empty without such a build.
+    /// <summary>
+    /// Lines on where the trace of the run <see cref="Asked"/> first differs from an older build's; empty without an
+    /// older build.
     /// </summary>
     public IReadOnlyList<string> Beginning { get; init; } = [];
 
-    /// <summary>The run whose trace differs earliest although its inputs were not edited; null if the build changed no
-    /// run.</summary>
+    /// <summary>
+    /// Of the changed runs with unedited inputs, the one whose trace differs earliest; null if there is none.
+    /// </summary>
     public ComparedRun? First => Runs.Where(run => run is { Before: not null, Now: not null, IsAskedOtherwise: false }
             && (run.HasParted || run.Recounted.Count > 0))
         .MinBy(run => run.HasParted ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
@@ -119,8 +124,10 @@ internal static class Incomplete
 public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
-    /// <summary>Whether the run belongs to a study that the baseline's release expanded differently, so that an edit of
-    /// the file can be neither confirmed nor ruled out.</summary>
+    /// <summary>
+    /// Whether it is unknown if the file or FlowSim changed this run. The baseline's release may have derived other
+    /// runs from the same <c>upgrade-study</c>.
+    /// </summary>
     internal bool IsCauseUnknown { get; init; }
 
     public RunKey Key => (Now ?? Before)!.Key;
@@ -147,8 +154,10 @@ public sealed record ComparedRun(
         .Where(pair => pair.First != pair.Second).Select(pair => (View?)pair.First.View).FirstOrDefault();
 
     /// <summary>Pairs the current runs with the baseline's.</summary>
-    /// <remarks>Runs are matched by name, even if their inputs changed. Only a run with a new name is matched against
-    /// removed runs: by its inputs, or by its digest, since another build may hash the inputs differently.</remarks>
+    /// <remarks>
+    /// Runs are matched by name, even if their inputs changed. A run with a new name is matched against the removed
+    /// runs by its inputs or, since another build may hash inputs differently, by its digest.
+    /// </remarks>
     /// <param name="tonight">The current results.</param>
     /// <param name="asked">The keys of all planned runs, including those without a result.</param>
     /// <param name="isMeant">Whether a scenario is selected. Runs of other scenarios do not count as removed.</param>
@@ -171,7 +180,7 @@ public sealed record ComparedRun(
             }
 
             string[] differing = before is null ? [] : Differing(before, now, known);
-            // The expected downtime also depends on the conditions' probabilities and runs.
+            // A changed expected downtime may mean an edit too: it depends on the conditions' probabilities and runs.
             bool mayBeEdited = before is not null && !isSameFile
                 && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal))
                 && !(before.Written is { } written && Same(written, now.Written ?? ""));
@@ -185,7 +194,10 @@ public sealed record ComparedRun(
         return [.. compared, .. gone.Select(run => new ComparedRun(run, null, [], IsAskedOtherwise: false))];
     }
 
-    /// <summary>The name of a study's set ends with its share of affected chunks, which an edit may change.</summary>
+    /// <summary>
+    /// Whether two sets of an upgrade study have the same strategy. Ignores the share of affected chunks at the end of
+    /// their names, which an edit may change.
+    /// </summary>
     private static bool IsSameArm(RunKey one, RunKey other) => Same(one.Scenario, other.Scenario)
         && ScenarioGrid.PartsOf(one.Set) is [var strategy, "all", _]
         && ScenarioGrid.PartsOf(other.Set) is [var now, "all", _] && Same(strategy, now);
@@ -200,7 +212,7 @@ public sealed record ComparedRun(
     private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }
 
-/// <summary>A line about one run.</summary>
+/// <summary>A report line about one run.</summary>
 public sealed record RunNote(RunKey Run, string Line)
 {
     /// <summary>Why a run has no result. The message for a lost worker already names the run.</summary>
@@ -214,8 +226,9 @@ public sealed record RunNote(RunKey Run, string Line)
 /// <param name="Difference">The typical paired difference per seed.</param>
 /// <param name="Margin">The equivalence margin; null if there is none.</param>
 /// <param name="Claim">The verdict of the paired test.</param>
-/// <param name="MoreSeeds">The estimated further seeds needed for a verdict; null if there is one, or if too many are
-/// needed.</param>
+/// <param name="MoreSeeds">
+/// The estimated number of further seeds that a verdict needs; null if there is a verdict, or too many are needed.
+/// </param>
 public sealed record MovedFigure(string Scenario, string Set, MetricDefinition Metric, Estimate Before, Estimate Now,
     Estimate Difference, double? Margin, Claim Claim, int? MoreSeeds)
 {
@@ -225,7 +238,7 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
     /// <summary>The medians of the absolute values, for a metric whose optimum is 0; otherwise null.</summary>
     internal (Estimate Before, Estimate Now)? Absolute { get; init; }
 
-    /// <summary>The two values that the difference refers to.</summary>
+    /// <summary>The baseline and current values that <see cref="Difference"/> refers to.</summary>
     internal (Estimate Before, Estimate Now) Compared => Absolute ?? (Before, Now);
 
     internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
@@ -236,8 +249,10 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
         && Metric.Criterion.IsHigherGood is { } isHigherGood && (IsPrimary || Metric.IsHeadline || Metric.IsTrouble)
         && Difference is { HasInterval: true } && (isHigherGood ? Difference.High < 0 : Difference.Low > 0);
 
-    /// <summary>All changed metrics, the primary ones first. Within each group, significantly worse metrics come first,
-    /// then catalogue order applies.</summary>
+    /// <summary>
+    /// All changed metrics, the primary ones first. Within each group, significantly worse metrics come first, then the
+    /// rest in catalogue order.
+    /// </summary>
     /// <param name="criteria">The comparison criteria, by scenario.</param>
     public static IReadOnlyList<MovedFigure> Of(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria) =>

@@ -68,7 +68,8 @@ public sealed class CheckCommand(
         string? folder = ResultsFolder.Find(run.Out, run.File);
         if (isInterrupted)
         {
-            // Halts are slow to simulate, so a pool without the interrupted nights would miss them most.
+            // Save the history even when interrupted. Halts are slow to simulate, so omitting such checks undercounts
+            // them.
             if (folder is not null && Saved(() => WithHistory(check, file, tonight, folder)) is { } problem)
                 error.Write($"{problem}\n");
             return ExitCode.Interrupted;
@@ -80,8 +81,8 @@ public sealed class CheckCommand(
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
             check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
-        // Update the history even if new seeds did not finish, but not if runs with the file's seeds are missing: their
-        // median would be partial.
+        // Update the history even if new seeds did not finish. Skip it if runs with the file's seeds are missing, as
+        // their median would be partial.
         string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
         foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
@@ -135,7 +136,9 @@ public sealed class CheckCommand(
         };
     }
 
-    /// <summary>A note if a new history starts although the file may have been checked under another path.</summary>
+    /// <summary>
+    /// A hint on keeping the old history, if a new one starts and the scenario file may have been moved.
+    /// </summary>
     private IEnumerable<string> NewHistory(Check check, string folder)
     {
         string own = Path.Combine(folder, HistoryFolder.Name);
@@ -326,7 +329,7 @@ internal sealed class QuietProgram(string folder)
     /// <summary>Replaces the saved build with the running one.</summary>
     public void Keep()
     {
-        // A program that uses FlowSim as a library has different files.
+        // Save nothing if FlowSim is used as a library: the host program has different files.
         if (!Build.IsRunning) return;
         string place = Path.Combine(folder, Own);
         if (Directory.Exists(place)) return;

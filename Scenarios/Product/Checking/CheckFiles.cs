@@ -17,7 +17,7 @@ public static class CheckFiles
     /// <summary>JUnit XML, for test viewers.</summary>
     public const string Xml = "check.xml";
 
-    /// <summary>For a CI job summary.</summary>
+    /// <summary>The Markdown report, for a CI job summary.</summary>
     public const string Markdown = "check.md";
 
     /// <summary>Deletes the previous check's files, so that they are not mistaken for current ones if this check
@@ -29,7 +29,7 @@ public static class CheckFiles
     }
 
     /// <summary>Writes the reports into the scenario file's results folder.</summary>
-    /// <returns>The check; a passed one becomes incomplete if a file was not written.</returns>
+    /// <returns>The check, changed from passed to incomplete if a file could not be written.</returns>
     internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> tell)
     {
         ResultsFolder folder = new(run.Out, tell, hasFigures: false);
@@ -228,7 +228,7 @@ public sealed partial record CheckJson(
 /// <param name="Lines">The differences from the baseline, most important first; empty if there are none.</param>
 public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<string> Lines)
 {
-    /// <summary>Enough metrics to show a change's effect; check.json has all of them.</summary>
+    /// <summary>Limits the metrics listed per set; check.json has all of them.</summary>
     private const int MostFigures = 12;
 
     /// <summary>All sets, in the order of the plan.</summary>
@@ -255,12 +255,12 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
 /// <summary>A check as Markdown, for a CI job summary.</summary>
 public static class CheckMarkdown
 {
-    /// <summary>GitHub drops a summary of more than 1 MiB; other steps of the job write into it too.</summary>
+    /// <summary>The summary's size limit. GitHub drops one above 1 MiB, and other job steps add to it.</summary>
     public const int MostBytes = 900_000;
 
     private const int MostMoved = 100;
 
-    /// <summary>The most important lines come first, because long text is truncated.</summary>
+    /// <summary>Formats a check, most important lines first, because long text is truncated.</summary>
     public static string Text(Check check)
     {
         StringBuilder text = new();

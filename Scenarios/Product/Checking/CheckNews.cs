@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>The check's summary at the top of the HTML report: the verdict and the largest changes.</summary>
 internal static class CheckNews
 {
-    /// <summary>More lines would leave no room for the plots.</summary>
+    /// <summary>Limits the listed changes, to leave room for the plots.</summary>
     private const int MostLines = 4;
 
     private const int MostSentences = 3;
@@ -82,13 +82,15 @@ internal static class CheckNews
         KeyNumber added = new("Findings in runs with new seeds", Invariant($"{findings} of {check.NewRuns.Count}"),
             "halts, divergence and missed expectations")
         { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
-        // There is room for three numbers.
+        // The summary has room for only three key numbers.
         if (check.Safety.Count == 0 || failed == 0) yield return metrics;
         if (check.Safety.Count == 0 || failed > 0)
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
     }
 
-    /// <summary>The safety changes except the first, which is in the headline.</summary>
+    /// <summary>
+    /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
+    /// </summary>
     private static IEnumerable<(string Scenario, string Text)> Safety(Check check) => check.Safety
         .DistinctBy(one => (one.Measure, one.IsRise)).Union(check.Safety).Skip(1)
         .Select(one => (one.Run.Scenario, $"{one.Run.Scenario}, set {one.Run.Set}: {one.Text}"));
@@ -106,7 +108,7 @@ internal static class CheckNews
             + CheckText.Wrong(runs.Key.Word, runs.Count())))
         .Concat(check.Found.Select(note => (note.Run.Scenario, note.Line)));
 
-    /// <summary>Each scenario's other changes, and the first trace difference.</summary>
+    /// <summary>A line per scenario on changes other than new failures, then the first trace difference.</summary>
     private static IEnumerable<(string Scenario, string Text)> Otherwise(Check check) => check.Changed
         .Where(run => run.HasParted || !run.NewlyWrong.Any())
         .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal).Select(changed =>

@@ -57,7 +57,8 @@ public static class CheckText
             + string.Join(", and ", parts.Where(part => part.Length > 0)) + Meaning(check);
     }
 
-    /// <summary>The largest change in each safety measure, preceded only by new forks and invariant violations.
+    /// <summary>
+    /// The headline: new forks and invariant violations, then the largest change in each safety measure.
     /// </summary>
     /// <param name="check">A check with at least one safety change.</param>
     /// <param name="most">How many changes to name.</param>
@@ -85,7 +86,7 @@ public static class CheckText
 
     private static bool IsGravest(string word) => word is WrongRun.Broken or WrongRun.Forked;
 
-    /// <summary>A clause on the impact of the changes: new failures or changed metrics.</summary>
+    /// <summary>The verdict's clause on what changed: new failures, or else metrics.</summary>
     private static string Meaning(Check check)
     {
         ComparedRun[] changed = [.. check.Changed.Where(run => run is { Before: not null, Now: not null })];
@@ -127,7 +128,10 @@ public static class CheckText
         }
     }
 
-    /// <summary>For instance <c>; likely worse: p99 finality latency (5.21 to 6.71 s)</c>; empty for none.</summary>
+    /// <summary>
+    /// The clause on metrics that probably worsened; empty for none. For instance <c>; likely worse: p99 finality
+    /// latency (5.21 to 6.71 s)</c>.
+    /// </summary>
     private static string LikelyLosses(Check check)
     {
         MovedFigure[] losses = [.. check.Moved.Where(one => one.IsLikelyLoss)

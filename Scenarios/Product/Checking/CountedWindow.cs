@@ -8,8 +8,10 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>The period and node counts behind a run's window metrics. A baseline stores them as an ordinary plan line,
-/// so that earlier releases can still read it.</summary>
+/// <summary>
+/// The divergence window and node counts that a run's metrics refer to. A baseline stores them as an ordinary plan
+/// line, so that earlier releases can still read it.
+/// </summary>
 /// <param name="Period">The divergence window, in real time.</param>
 /// <param name="Executors">The number of execution nodes.</param>
 /// <param name="Verifiers">The number of verification nodes.</param>
@@ -33,21 +35,21 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
         SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
     }
 
-    /// <summary>Adds the window metrics to a record, if there is a window.</summary>
+    /// <summary>Adds the metrics of the divergence window, if there is one, to a record.</summary>
     public static RunRecord Measured(PlannedRun run, RunRecord record, DivergenceWindow? window) =>
         window is null || record.Measurement[WindowMetrics.Halted.Name] is not null ? record : record with
         {
             Measurement = run.Scenario.InWindow(record.Measurement, run.Spec, window),
         };
 
-    /// <summary>Null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>
+    /// <summary>Parses a run's stored window; null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>
     public static CountedWindow? Of(RunLine run) =>
         run.Plan.Select(line => Form.Match(line)).FirstOrDefault(match => match.Success) is { Groups: var parts }
             ? new CountedWindow(parts[1].Value, int.Parse(parts[2].ValueSpan, CultureInfo.InvariantCulture),
                 int.Parse(parts[3].ValueSpan, CultureInfo.InvariantCulture))
             : null;
 
-    /// <summary>How the window of a run changed; null if it did not, or if that is unknown.</summary>
+    /// <summary>Describes how a run's divergence window changed; null if unchanged or unknown.</summary>
     public static string? Change(ComparedRun run) => run is { Before: not null, Now: not null }
         && Of(run.Before) is { Period: var before } && Of(run.Now) is { Period: var now }
         && !before.Equals(now, StringComparison.Ordinal)

@@ -21,7 +21,9 @@ public sealed record HistoryEntry(
     internal const string Family = "flowsim-history/";
     internal const string Current = Family + "1";
 
-    /// <summary>Scenario keys that affect neither a run with a new seed nor its events.</summary>
+    /// <summary>
+    /// Scenario keys that cannot affect runs with new seeds, so editing them does not restart the pooling.
+    /// </summary>
     private static readonly HashSet<string> Neutral =
         new(["question", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);
 
@@ -67,7 +69,7 @@ public sealed record HistoryEntry(
         internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0 || set.Unfinished is [_, ..]);
 
         /// <param name="planned">The runs of one scenario with the file's seeds.</param>
-        /// <param name="results">Their results, and those of other scenarios.</param>
+        /// <param name="results">The results of the planned runs; may include other scenarios.</param>
         /// <param name="check">Supplies the runs with new seeds of all scenarios.</param>
         internal static Checked Of(ScenarioFile file, IReadOnlyList<PlannedRun> planned,
             IReadOnlyList<RunLine> results, Check check)
@@ -108,7 +110,9 @@ public sealed record HistoryEntry(
                 : hasInputs ? "simulator" : "scenario and simulator";
         }
 
-        /// <summary>Replaces an earlier check of the same date, keeping its new seeds if they can be pooled.</summary>
+        /// <summary>
+        /// Replaces an earlier check of the same date. Keeps that check's new seeds if the runs can be pooled.
+        /// </summary>
         internal Checked Over(Checked? earlier) => earlier is null ? this
             : ChangeFrom(earlier) is { } change ? this with { Replaces = change }
             : this with
@@ -119,9 +123,10 @@ public sealed record HistoryEntry(
 
         internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
 
-        /// <remarks>The YAML text covers inputs that a single seed does not reveal, such as the rate of random outages.
-        /// Each set's planned run with seed 1, listed in the file or not, covers the built-in profiles and the planner.
-        /// </remarks>
+        /// <summary>
+        /// Hashes a scenario's inputs. The YAML text covers what a single seed does not reveal, such as the rate of
+        /// random outages. Each set's planned run with seed 1 covers the built-in profiles and the planner.
+        /// </summary>
         private static string InputsOf(ScenarioFile file, YamlMapping written, string[] planning)
         {
             string text = BlockText.Of(written with
@@ -137,7 +142,7 @@ public sealed record HistoryEntry(
             });
         }
 
-        /// <remarks>A sweep's factors stay unsorted, because their order determines the set names.</remarks>
+        /// <summary>Sorts keys recursively, except a sweep's factors, whose order determines the set names.</summary>
         private static YamlNode Sorted(YamlNode node) => node switch
         {
             YamlList list => list with { Items = [.. list.Items.Select(Sorted)] },

@@ -108,7 +108,9 @@ internal sealed partial class HistoryFolder(string folder)
         }
     }
 
-    /// <remarks>Each date may have only its own seeds, once per set, so that pooled seeds are distinct.</remarks>
+    /// <remarks>
+    /// An entry may have only the seeds derived from its date, each once per set, so that pooled seeds are distinct.
+    /// </remarks>
     /// <exception cref="FormatException">A value is not a number.</exception>
     private static bool IsValid(HistoryEntry entry)
     {
@@ -126,7 +128,7 @@ internal sealed partial class HistoryFolder(string folder)
             word is not null && FigureWord.Parse(word) is { } number && double.IsFinite(number.Value));
     }
 
-    /// <returns>The file's new name.</returns>
+    /// <returns>The new name of the damaged file.</returns>
     private static string SetAside(string path)
     {
         string aside = $"{path}.damaged";

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>Describes a check's new seeds and pooled rates, for all output formats.</summary>
 internal static class NewSeedText
 {
-    /// <summary>For instance <c>1 halted, 3 missed an expectation</c>; empty without events.</summary>
+    /// <summary>Counts runs by adverse event, as in <c>1 halted, 3 missed an expectation</c>; empty for none.</summary>
     public static string Events(IReadOnlyList<HistoryEntry.Run> runs) => string.Join(", ",
         from kind in RunEvent.All
         let count = runs.Count(run => run.Has(kind))
@@ -22,7 +22,7 @@ internal static class NewSeedText
                 : "none halted, diverged or missed an expectation")
             + (check.Unfinished.Count == 0 ? "" : Invariant($"; {check.Unfinished.Count} more did not finish"));
 
-    /// <summary>For instance <c>New seeds 20261227001..20261227010</c>; null without any.</summary>
+    /// <summary>The heading, as in <c>New seeds 20261227001..20261227010</c>; null without new seeds.</summary>
     public static string? Heading(Check check) =>
         check.NewRuns.Select(run => run.Key.Seed).Distinct().Order().ToArray() switch
         {

@@ -15,8 +15,10 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>Simulates every set with seeds derived from the date.</summary>
 /// <remarks>These runs have no baseline. A seed is the date followed by a counter, so each run is reproducible.
 /// </remarks>
-/// <param name="tonight">The results with the file's seeds. A failure that occurs with all of them does not fail the
-/// check here.</param>
+/// <param name="tonight">
+/// The results with the file's seeds. A failure that occurs with all of those seeds is known, and does not fail the
+/// check again.
+/// </param>
 /// <param name="output">Receives progress.</param>
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
@@ -35,7 +37,7 @@ internal sealed class NewSeeds(
     /// <summary>Runs that have a result, in the order of the plan.</summary>
     public IReadOnlyList<NewRun> Runs => runs;
 
-    /// <summary>All other runs: those that failed, were stopped or never began.</summary>
+    /// <summary>Runs without a result: they failed, were stopped or never began.</summary>
     public IReadOnlyList<RunKey> Unfinished => unfinished;
 
     /// <summary>Runs that lost their worker or had an internal error.</summary>
@@ -102,7 +104,8 @@ internal sealed class NewSeeds(
 
     private static ulong Number(DateOnly night) => (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);
 
-    /// <summary>Whether the set has this failure with every seed of the file. New seeds look for occasional failures.
+    /// <summary>
+    /// Whether the run's set has this failure with every seed of the file, so that it is not a new finding.
     /// </summary>
     private bool IsKnown(PlannedRun planned, string word) => tonight.Runs
         .Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 })).All(one => one.Is(word));
@@ -123,7 +126,7 @@ internal sealed record RunEvent(string Name, string Verb)
     public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
     public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
 
-    /// <summary>The gravest first.</summary>
+    /// <summary>All event kinds, the most severe first.</summary>
     public static readonly IReadOnlyList<RunEvent> All =
         [Violation, Fork, Halt, IncorrectSeal, Outage, Divergence, UnapprovedSeals, Miss, EarlyEnd];
 }
@@ -167,7 +170,7 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
             yield return (RunEvent.IncorrectSeal, "an incorrect result was sealed");
         if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])
             is > 0 and var nodes) yield return (RunEvent.Divergence, $"{Words.Count((int)nodes, "node")} diverged");
-        // Expectations apply to the base case.
+        // Expectations apply only to the base case, not to model variants.
         foreach (Expectation missed in run.Scenario.World is null ? Expected.MissedBy(run.Scenario, measured) : [])
             yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, measured)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, WrongRun.Text("cut-short"));

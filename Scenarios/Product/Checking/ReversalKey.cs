@@ -3,7 +3,7 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Checking;
 
-/// <summary>How a baseline file stores an accepted reversal of a verdict.</summary>
+/// <summary>Formats the line by which a baseline records that a model variant reverses a verdict.</summary>
 /// <remarks>Baselines of earlier releases contain these lines, which are compared as text, so the format is fixed.
 /// Users see <see cref="SensitivityText.Turns"/> instead.</remarks>
 internal static class ReversalKey

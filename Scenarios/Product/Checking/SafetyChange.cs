@@ -11,12 +11,16 @@ namespace FlowSim.Scenarios.Checking;
 /// <param name="Among">The denominator in one run if the metric is a fraction; null if it is a count.</param>
 internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<RunLine, int?>? Among)
 {
-    /// <summary>1 if finalization or sealing was stalled at the end of a run. It is derived from the censoring of
-    /// other metrics, so baselines without window metrics have it too.</summary>
+    /// <summary>
+    /// 1 if finalization or sealing was stalled at the end of a run. Derived from the censoring of other metrics, so it
+    /// also exists for baselines without divergence-window metrics.
+    /// </summary>
     public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
 
-    /// <summary>Halts, incorrect seals and divergence, in order of severity. Each has its window metrics, and whole-run
-    /// metrics in order of preference.</summary>
+    /// <summary>
+    /// The measures of halts, incorrect seals and divergence, in order of severity. Each entry has metrics of the
+    /// divergence window, and whole-run metrics in order of preference.
+    /// </summary>
     public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
     [
         ([new(WindowMetrics.Halted, "halted runs", _ => 1)],
@@ -35,8 +39,9 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     ];
 
     /// <summary>Adds <see cref="HaltedAtEnd"/> to a run, if it can be derived from the run's metrics.</summary>
-    /// <remarks>A count of events is censored only by a finalization halt, and the sealing downtime only by a stall
-    /// that has not ended.</remarks>
+    /// <remarks>
+    /// Event counts are censored only by a finalization halt, and the sealing downtime only by an unresolved stall.
+    /// </remarks>
     public static RunLine WithHalt(RunLine run)
     {
         Bounded[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
@@ -90,14 +95,14 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         : Test?.MoreSeeds is { } more ? Invariant($"not significant; about {more} more seeds needed")
         : "not significant";
 
-    /// <summary>For instance <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
+    /// <summary>The change in words, as in <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
     public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
 
     public string Text => $"{What} ({Significance})";
 
-    /// <summary>All changes: rises before falls, then by concern, then the largest first.</summary>
+    /// <summary>All safety changes: rises before falls, then by severity, then the largest first.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
-    /// <param name="tests">Their paired tests.</param>
+    /// <param name="tests">The paired tests of those runs.</param>
     /// <param name="screened">The scenarios with a rare cause.</param>
     public static IReadOnlyList<SafetyChange> Of(
         IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
@@ -116,7 +121,9 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         ];
     }
 
-    /// <remarks>Whole-run metrics are used if the baseline has no window metrics, or if those miss a change.</remarks>
+    /// <remarks>
+    /// Uses whole-run metrics if the baseline has no divergence-window metrics, or if those miss a change.
+    /// </remarks>
     private static IEnumerable<SafetyChange> In(ComparedRun[] set)
     {
         // Without an upgrade, a halt that the scenario does not allow is reported as a failure of its run.

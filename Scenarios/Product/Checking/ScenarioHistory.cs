@@ -11,7 +11,7 @@ internal sealed class ScenarioHistory
 {
     private const int MostNights = 90;
 
-    /// <summary>More lines in one chart could not be told apart.</summary>
+    /// <summary>The maximum number of parameter sets per chart, for legibility.</summary>
     private const int MostSets = 6;
 
     private readonly PlannedRun[] sets;
@@ -44,7 +44,9 @@ internal sealed class ScenarioHistory
 
     public string Name => sets[0].Scenario.Name;
 
-    /// <summary>What changed before the pool began; null if the pool covers all checks.</summary>
+    /// <summary>
+    /// What changed (scenario, simulator or both) before the first pooled check; null if all checks are pooled.
+    /// </summary>
     public string? Change { get; }
 
     /// <summary>The dates in the pool that have new seeds.</summary>
@@ -57,7 +59,7 @@ internal sealed class ScenarioHistory
     /// <summary>Whether any check had new seeds.</summary>
     public bool HasPool => Array.Exists(nights, one => one.Check.HasNewSeeds);
 
-    /// <summary>Whether a chart would show more than the current runs with the file's seeds.</summary>
+    /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
     public bool HasCourse => nights.Length > 1 || HasPool;
 
     /// <summary>States the pooled dates, and the change that started the pool.</summary>
@@ -155,7 +157,7 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
     /// <summary>The rate with an anytime-valid confidence interval, which holds across all checks at once.</summary>
     public Estimate Share => Proportion.Anytime(Count, Runs, Unknown);
 
-    /// <summary>For instance <c>0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)</c>.</summary>
+    /// <summary>The rate in words, as in <c>0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)</c>.</summary>
     public string Text
     {
         get
@@ -172,7 +174,9 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
         }
     }
 
-    /// <summary>Two significant digits, and more near 100%. Bounds are rounded outwards to preserve coverage.</summary>
+    /// <summary>
+    /// Formats a share with two significant digits, more near 100%. Callers round bounds outwards to preserve coverage.
+    /// </summary>
     private static string Percent(double share, Func<double, double> round)
     {
         double scale = 1;

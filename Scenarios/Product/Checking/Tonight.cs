@@ -49,7 +49,7 @@ internal sealed class Tonight(
         from note in PlanNotes.Of(scenario)
         select $"{scenario.Key.Name}: note: {note}";
 
-    /// <summary>Notes on commas that may be misread, even if the file was accepted with them.</summary>
+    /// <summary>Notes on ambiguous commas in the scenario file, even if the file was accepted with them.</summary>
     public IEnumerable<string> CommaNotes =>
         from scenario in Chosen.Select(planned => planned.Scenario).Distinct()
         from note in scenario.CommaNotes
@@ -196,7 +196,8 @@ internal sealed class Tonight(
     }
 }
 
-/// <summary>Snapshots of past checks, stored as baselines in the results folder. They date each run's last change.
+/// <summary>
+/// Snapshots of past checks, stored as baselines in the results folder. They show when each run last changed.
 /// </summary>
 /// <remarks>No file is written if the results equal the previous snapshot.</remarks>
 public sealed class Nights(string folder)
@@ -237,8 +238,10 @@ public sealed class Nights(string folder)
         return since;
     }
 
-    /// <summary>The runs of a snapshot; empty if the file is damaged or in an older format. Snapshots only date changes
-    /// that are reported anyway.</summary>
+    /// <summary>
+    /// The runs of a snapshot; empty if the file is damaged or in an older format. That loses only the dates of
+    /// changes.
+    /// </summary>
     public static IReadOnlyList<RunLine> RunsOf(string path)
     {
         try

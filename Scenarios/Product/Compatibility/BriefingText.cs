@@ -7,8 +7,7 @@ using static FlowSim.Scenarios.Briefing.BriefingText;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>Converts between YAML trees and the fragments of YAML text in which release 0.2.0 planned a brief.
-/// </summary>
+/// <summary>Converts between YAML trees and the YAML text fragments of release 0.2.0's API for <c>brief</c>.</summary>
 internal static class BriefingText
 {
     public static string? Flow(YamlNode? node) => node is null ? null : BlockText.InLine(node);
@@ -87,8 +86,10 @@ public abstract partial class Cause
     protected const string CleaningUp =
         "{ act: roll-back }, { act: verify-again, after: 5m }, { act: clear-fork-evidence, after: 10m }";
 
-    /// <summary>The remedy as steps of a scripted recovery. Replaced by <c>recovery: runbook</c>, as a script may not
-    /// finish the upgrade.</summary>
+    /// <summary>
+    /// The remedy as the YAML steps of a scripted recovery. Replaced by <c>recovery: runbook</c>, because a script may
+    /// leave the upgrade unfinished.
+    /// </summary>
     public virtual string? Steps(BriefOrder order, Measurement run)
     {
         (IReadOnlyList<ProcessStart> guilty, SemanticVersion to) = (Guilty(run), order.Inventory.To);

@@ -10,7 +10,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-// Replaced by Batch.Simulate, Evaluation.Of, Batch.Export and Batch.Finish.
+// Released API, replaced by Batch.Simulate, Evaluation.Of, Batch.Export and Batch.Finish.
 public sealed partial class Batch
 {
     public string File => options.File;
@@ -65,7 +65,7 @@ public sealed partial class Batch
             exporter => exporter.Export(outcome));
 }
 
-// Replaced by the exporters in ReportFiles. Each returns the scenario's folder.
+// Released API, replaced by the exporters in ReportFiles. Each method returns the scenario's folder.
 public sealed partial class ResultsFolder
 {
     /// <summary>The runs currently passed to the callback of <see cref="Batch.Make"/>.</summary>
@@ -97,7 +97,7 @@ public sealed partial class ResultsFolder
         string scenarioFile, GridStudy grid, IReadOnlyList<SummaryTable> tables, IReadOnlyList<Measurement> runs) =>
         Write(scenarioFile, Outcome(grid.Scenario, ReportKind.Grid, runs, tables) with { Grid = grid });
 
-    /// <summary>Writes all but result.json.</summary>
+    /// <summary>Writes all report files except result.json.</summary>
     private string Write(string scenarioFile, ScenarioOutcome outcome) =>
         Write(scenarioFile, outcome, [.. ReportFiles.All.Skip(1)]);
 
@@ -116,7 +116,7 @@ public sealed partial class ResultsFolder
     }
 }
 
-// Replaced by ScenarioResult.Expectations.
+// Released API, replaced by ScenarioResult.Expectations.
 public static partial class Expected
 {
     /// <summary>How many of a scenario's expectations all of its runs meet; null if it has none.</summary>
@@ -129,16 +129,17 @@ public static partial class Expected
     }
 }
 
-// Replaced by ScenarioResult.Problems.
+// Released API, replaced by ScenarioResult.Problems.
 public static partial class CutShort
 {
-    /// <summary>A line for each fault that was not reached before runs ended, and one if runs ran out of epochs.
+    /// <summary>
+    /// A line for each fault that was due after the runs ended, and one if runs outlasted their epochs.
     /// </summary>
     public static IEnumerable<string> Lines(OnRecord on) =>
         ProblemSearch.OfEarlyEnds(on).Select(problem => ProblemText.Line(problem, on.Scenario.Sets.Count > 1));
 }
 
-// Replaced by the overload that takes a ScenarioOutcome.
+// Released API, replaced by the overload of Add that takes a ScenarioOutcome.
 public sealed partial class PageReport
 {
     public void Add(OnRecord on) => Add(Evaluation.Of(on));

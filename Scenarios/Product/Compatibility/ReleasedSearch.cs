@@ -1,12 +1,16 @@
 namespace FlowSim.Scenarios.Tuning;
 
-// Replaced by the TuneResult of a search, which has the ends of ranges and the worst step.
+// Released API, replaced by the search's TuneResult.
 public sealed partial class TunedScenario
 {
-    /// <summary>Values of a set at an end of their range, beyond which there may be better ones.</summary>
+    /// <summary>
+    /// The set's parameters that lie at a limit of their search range; better values may lie beyond it.
+    /// </summary>
     public IReadOnlyList<string> AtEnds(Point set) => [.. Ends(set).Select(at => $"{NameOf(at)} {ValueOf(set, at)}")];
 
-    /// <summary>The neighbours that differ by one step in one parameter; only in flags if the set changes no constant.
+    /// <summary>
+    /// The sets that differ from this one by one step in one parameter. If this set changes no constant, only flags are
+    /// varied.
     /// </summary>
     public IEnumerable<(string Change, Point Set)> Beside(Point set) =>
         Steps(set).Select(step => ($"{step.Parameter} {step.Value}", step.Set));
@@ -24,7 +28,7 @@ public sealed partial class TunedScenario
         new([.. set.Levels.Select((level, at) => changes.Contains(at) ? Space.Home.Levels[at] : level)]);
 }
 
-// Replaced by Proposer, which keeps only the changes that matter.
+// Released API, replaced by Proposer, which drops parameter changes without effect.
 public sealed partial class TrialRuns
 {
     /// <summary>For each other set, whether its traces with one seed are identical to the given set's.</summary>

@@ -17,10 +17,10 @@ internal static class DivergenceJson
     private const string Waves = "waves";
     private const string Heights = "heights";
 
-    /// <summary>Row length for a case that was neither exposed nor diverged.</summary>
+    /// <summary>The row length for a divergence case (one node start) without exposure or divergence.</summary>
     private const int Plain = 8;
 
-    /// <summary>State row length for a case whose node was never idle.</summary>
+    /// <summary>The length of a row in <c>states</c> if the node was never idle.</summary>
     private const int NeverIdle = 3;
 
     public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject
@@ -68,7 +68,9 @@ internal static class DivergenceJson
         return Rows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
     }
 
-    /// <remarks>Records of 0.2.0 have no states.</remarks>
+    /// <summary>
+    /// Adds the optional members <c>states</c> and <c>performance</c>. Records of 0.2.0 have no states.
+    /// </summary>
     private static JsonObject WithOptional(DivergenceLog of, JsonObject log)
     {
         if (of.Cases.Any(one => one.Group is not null)) log[States] = new JsonArray([.. of.Cases.Select(State)]);

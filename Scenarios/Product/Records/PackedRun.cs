@@ -35,7 +35,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         return packed.ToArray();
     }
 
-    /// <summary>Whether the bytes encode exactly this record, ignoring its names.</summary>
+    /// <summary>Whether the bytes encode exactly this record, ignoring its run keys.</summary>
     public bool Holds(byte[] packed, RunRecord record)
     {
         byte[] text = Unpacked(packed);

@@ -92,7 +92,9 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         return packed.Find(id)?.Read(key);
     }
 
-    /// <summary>Gives a shard the names of its runs, which it stores with each one for later builds.</summary>
+    /// <summary>
+    /// Sets the run keys that a shard stores with each run, so that later builds can identify the runs.
+    /// </summary>
     internal void NameShardRuns(IEnumerable<PlannedRun> runs) =>
         names = runs.ToLookup(run => run.Id, run => run.Key, StringComparer.Ordinal);
 
@@ -165,7 +167,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // Deleted, or owned by another user, whose processes update the timestamp.
+            // The record was deleted, or belongs to another user, whose processes update the timestamp.
         }
     }
 
@@ -200,7 +202,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
 /// </summary>
 public sealed class RunNames(string results)
 {
-    /// <summary>The file that preserves names from overwritten tables.</summary>
+    /// <summary>The name of the file that preserves run names from overwritten runs.csv files.</summary>
     internal const string Kept = ".names.csv";
 
     private static readonly string[] Columns = ["digest", "scenario", "set", "seed"];
@@ -216,7 +218,7 @@ public sealed class RunNames(string results)
         return tables.Prepend(kept).SelectMany(Read);
     }
 
-    /// <summary>Saves the names in another build's table before it is overwritten.</summary>
+    /// <summary>Saves the run names in another build's runs.csv before it is overwritten.</summary>
     public void Keep(string table)
     {
         if (!File.Exists(table) || File.ReadLines(table).Skip(1).All(line =>

@@ -107,7 +107,8 @@ internal static class FirstRecord
     }
 
     /// <summary>
-    /// Converts a process start to the current row layout. The old one had one detection plus the node's own.
+    /// Converts a process start to the current row layout. The old layout held at most two detections of a divergence:
+    /// one by any detector, and one by the node itself.
     /// </summary>
     private static JsonArray Start(JsonNode? start)
     {

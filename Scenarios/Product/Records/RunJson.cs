@@ -24,7 +24,7 @@ internal sealed class RunJson
     public required long Deliveries { get; init; }
     public required long Events { get; init; }
 
-    /// <summary>By metric name: a number, or an object with the bound kind if censored.</summary>
+    /// <summary>Metric values by name: a number or, if censored, an object keyed by the kind of bound.</summary>
     public required JsonElement Metrics { get; init; }
 
     public required FinalityJson Finality { get; init; }
@@ -123,10 +123,10 @@ internal sealed class RunJson
     }
 }
 
-/// <summary>A <see cref="Checkpoint"/>.</summary>
+/// <summary>JSON form of a <see cref="Checkpoint"/>.</summary>
 internal sealed record MarkJson(ulong View, string Digest);
 
-/// <summary>A <see cref="DurationHistogram"/>.</summary>
+/// <summary>JSON form of a <see cref="DurationHistogram"/>.</summary>
 internal sealed record FinalityJson(long Shortest_ns, long Longest_ns, long Overflow, long[] PerMillisecond)
 {
     public static FinalityJson Of(DurationHistogram finality) => new(finality.Shortest.Nanoseconds,
@@ -137,13 +137,13 @@ internal sealed record FinalityJson(long Shortest_ns, long Longest_ns, long Over
         PerMillisecond, Overflow, new SimDuration(Shortest_ns), new SimDuration(Longest_ns));
 }
 
-/// <summary>A <see cref="ViewSeries"/> in columns.</summary>
+/// <summary>JSON form of a <see cref="ViewSeries"/>, one list per column.</summary>
 internal sealed record ViewsJson(
     int Stride, List<ulong> View, List<string> Leader, List<double> Published_s, List<double> Entered_s,
     List<double> Duration_s, List<double> Error_s, List<double> Target_s, List<double> Delay_s,
     List<double> Finality_s, List<int> Finalized)
 {
-    // Records of earlier releases lack these, and a column without any value is left out.
+    // Optional columns: omitted if they have no value, and absent from records of earlier releases.
     public List<double>? PTerm_s { get; init; }
     public List<double>? ITerm_s { get; init; }
     public List<double>? DTerm_s { get; init; }

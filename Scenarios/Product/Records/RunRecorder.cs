@@ -8,8 +8,10 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Records;
 
 /// <summary>Produces a run's record using only the inputs that its id hashes.</summary>
-/// <remarks>This is the root of the code that <see cref="Build.Hash"/> covers. It must not see a planned run: whatever
-/// it read there beyond these parameters could change a record without changing its id.</remarks>
+/// <remarks>
+/// This class is the root of the code that <see cref="Build.Hash"/> covers. It must not depend on a planned run, whose
+/// other fields could change a record without changing its id.
+/// </remarks>
 /// <param name="id">The run id.</param>
 /// <param name="spec">The simulator's input.</param>
 /// <param name="warmupViews">Initial views excluded from the measurement.</param>

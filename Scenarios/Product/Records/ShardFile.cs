@@ -164,6 +164,6 @@ public readonly record struct StoredRun(string Id, byte[] Packed, PackedRun Form
     /// <summary>Decodes the run, labelled with the caller's key.</summary>
     public RunRecord Read(RunKey key) => Format.Read(Id, Packed, key);
 
-    /// <summary>Whether the stored run equals the given record, ignoring names.</summary>
+    /// <summary>Whether the stored run equals the given record, ignoring run keys.</summary>
     public bool Is(RunRecord record) => Format.Holds(Packed, record);
 }

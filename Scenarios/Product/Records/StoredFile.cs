@@ -34,7 +34,9 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
         ShardFile.At(Path)?.Entries(_ => { }).Select(entry => RunId.Short(entry.Words[0]))
         ?? [RunId.Short(System.IO.Path.GetFileName(Path))];
 
-    /// <summary>Enough to reach the build hash, even after the longest scenario name.</summary>
+    /// <summary>
+    /// The bytes read from a record's start: enough for the build hash, even after the longest scenario name.
+    /// </summary>
     private const int HeadBytes = 4096;
 
     /// <summary>Reads a record file's metadata.</summary>
@@ -258,7 +260,7 @@ public static class NewFile
         }
         catch (Win32Exception)
         {
-            // A live process of another user.
+            // Access denied: the writer is a live process of another user.
             return false;
         }
     }

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>Determines whether a user's rule made a run nondeterministic.</summary>
 internal static class UnrepeatableRules
 {
-    /// <summary>Returns only if no user rule can be the cause.</summary>
+    /// <summary>Throws if a user's rule caused the run's differing results, or may have.</summary>
     /// <param name="run">Simulated again to find the first rule output that differs.</param>
     /// <param name="records">The run's results so far.</param>
     /// <exception cref="RuleException">A rule is the cause, or may be.</exception>

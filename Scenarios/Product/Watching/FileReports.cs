@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Watching;
 
 /// <summary>
 /// Does the work of <c>flowsim run</c> for one version of the watched file: simulates all scenarios, writes the results
-/// folder and prints the results. Control changes interrupt it; it resumes from the cache.
+/// folder and prints the results. Moving a control interrupts the work, which resumes from the cache.
 /// </summary>
 /// <param name="scenarios">The scenarios of that version.</param>
 /// <param name="server">Serves the report.</param>
@@ -52,7 +52,7 @@ internal sealed class FileReports(
         RunOptions some = options with
         {
             Selection = options.Selection with { FirstSeeds = seeds },
-            // The live page has simulated runs that would count as cached here.
+            // Omit the simulation cost: runs that the live page simulated would count as cached.
             TellsCost = false,
             OnResult = result =>
             {

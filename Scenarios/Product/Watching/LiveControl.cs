@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>What a control reads its value from.</summary>
+/// <summary>The scenario and parameter set from which a control of the live page reads its value.</summary>
 /// <param name="Written">The scenario's keys.</param>
 /// <param name="Scenario">The scenario as the reader resolved it.</param>
 /// <param name="Set">One of its parameter sets; in an upgrade study, the first arm.</param>
@@ -37,7 +37,7 @@ internal sealed record LiveControl(
     public Func<ControlSource, string?> Caveat { get; init; } = _ => null;
 
     /// <summary>
-    /// The largest value that a request may set, where the format's limit allows excessively long runs.
+    /// The control's maximum, where the scenario format's own limit would allow excessively long runs.
     /// </summary>
     public string? Most { get; init; }
 
@@ -59,7 +59,7 @@ internal sealed record LiveControl(
             .OrderBy(stop => Math.Abs(NumberOf(stop.Item)!.Value - number)).FirstOrDefault().Index
         : Math.Max(0, stops.ToList().IndexOf(value));
 
-    /// <summary>An effective value as a number; null for a word.</summary>
+    /// <summary>Parses a control's value as a number; null if it is not numeric.</summary>
     public static decimal? NumberOf(string value) => TuneFormat.NumberOf(value.TrimEnd('%'));
 
     /// <summary>Evenly spaced slider positions, both ends included.</summary>

@@ -21,13 +21,15 @@ internal sealed record LiveEdits
     /// <summary>The changed controls, most recent last.</summary>
     public IReadOnlyList<ControlValue> Values { get; init; } = [];
 
-    /// <summary>The set that the candidate starts from; null for the first.</summary>
+    /// <summary>
+    /// The name of the set that the candidate (the set being edited) is based on; null for the first set.
+    /// </summary>
     public string? From { get; init; }
 
     /// <summary>Earlier candidates that stay in the comparison.</summary>
     public IReadOnlyList<NamedSet> Pins { get; init; } = [];
 
-    /// <summary>The first seed of a confirmation on fresh seeds; null for the file's seeds.</summary>
+    /// <summary>The first seed when a result is being confirmed on fresh seeds; null to use the file's seeds.</summary>
     public ulong? FirstFreshSeed { get; init; }
 
     /// <summary>A copy with one control set; empty text resets the control.</summary>
@@ -41,12 +43,12 @@ internal sealed record LiveEdits
         FirstFreshSeed = null,
     };
 
-    /// <summary>A copy without a candidate, whose controls start at the given set's values.</summary>
+    /// <summary>A copy that discards the candidate set and resets its controls to the given set's values.</summary>
     public LiveEdits StartingAt(string set) =>
         this with { From = set, Values = [.. Values.Where(value => !value.Control.IsOfSet)] };
 }
 
-/// <summary>The edited scenario on the live page: its YAML text, parsed and planned like any file.</summary>
+/// <summary>A draft: the scenario as edited on the live page. Its YAML is parsed and planned like any file.</summary>
 /// <param name="Text">The YAML, also offered for download.</param>
 /// <param name="File">The parsed text.</param>
 /// <param name="Plan">The scenario's runs, including those under its conditions.</param>

@@ -31,7 +31,7 @@ internal sealed class LiveScenario
         written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
-        // A study's sweep applies to every set, so its cells are not offered as starting sets.
+        // An upgrade study's sweep applies to every set, so do not offer the swept values as starting sets.
         WrittenScenario text =
             ScenarioFormat.Section.Read(IsStudy ? written.With(SweepFormat.Sweep.Key, null) : written);
         WrittenSeeds = text.Seeds;
@@ -58,8 +58,8 @@ internal sealed class LiveScenario
     private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
     /// <summary>
-    /// Whether a candidate is added as another set. Grids and maps without a sets axis have only one set, and a rare
-    /// cause's screened seeds allow no paired verdict.
+    /// Whether the controls add a candidate set for comparison. False for grids and for maps without a sets axis, which
+    /// have only one set. Also false for a rare cause, whose screened seeds allow no paired verdict.
     /// </summary>
     public bool AddsSets { get; }
 
@@ -101,7 +101,7 @@ internal sealed class LiveScenario
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
         .First(name => !sets.Concat(edits.Pins).Any(set => set.IsCalled(name)));
 
-    /// <summary>Carries over the edits to an earlier version of the file that still apply.</summary>
+    /// <summary>Keeps those edits, made to an earlier version of the file, that still apply to this version.</summary>
     public LiveEdits Adopted(LiveEdits edits)
     {
         LiveEdits adopted = new()
@@ -195,7 +195,7 @@ internal sealed class LiveScenario
     }
 
     /// <summary>
-    /// A description of the scenario-wide edits, which replaces the file's question; null without any.
+    /// A summary of the scenario-wide edits, shown instead of the file's question; null without such edits.
     /// </summary>
     private string? QuestionAfter(LiveEdits edits, NamedSet set)
     {
@@ -211,7 +211,7 @@ internal sealed class LiveScenario
         return changes.Length == 0 ? null : $"Changed scenario. {string.Join("; ", changes)}";
     }
 
-    /// <summary>Whether the edits change a study's baseline run for the same seed.</summary>
+    /// <summary>Whether the edits change the run of an upgrade study's baseline set for the same seed.</summary>
     private bool MovesBaseline(Scenario now)
     {
         if (!IsStudy || !AddsSets) return false;
@@ -234,13 +234,14 @@ internal sealed class LiveScenario
 
         if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
             return keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]));
-        // Outside a study, swept sets follow the listed ones, so a sweep without a list has to become that list.
+        // Outside an upgrade study, swept sets come after listed ones. To keep them first, write the sweep out as a
+        // list.
         return (IsStudy ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
             .With(Sets, WrittenOut([.. sets, .. more]));
     }
 
     /// <summary>
-    /// Rewrites an arm reference when a study gains sets, since arm labels then start with a set name.
+    /// Prefixes a reference to an upgrade study's arm with the first set's name, as required once the study has sets.
     /// </summary>
     private string InFirstSet(string path, string word)
     {
@@ -258,7 +259,9 @@ internal sealed class LiveScenario
     private static YamlMapping Applied(YamlMapping keys, IEnumerable<ControlValue> values) =>
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
 
-    /// <summary>The named set, or its first cell in a map or grid, or a study's first arm.</summary>
+    /// <summary>
+    /// Finds a set by name. Returns its first cell in a map or grid, and the first arm in an upgrade study.
+    /// </summary>
     private static ParameterSet? Find(Scenario scenario, string set)
     {
         if (scenario.Grid is not null || scenario.Arms.Count > 0) return scenario.Sets[0];

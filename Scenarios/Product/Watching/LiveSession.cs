@@ -23,7 +23,7 @@ internal sealed record LiveState
     /// <summary>Cancelled when the next generation begins.</summary>
     public CancellationToken Outdated { get; init; }
 
-    /// <summary>Whether the change is still being read and planned.</summary>
+    /// <summary>Whether the latest edit is still being parsed and planned.</summary>
     public bool IsPlanning { get; init; } = true;
 
     /// <summary>The scenarios of the last valid version of the file.</summary>
@@ -41,7 +41,7 @@ internal sealed record LiveState
     /// <summary>The errors of the user's file; null if it is valid.</summary>
     public string? FileError { get; init; }
 
-    /// <summary>Why this generation's runs stopped; null if they did not.</summary>
+    /// <summary>The error that stopped the current runs; null if there was none.</summary>
     public string? RunError { get; init; }
 
     public LiveProgress Progress { get; init; } = new(0, 0);
@@ -57,7 +57,7 @@ internal sealed record LiveState
     /// <summary>Number of distinct candidates with displayed results in this scenario.</summary>
     public int Tried { get; init; }
 
-    /// <summary>Number of confirmations with displayed results in this scenario.</summary>
+    /// <summary>Number of confirmations on fresh seeds with displayed results in this scenario.</summary>
     public int Confirmations { get; init; }
 
     /// <summary>A warning from the whole file's report, such as halts in other scenarios; null if none.</summary>
@@ -171,7 +171,7 @@ internal sealed class LiveSession : IDisposable
         now => now.Edits with { FirstFreshSeed = FreshSeeds(now.Scenario!.WrittenSeeds.Count) },
         now => now.IsValid ? null : "there is no result to confirm");
 
-    /// <summary>Publishes progress, unless the generation is outdated.</summary>
+    /// <summary>Publishes progress, unless a newer edit has superseded the given generation.</summary>
     public void Show(long generation, LiveProgress progress, LiveScreen? screen) => Update(generation, now =>
         screen is null ? now with { Progress = progress } : Counted(now, isShown: true) with
         {
@@ -181,7 +181,7 @@ internal sealed class LiveSession : IDisposable
             ScreenRevision = now.Revision + 1,
         });
 
-    /// <summary>Updates the state, unless the generation is outdated.</summary>
+    /// <summary>Updates the state, unless a newer edit has superseded the given generation.</summary>
     public void Update(long generation, Func<LiveState, LiveState> change) =>
         Update(now => now.Generation == generation ? change(now) : now);
 
@@ -294,7 +294,9 @@ internal sealed class LiveSession : IDisposable
         : Regex.Replace(wrong.Problem, @"the crash in line \d+;.*",
             "another crash in the file; add the offline nodes there, with 'except'");
 
-    /// <summary>Updates the candidate and confirmation counts. Each counts once its first result is shown.</summary>
+    /// <summary>
+    /// Updates the counts of tried candidates and of confirmations. Each counts once its first result is shown.
+    /// </summary>
     private LiveState Counted(LiveState now, bool isShown)
     {
         if (now is not { Scenario: { } scenario, Draft: { } draft }) return now;
@@ -310,7 +312,8 @@ internal sealed class LiveSession : IDisposable
     }
 
     /// <summary>
-    /// Reserves a range above all seeds used so far, so that watching a downloaded draft also yields fresh seeds.
+    /// Reserves a seed range above all seeds used so far, so that seeds are also fresh when a downloaded scenario is
+    /// watched.
     /// </summary>
     private ulong FreshSeeds(int count)
     {

@@ -13,7 +13,7 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The result of a draft's first seeds.</summary>
+/// <summary>The result shown on the live page, from the seeds finished so far.</summary>
 /// <param name="Result">The typed result.</param>
 /// <param name="Data">The result, serialized for the HTML report.</param>
 /// <param name="Seeds">Number of seeds evaluated.</param>
@@ -56,7 +56,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         try
         {
-            // Cached runs of later seeds may have halted.
+            // Load cached runs of later seeds too, so that their halts are counted at once.
             foreach (PlannedRun run in rest.TakeWhile(_ => news.CurrentCount == 0)) Load(run, cancel);
             while (shown < seeds.Length)
             {
@@ -81,7 +81,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         }
     }
 
-    /// <summary>Simulates and discards a few runs, so that the first change does not wait for the JIT.</summary>
+    /// <summary>Simulates and discards a few runs, so that the first edit does not wait for JIT compilation.</summary>
     public static void WarmUp(LiveScenario scenario, CancellationToken cancel)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -109,7 +109,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         {
             if (done.Failure is { IsLost: true }) throw new WorkFailedException(done.Failure);
             if (done.Failure is not null) records.Keep(done.Run, done.Failure);
-            // Candidates stay in memory, so that moving a slider does not fill the disk.
+            // Cache only the file's own runs on disk, so that moving a slider does not fill it.
             if (scenario.Has(done.Run)) records.Cache(done.Run);
             if (!Load(done.Run, cancel)) throw new IOException($"the record of {done.Run.Name} was deleted meanwhile");
             if (!done.IsReused) Interlocked.Increment(ref simulated);
@@ -130,7 +130,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         return true;
     }
 
-    /// <summary>The result of the complete seeds; null if there are no new ones.</summary>
+    /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()
     {
         while (complete < seeds.Length && seeds[complete].All(run => finished.ContainsKey(run.Key))) complete++;

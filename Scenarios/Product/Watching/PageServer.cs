@@ -101,8 +101,9 @@ public sealed class PageServer : IDisposable
     }
 
     /// <summary>Whether to register <see cref="HostName"/>, which must not open a second socket.</summary>
-    /// <remarks>On Windows the address's prefix takes any Host, and a name would listen on all interfaces. Elsewhere a
-    /// prefix takes one Host, and binds the first address of that name; Scenarios.csproj makes that an IPv4 one.
+    /// <remarks>
+    /// On Windows, the IP address's prefix accepts any Host header, and a host name would listen on all interfaces.
+    /// Elsewhere a prefix accepts one Host and binds its first address, which Scenarios.csproj forces to IPv4.
     /// </remarks>
     private static bool NeedsHostName()
     {

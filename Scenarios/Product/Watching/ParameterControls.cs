@@ -14,7 +14,7 @@ internal static class ParameterControls
     private const string Crash = "crash";
     private const string LongestView = "1m";
 
-    /// <summary>In display order.</summary>
+    /// <summary>All controls, in display order.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
         Gain("KP", [.. Steps(0, 6, 0.1m)]),
@@ -136,8 +136,9 @@ internal static class ParameterControls
         at.Scenario.Outages is not null || Mentions(at.Written.Find("conditions"), Crash)
         || Entries(at.Written.Find(Faults)).Count(fault => Mentions(fault, Crash)) > (OfflineIn(at) > 0 ? 1 : 0);
 
-    /// <remarks>The fault keeps its list index, which keys its random draw, so a larger count selects a
-    /// superset.</remarks>
+    /// <remarks>
+    /// The fault keeps its list index, which seeds its choice of nodes, so a larger count selects a superset.
+    /// </remarks>
     private static YamlMapping WithOffline(YamlMapping scenario, string value)
     {
         List<YamlNode> faults = [.. Entries(scenario.Find(Faults))];

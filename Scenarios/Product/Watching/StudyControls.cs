@@ -21,7 +21,7 @@ internal static class StudyControls
     private static readonly string[] Ages =
         ["10s", "30s", .. Steps(1, 10, 1, "m"), "15m", "30m", "1h", "2h", "4h", "8h", "24h"];
 
-    /// <summary>In display order.</summary>
+    /// <summary>All controls, in display order.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
         Of("max-version", "Maximum version (not in flow-go)", study => study.Cap == VersionCap.None ? "false" : "true",
@@ -53,7 +53,7 @@ internal static class StudyControls
         Factor("over", study => study.Rollout.Over is { } over ? Text(over.Time) : Automatic,
             (study, value) => Put(study, value is Automatic ? null : Yaml.Word(value), "rollout", "over")) with
         {
-            // A set cannot unset a duration that the study specifies.
+            // Offer "auto" only if the study sets no duration, because a parameter set cannot unset it.
             Stops = at =>
             [
                 .. StudyOf(at.Written, Yaml.Mapping()).Rollout.Over is null ? [Automatic] : (string[])[],
@@ -133,7 +133,7 @@ internal static class StudyControls
         return Put(Put(study, null, "rollout", "canary", other), Yaml.Word(value), "rollout", "canary", key);
     }
 
-    /// <summary>Writes a key of a section that may be <c>none</c> as a whole.</summary>
+    /// <summary>A writer for one key of a section. The value <c>none</c> replaces the whole section.</summary>
     private static Func<YamlMapping, string, YamlMapping> Optional(string section, string key) => (study, value) =>
         value is None ? study.With(section, Yaml.Word(None)) : Put(study, Yaml.Word(value), section, key);
 
