@@ -17,8 +17,7 @@ public sealed class AuditCommand(
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
     /// <summary>Simulates the missing runs and audits each scenario.</summary>
-    /// <returns>An <see cref="ExitCode"/>; missing a nominal coverage or error rate counts as a missed expectation.
-    /// </returns>
+    /// <returns>An <see cref="ExitCode"/>; the audit fails if a nominal coverage or error rate is not met.</returns>
     /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel)
     {

@@ -72,7 +72,9 @@ public sealed partial class Batch(
     /// <summary>The scenario file that the HTML report belongs to; null for the simulated file.</summary>
     public string? PageOf { get; init; }
 
-    /// <summary>The user's scenario file, if this batch reports one of its <c>tune</c> searches.</summary>
+    /// <summary>
+    /// The user's scenario file, if this batch simulates the proposals of a <c>tune</c> search; otherwise null.
+    /// </summary>
     internal ScenarioFile? Searched { get; init; }
 
     /// <summary>Whether the path of the HTML report is printed.</summary>
@@ -106,10 +108,10 @@ public sealed partial class Batch(
     /// <summary>Whether the batch was interrupted or a write failed.</summary>
     internal bool IsStopped => stopped is not null;
 
-    /// <summary>Whether a scenario whose runs all failed gets a result too.</summary>
+    /// <summary>Whether a scenario is reported even if all its runs failed.</summary>
     internal bool PublishesFailures { get; init; }
 
-    /// <summary>Eagerly simulates the uncached runs, then lazily loads the results one scenario at a time.</summary>
+    /// <summary>Simulates the uncached runs at once, and returns a lazy sequence of each scenario's results.</summary>
     /// <param name="chosen">The requested runs. Their planned counterparts in model variants are simulated too.</param>
     /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     /// <param name="early">Receives each completed scenario while later ones are still simulating: in order, one at a
@@ -153,7 +155,7 @@ public sealed partial class Batch(
         }
     }
 
-    /// <summary>The counterparts of the chosen runs in the selected variants.</summary>
+    /// <summary>The counterparts of the chosen runs in the selected model variants.</summary>
     internal IReadOnlyList<PlannedRun> Elsewhere(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
@@ -186,8 +188,10 @@ public sealed partial class Batch(
         return code;
     }
 
-    /// <summary>Does a step unless the batch has stopped. An interruption or a failed write stops it.</summary>
-    /// <returns>Whether the step was completed.</returns>
+    /// <summary>
+    /// Runs an action unless the batch has stopped. An interruption or a failed write stops the batch.
+    /// </summary>
+    /// <returns>Whether the action completed.</returns>
     internal bool Attempt(Action step)
     {
         try
@@ -240,7 +244,7 @@ public sealed partial class Batch(
         cpuBeside = source.CpuBeside;
     }
 
-    /// <summary>A scenario's runs; null if it has none to report.</summary>
+    /// <summary>Loads a scenario's cached runs; null if it has none to report.</summary>
     private OnRecord? Load(Scenario scenario, IEnumerable<Scenario> variants, HashSet<RunKey> asked)
     {
         FinishedRun[] known;

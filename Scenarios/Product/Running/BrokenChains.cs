@@ -17,8 +17,10 @@ public static class BrokenChains
         ProblemSearch.OfChains(scenario, runs, broken, runs)
             .Select(problem => ProblemText.Line(problem, scenario.Sets.Count > 1));
 
-    /// <summary>Whether the runs fail the command. A fork always does; a halt does unless the scenario allows halts or
-    /// is a map, grid or upgrade study.</summary>
+    /// <summary>
+    /// Whether the runs fail the command. A fork always does. A halt does too, except in maps, grids, upgrade studies
+    /// and scenarios that allow halts.
+    /// </summary>
     public static bool IsMissed(Scenario scenario, IReadOnlyList<Measurement> runs)
     {
         bool mayHalt = scenario.MayHalt || scenario is not { Map: null, Grid: null, Arms.Count: 0 };
@@ -28,9 +30,11 @@ public static class BrokenChains
 }
 
 /// <summary>Detects truncated runs: those that ended before their planned time or before a scheduled fault.</summary>
-/// <remarks>A run whose length is a duration ends early if it exhausts its epochs. View durations differ between sets,
-/// so one set may reach a fault that another never does. A run whose length is in epochs or views is not truncated by a
-/// permanent halt: the halt is its result.</remarks>
+/// <remarks>
+/// A run whose length is a duration ends early if it exhausts its epochs. View durations differ between sets, so one
+/// set may reach a fault that another never does. If the length is in epochs or views, a permanent halt is the run's
+/// result and not a truncation.
+/// </remarks>
 public static partial class CutShort
 {
     /// <summary>Whether a run must be excluded from its map or grid cell because it was truncated or forked.</summary>

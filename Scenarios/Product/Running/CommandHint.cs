@@ -12,7 +12,7 @@ internal static class CommandHint
     /// <summary>The command that starts this program: <c>flowsim</c>, or the user's host program with custom rules.
     /// </summary>
     public static string Program => RuleRegistry.Host is not { } host ? Build.Program
-        // The SDK sets this for 'dotnet run FILE.cs', which also recompiles an edited rule.
+        // The SDK sets EntryPointFilePath under 'dotnet run FILE.cs', which also recompiles an edited rule.
         : AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
             ? $"dotnet run {Near(source)} --"
             : $"dotnet {Near(host)}";
@@ -43,8 +43,10 @@ internal static class CommandHint
         + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
         + (options.IsWatched ? "\n" : " --no-oracles\n");
 
-    /// <summary>The hint for adding seeds until the leading set separates from the remaining candidates; empty if more
-    /// seeds would not help or the command does not apply.</summary>
+    /// <summary>
+    /// The hint on adding seeds until the best parameter set is decided; empty if more seeds would not help or
+    /// <c>compare</c> does not apply.
+    /// </summary>
     public static string Decide(RunOptions options, ScenarioResult result) =>
         result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
             and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }

@@ -150,7 +150,7 @@ public sealed class CompareCommand(
         };
     }
 
-    /// <summary>The runs of the sets compared, baseline first.</summary>
+    /// <summary>Keeps only the runs of the compared sets, baseline first.</summary>
     private static OnRecord Ordered(OnRecord all, IReadOnlyList<string> sets) => all with
     {
         Runs = [.. sets.SelectMany(set => all.Runs.Where(on =>
@@ -159,7 +159,7 @@ public sealed class CompareCommand(
         Others = [.. all.Others.Select(other => Ordered(other, sets))],
     };
 
-    /// <summary>All cells of a map or grid; selecting a subset is an error.</summary>
+    /// <summary>The names of all cells of a map or grid. Throws if the user selected sets or a baseline.</summary>
     private string[] CellsOf(Scenario scenario) => compare is { Sets: null, Baseline: null }
         ? [.. scenario.Sets.Select(set => set.Name)]
         : throw new ScenarioException(

@@ -9,7 +9,7 @@ internal static class ComparedInputs
     private const string Lead = "<!-- inputs: ";
     private const string Report = "compare.md";
 
-    /// <summary>The input-hash marker for compare.md; empty for other reports.</summary>
+    /// <summary>The line with the hash of a comparison's inputs, for compare.md; empty for other reports.</summary>
     public static string Mark(ScenarioOutcome outcome) =>
         outcome is { Report: ReportKind.Compare, On: { } on } ? $"{LineOf(on.Scenario)}\n\n" : "";
 

@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Computes a scenario's divergence result from its runs.</summary>
 internal static class DivergenceEvaluation
 {
-    /// <summary>Returns null if no run has an upgrade.</summary>
-    /// <param name="planned">All runs of the scenario, followed by those of its variants.</param>
+    /// <summary>The divergence result of the runs; null if no run has an upgrade.</summary>
+    /// <param name="planned">All runs of the scenario, followed by those of its model variants.</param>
     /// <param name="runs">The runs that have a result.</param>
     public static DivergenceResult? Of(
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> runs)
@@ -20,7 +20,7 @@ internal static class DivergenceEvaluation
             .ToArray();
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
-        // Grid cases that differ only in which process starts grid.md shows share their runs; count them once.
+        // Grid cases that differ only in which node starts they report share their runs. Count those runs once.
         var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
             : $"{ScenarioGrid.PartsOf(set.Key)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
             StringComparer.Ordinal).ToArray();

@@ -11,7 +11,9 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Computes a scenario's outcome from its runs, without any I/O.</summary>
 internal static class Evaluation
 {
-    /// <summary>Evaluates any scenario except a search. Only this method chooses the kind of study.</summary>
+    /// <summary>
+    /// Evaluates any scenario except a <c>tune</c> search. Only this method chooses the kind of study.
+    /// </summary>
     /// <param name="ofSets">Evaluates parameter sets; null for <see cref="OfSets"/>.</param>
     public static ScenarioOutcome Of(OnRecord on, Func<OnRecord, ScenarioOutcome>? ofSets = null)
     {
@@ -78,7 +80,7 @@ internal static class Evaluation
     }
 
     /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
-    /// <remarks>An upgrade gets no estimate or decision, as its answer depends on the plan's window.</remarks>
+    /// <remarks>An upgrade gets no estimate or decision, because those need the plan's divergence window.</remarks>
     public static ScenarioOutcome OfStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
         var judged = JudgedStudy.Of(runs, criteria);

@@ -47,7 +47,7 @@ public static partial class Expected
         $"{expectation.At}: expectation missed: {expectation.Metric} of set {run.Key.Set}, seed {run.Key.Seed} ")
         + Miss(expectation, run);
 
-    /// <summary>For instance <c>is 177.0; expected -2.5 to 2.5</c>.</summary>
+    /// <summary>The value and the expected range as text, as in <c>is 177.0; expected -2.5 to 2.5</c>.</summary>
     internal static string Miss(Expectation expectation, Measurement run) =>
         $"is {(WindowValues.Find(run, expectation.Metric) is { } value ? TextOf(expectation, value) : "not measured")}"
         + $"; expected {Range(expectation)}";

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Writes a scenario's report files, prints their location and passes the result to the caller.</summary>
 internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, TextWriter output) : IExporter
 {
-    /// <summary>The folder of the last outcome.</summary>
+    /// <summary>The report folder that was written last.</summary>
     public string Last { get; private set; } = "";
 
     /// <summary>Whether each outcome ends with the command that replays one of its runs.</summary>
@@ -16,7 +16,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     {
         Last = folder.Write(options.File, outcome, ReportFiles.All);
         options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
-        // A search prints the report folder of the user's scenario file instead.
+        // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
         string files = outcome switch
         {

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Adds to a divergence result how a release with different processing times affected finality and sealing.
+/// <summary>
+/// Adds the finality and sealing impact of a release with other processing times to a divergence result.
 /// </summary>
 internal static class ImpactEvaluation
 {

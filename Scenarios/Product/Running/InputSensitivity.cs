@@ -8,8 +8,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The analytic part of <c>sensitivity</c>: evaluates variants of a study's inputs with the schedule-based
-/// estimate where possible, and lists the others for simulation.</summary>
+/// <summary>
+/// The analytic part of <c>sensitivity</c>. Varies an upgrade study's inputs, and estimates each variant from the
+/// schedule where possible. Lists the other variants for simulation.
+/// </summary>
 internal sealed class InputSensitivity
 {
     private readonly Scenario scenario;
@@ -44,7 +46,7 @@ internal sealed class InputSensitivity
             }
         }
 
-        // Variants under 'assumed' are always simulated, but their estimates must not hide a reversal either.
+        // Variants under 'assumed' are always simulated. Estimate them too, so that no estimated reversal is missed.
         foreach ((string name, _, _) in VariedWorlds.Of(source.Text.Assumed
             .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
         {
@@ -62,7 +64,7 @@ internal sealed class InputSensitivity
     /// <summary>The variants that need simulation.</summary>
     public IReadOnlyList<(string Name, string Assumption, string Instead)> Simulated { get; }
 
-    /// <summary>The inputs that the study does not have.</summary>
+    /// <summary>The names of inputs that do not apply to this study, and so are not varied.</summary>
     public IReadOnlyList<string> Unused { get; }
 
     public VariedInputs Result { get; }
@@ -85,21 +87,24 @@ internal sealed class InputSensitivity
         Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = Unused },
     };
 
-    /// <summary>Whether the schedule-based estimate suffices. It ignores halts, so divergence must be the only primary
-    /// metric, and operators must not restart verification nodes, which halts sealing without any diverged execution
-    /// node.</summary>
+    /// <summary>
+    /// Whether the schedule-based estimate, which ignores halts, suffices. Divergence must be the only primary metric.
+    /// Operators must not restart verification nodes, as that can halt sealing without a diverged execution node.
+    /// </summary>
     private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
         && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))
         && !scenario.HasRunbook && !scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
 
-    /// <summary>Returns null unless the scenario is an upgrade study.</summary>
+    /// <summary>The analysis for an upgrade study; null for other scenarios.</summary>
     public static InputSensitivity? Of(ScenarioFile file, Scenario scenario) =>
         scenario.StudySource is { } source ? new InputSensitivity(file, scenario, source) : null;
 
     private static PlannedRun FirstRun(Scenario study, int arm) =>
         Plan.BySeed(study, study.Sets[arm], isWatched: false)(study.Seeds[0]);
 
-    /// <summary>The divergence of each arm, estimated or zero by construction; null if any arm needs simulation.
+    /// <summary>
+    /// The estimated diverged share of each study arm, or 0 where divergence is impossible; null if any arm needs
+    /// simulation.
     /// </summary>
     private double[]? SharesIn(Scenario study)
     {

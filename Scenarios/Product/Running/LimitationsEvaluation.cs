@@ -6,12 +6,13 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Computes one strategy's column of the limitations table from a grid of event orderings.</summary>
+/// <summary>Judges one upgrade strategy for the limitations table, from a grid of event orderings.</summary>
 internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 {
     private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;
 
-    /// <summary>The hardest test of a maximum version: every block that the node has yet to execute is an old one.
+    /// <summary>
+    /// The hardest test of a maximum version: a node restored from an old backup has only old blocks to execute.
     /// </summary>
     private static readonly Ordering OldBackup = new(
         Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);
@@ -61,8 +62,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private OrderingResult? ResultOf(Ordering ordering)
     {
         if (RunsOf(ordering.Name).MaxBy(run => OrderingOutcomes.In(run, ordering)) is not { } run) return null;
-        // A diverged joiner counts as having missed the announcement only if a restart with the same image is safe.
-        // Otherwise the mechanism fails even for nodes of this role that received the announcement.
+        // Blame a joining node's divergence on a missed announcement only if a restart with the same image is safe.
+        // Otherwise the strategy fails even for nodes of this role that received the announcement.
         int? limitation = OrderingOutcomes.DivergedIn(run, ordering) is not { } diverged ? null
             : ordering.IsImageNew && diverged.Image is OrderingGrid.New ? RefusesTooNew
             : ordering.Event is OrderingEvent.Join && ResultOf(ordering with { Event = OrderingEvent.Restart })
@@ -81,7 +82,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
             shown is null ? null : Shown(shown));
     }
 
-    /// <summary>Three-valued AND: returns the first failed part, else the first undecided part, else the first.
+    /// <summary>
+    /// Three-valued AND: returns the first failed part, else the first undecided part, else the first part.
     /// </summary>
     private static CriterionResult All(int number, params CriterionResult[] parts) =>
         parts.MinBy(part => part.IsMet switch { false => 0, null => 1, true => 2 })! with { Number = number };

@@ -23,8 +23,7 @@ public sealed record OnRecord(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, RecordStore store, bool isWhole = true) =>
         Of(scenario, plan, store.Find, isWhole);
 
-    /// <summary>All runs of a scenario, in the base case and in its variants; those that are missing are simulated.
-    /// </summary>
+    /// <summary>All runs of a scenario, in the base case and its model variants. Simulates the missing ones.</summary>
     internal static OnRecord Of(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
@@ -34,8 +33,8 @@ public sealed record OnRecord(
             source.Simulate(file, [.. own, .. elsewhere], cancel), asked: null);
     }
 
-    /// <summary>Loads a scenario's runs in the base case and the given variants.</summary>
-    /// <param name="others">Its variants.</param>
+    /// <summary>Loads a scenario's runs in the base case and the given model variants.</summary>
+    /// <param name="others">The scenario's model variants.</param>
     /// <param name="plan">All runs of its file.</param>
     /// <param name="find">Returns a run's record, or null.</param>
     /// <param name="finished">The runs that this command finished.</param>
@@ -68,7 +67,7 @@ public sealed record OnRecord(
                 runs.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact()));
         }
 
-        // Packed records lack per-view data. Drop it everywhere, or a subset would pass for all runs.
+        // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
         if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
         if (RuleEvaluation.Compares(scenario))
             runs = [.. runs.Select(run => (run.Item1, RuleEvaluation.WithMessages(run.Item2)))];
@@ -90,7 +89,7 @@ public sealed record OnRecord(
     }
 
     /// <summary>Adds each run's expected downtime, weighted by the probabilities of the conditions.</summary>
-    /// <param name="variants">The runs of all variants of its scenario.</param>
+    /// <param name="variants">The runs of all model variants of the scenario.</param>
     private OnRecord Weighted(OnRecord[] variants)
     {
         if (!Scenario.IsWeighted) return this;
@@ -134,7 +133,7 @@ public sealed record OnRecord(
         };
     }
 
-    /// <summary>The runs and failures of some sets, as if no other were cached.</summary>
+    /// <summary>Keeps only the runs and failures of the given parameter sets.</summary>
     /// <param name="plan">All runs of its file.</param>
     internal OnRecord OfSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
     {
@@ -151,11 +150,15 @@ public sealed record OnRecord(
         bool IsWanted(PlannedRun run) => sets.Contains(run.Set.Name, StringComparer.Ordinal);
     }
 
-    /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade, and if its
-    /// seeds are screened for a rare cause.</summary>
+    /// <summary>
+    /// How often nodes diverged in the scenario's cached runs; null without an upgrade, or if the seeds are screened
+    /// for a rare cause.
+    /// </summary>
     public DivergenceResult? Divergence { get; private init; }
 
-    /// <summary>Extends the divergence result with the runs under the scenario's conditions and challenges.</summary>
+    /// <summary>
+    /// Extends the divergence result with the runs of the variants under <c>conditions</c> and <c>challenge</c>.
+    /// </summary>
     /// <param name="plan">All runs of its file.</param>
     private OnRecord WithVariants(IReadOnlyList<PlannedRun> plan)
     {
@@ -198,7 +201,7 @@ public sealed record OnRecord(
 
     public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
 
-    /// <summary>The runs under conditions that have a probability.</summary>
+    /// <summary>The runs under those conditions that have a <c>chance</c>, which enter the expected downtime.</summary>
     internal IEnumerable<Measurement> RunsWithChance =>
         In([.. Scenario.Chances.WorldsUnder(Scenario.World)]).SelectMany(there => there.Measured);
 
@@ -245,24 +248,24 @@ public sealed record OnRecord(
     /// <summary>The impact of the conditions on the given metrics.</summary>
     public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
     [
-        // A weighted downtime has no value by condition, and the median of its terms would hide their halts.
+        // Show halts instead of a weighted downtime, which has no value per condition; medians would hide halts.
         .. metrics.Select(one => Scenario.IsWeighted && one == WindowMetrics.Downtime ? WindowMetrics.Halted : one)
             .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
     ];
 
-    /// <summary>The comparison of sets in the base case and every simulated variant.</summary>
+    /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         MetricCatalogue.Named(Scenario.Criteria.Deciding.Decides[0]),
         [.. Others.Prepend(this).Where(there => there.Runs.Count > 0 && there.OwnCriteria.Decides.Count > 0)
             .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
 
-    /// <summary>The primary metrics for judging this variant alone.</summary>
+    /// <summary>The criteria for judging this model variant alone; they omit the weighted downtime.</summary>
     private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {
         Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name], StringComparer.Ordinal)],
     };
 
-    /// <summary>The comparison of sets in this variant alone.</summary>
+    /// <summary>The comparison of sets in this model variant alone.</summary>
     private JudgedThere Sets
     {
         get
@@ -285,7 +288,7 @@ public sealed record OnRecord(
 
     private string[] WorldParts => Scenario.World?.Split(',') ?? [];
 
-    /// <summary>The limits that apply to this variant or to a simulated condition.</summary>
+    /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
     private IReadOnlyList<SetLimit> Limits =>
     [
         .. Scenario.Limits.Select(limit => limit.AsSetLimit)
@@ -297,7 +300,7 @@ public sealed record OnRecord(
     private IReadOnlyList<RunsThere> UnderConditions =>
         [.. In(Scenario.Conditions).Select(other => new RunsThere(other.Scenario.World!, other.Comparable))];
 
-    /// <summary>Adds a note with the run length if the table has maxima, which grow with it.</summary>
+    /// <summary>Adds a note on the run length if the table has maxima, since maxima grow with run length.</summary>
     public SummaryTable WithLength(SummaryTable table)
     {
         string[] extremes = [.. MetricCatalogue.All.Where(metric => metric.IsExtreme).Select(metric => metric.Name)

@@ -5,10 +5,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Finds the overloads that no comparison of sets reports. None of them affects the exit code.</summary>
+/// <summary>Finds pipeline overloads in upgrade studies, maps and grids. They do not affect the exit code.</summary>
 internal static class OverloadSearch
 {
-    /// <summary>Arms whose sealing lag still grows after the rollout, and other cells with an overloaded stage.
+    /// <summary>
+    /// Study arms whose sealing lag still grows after the rollout, and other sets with an overloaded pipeline stage.
     /// </summary>
     public static IEnumerable<ResultProblem> Of(OnRecord records, IReadOnlyList<DivergenceArm> arms)
     {
@@ -22,7 +23,7 @@ internal static class OverloadSearch
                    Set = arm.Set,
                    Detail = FormattableString.Invariant(
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
-                   // The report of a rare cause has no impact.
+                   // A rare-cause study's divergence report omits the rollout's impact, so it lacks this problem.
                    IsInDivergence = records.Scenario.Strata is null,
                },
         ];

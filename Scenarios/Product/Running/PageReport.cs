@@ -33,10 +33,14 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     /// <inheritdoc cref="PageScenario.Subject"/>
     internal string? Subject { get; init; }
 
-    /// <summary>All runs of the user's file, if this report covers a search's proposals; otherwise null.</summary>
+    /// <summary>
+    /// All runs of the user's file, if this report covers a <c>tune</c> search's proposals; otherwise null.
+    /// </summary>
     internal IReadOnlyList<PlannedRun>? FilePlan { get; init; }
 
-    /// <summary>The keys of finished searches, whose sections stay unless this command replaces them.</summary>
+    /// <summary>
+    /// The section keys of saved <c>tune</c> searches. Those sections stay unless this command replaces them.
+    /// </summary>
     internal IReadOnlyList<string> SavedKeys { get; init; } = [];
 
     /// <summary>The comparisons made by earlier batches of this command.</summary>
@@ -74,7 +78,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             .OfType<PageBlock>();
     }
 
-    /// <summary>A scenario with its charts, and without its answer.</summary>
+    /// <summary>Builds a scenario's report section with its charts, but without its answer.</summary>
     private PageScenario PageOf(ScenarioOutcome outcome)
     {
         (OnRecord on, IReadOnlyList<Measurement> runs) = (outcome.On!, outcome.Runs);

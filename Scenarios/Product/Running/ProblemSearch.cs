@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Running;
 /// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code.</remarks>
 internal static class ProblemSearch
 {
-    /// <summary>The problems in the base case and all variants, most severe kind first.</summary>
+    /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
     public static IReadOnlyList<ResultProblem> Of(OnRecord records) =>
     [
         .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
@@ -24,7 +24,7 @@ internal static class ProblemSearch
     ];
 
     /// <summary>Violations, forks and halts by set; for a map, over all cells.</summary>
-    /// <param name="runs">Its runs that have a result.</param>
+    /// <param name="runs">The scenario's runs that have a result.</param>
     /// <param name="broken">The set and message of each run that violated an invariant.</param>
     /// <param name="asked">The runs that affect the exit code.</param>
     public static IEnumerable<ResultProblem> OfChains(Scenario scenario, IReadOnlyList<Measurement> runs,
@@ -74,7 +74,7 @@ internal static class ProblemSearch
     public static IEnumerable<ResultProblem> OfEarlyEnds(OnRecord records)
     {
         IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
-        // A map instantiates one fault for several cells with different shares, so deduplicate by source position.
+        // A map repeats one fault in several cells, so deduplicate by its position in the file.
         foreach (WrittenFault fault in records.Runs.SelectMany(run => CutShort.Missed(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
@@ -109,7 +109,7 @@ internal static class ProblemSearch
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
             records.OfAsked.Measured)];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
-        // A divergence result finds more halts, such as a stall that began during a rollout.
+        // Prefer the divergence result's halts: it finds more, such as a stall that began during a rollout.
         return
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
@@ -234,7 +234,9 @@ internal static class ProblemSearch
         LastSeconds = times.Max().TotalSeconds,
     };
 
-    /// <summary>Groups problems by set, except in a map or grid, which has too many cells to list.</summary>
+    /// <summary>
+    /// The key by which problems are grouped: the set's name, or null in a map or grid, which has too many cells.
+    /// </summary>
     private static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;

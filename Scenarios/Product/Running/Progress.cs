@@ -82,8 +82,7 @@ public sealed class Progress : IDisposable
     {
         lock (gate)
         {
-            // Once a later scenario has simulated runs, the reported fraction no longer belongs to the current
-            // scenario.
+            // Ignore the fraction once a later scenario has simulated runs, as it may belong to that scenario.
             share = stages.Skip(current + 1).Any(stage => stage.Simulated > 0) ? 0 : part;
             if (clock.GetElapsedTime(last) >= Often) Rewrite();
             if (!isTerminal) WriteIfDue();
@@ -160,8 +159,10 @@ public sealed class Progress : IDisposable
     private string Line(FinishedRun run) => FormattableString.Invariant(
         $"{done}/{total} {run.Run.Scenario.Name} {run.Run.Set.Name} seed {run.Run.Spec.Seed}: FAILED\n");
 
-    /// <summary>Estimates the remaining time from the rate so far. Cached runs count as free, and all concurrent runs
-    /// are assumed as advanced as the observed one.</summary>
+    /// <summary>
+    /// Estimates the remaining time from the rate so far. Assumes that cached runs take no time, and that all running
+    /// simulations have progressed as far as the observed one.
+    /// </summary>
     private string Remaining()
     {
         (int left, int simulated) = (stages[current].Runs - stages[current].Done, stages[current].Simulated);

@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Computes risks and problems from screened runs. Strata are evaluated separately, never pooled.</summary>
+/// <summary>
+/// Computes risks and problems from runs whose seeds were screened for a rare cause. Strata are never pooled.
+/// </summary>
 internal static class RareCauseEvaluation
 {
     /// <summary>Adds risks and problems by stratum; returns the result unchanged without a rare cause.</summary>
@@ -41,8 +43,10 @@ internal static class RareCauseEvaluation
         };
     }
 
-    /// <summary>Whether the event's risk period extends beyond the divergence window. That period lasts from the first
-    /// image change until activation; for a restore, until no backup predates activation.</summary>
+    /// <summary>
+    /// Whether the rare event's risk period extends beyond the divergence window. The period lasts from the first image
+    /// change until activation. For a restore, it lasts until no backup predates activation.
+    /// </summary>
     private static bool ExceedsWindow(WrittenRareCause cause, PlannedRun run)
     {
         DivergenceWindow window = run.Scenario.DivergenceWindow!;

@@ -10,11 +10,15 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>The exporters that write into the folder of a scenario, one for each format.</summary>
 internal static class ReportFiles
 {
-    /// <summary>Reports of process starts. They depend on the length of a run, so a compressed scenario has none.
+    /// <summary>
+    /// The reports that count node starts. They depend on run length, so a time-compressed scenario omits them.
     /// </summary>
     private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
 
-    /// <summary>Reports of unscreened seeds, which are deleted when results of screened seeds are written.</summary>
+    /// <summary>
+    /// The reports that assume random seeds. They are deleted when results of seeds screened for a rare cause are
+    /// written.
+    /// </summary>
     private static readonly string[] Unweighted =
     [
         .. OfStarts, "scoreboard.csv", "divergence-rates.csv", "divergence.png", "divergence.svg",
@@ -67,7 +71,7 @@ internal static class ReportFiles
         if (outcome.Robustness is { } tested)
             reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, tested));
         if (runs.Count == 0 || outcome.IsOfVariants) return;
-        // Include the weighted conditions, so that readers can recompute the expected downtime.
+        // Include the runs of conditions with a chance, so that readers can recompute the expected downtime.
         if (outcome.HasRunsFile)
             reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
         if (outcome.Result.RareCause is { } risks)
@@ -81,7 +85,7 @@ internal static class ReportFiles
 
         reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : OfStarts]);
         if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", text => files.Views(text, runs));
-        // Runs of another build cannot be passed to 'compare', so they get this file here.
+        // Also write compare.csv for another build's runs, which 'compare' cannot read.
         if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
             and { Judged: { } judged })
             reports.Text("compare.csv", text => files.Compare(text, judged, runs));

@@ -10,19 +10,23 @@ namespace FlowSim.Scenarios.Running;
 
 /// <summary>The report folder of a scenario file. <c>results/nightly</c> holds the newest reports of any file called
 /// <c>nightly.yaml</c>, so scripts have a fixed path.</summary>
-/// <remarks>A second file of that name gets its own folder, <c>nightly-2</c>. The first file's reports move to
-/// <c>nightly-1</c> while another file has the newest. Nothing is deleted.</remarks>
+/// <remarks>
+/// A second file of that name gets its own folder, <c>nightly-2</c>. The first file's reports move to <c>nightly-1</c>
+/// while another file's are the newest. Nothing is deleted.
+/// </remarks>
 /// <param name="Newest">The folder with the newest reports of any file of this name.</param>
 /// <param name="Own">This file's own folder; equals <paramref name="Newest"/> while its name is unique.</param>
 public sealed record ReportPlace(string Newest, string Own)
 {
-    /// <summary>The copy of the scenario file that a passing check keeps in its folder.</summary>
+    /// <summary>The name of the scenario file's copy that a passing check keeps in the report folder.</summary>
     internal const string Accepted = "accepted.yaml";
 
     /// <summary>The marker file that names the scenario file owning a folder.</summary>
     private const string Made = "made.txt";
 
-    /// <summary>Extensions of the sibling files that belong to a folder.</summary>
+    /// <summary>
+    /// Extensions of the files next to a report folder that belong to it, such as <c>nightly.html</c>.
+    /// </summary>
     private static readonly string[] Beside = [".html", ".csv"];
 
     /// <summary>Finds or claims the folder of a scenario file.</summary>
@@ -66,7 +70,9 @@ public sealed record ReportPlace(string Newest, string Own)
             : null;
     }
 
-    /// <summary>The folders of other files with the same name, and the full paths that those files had.</summary>
+    /// <summary>
+    /// The report folders of other scenario files with the same name, each with its file's full path.
+    /// </summary>
     internal static IEnumerable<(string Folder, string Owner)> Namesakes(string root, string scenarioFile) =>
         from place in Places(root, scenarioFile)
         where !Is(place.Owner, OwnerOf(root, scenarioFile))
@@ -128,11 +134,13 @@ public sealed record ReportPlace(string Newest, string Own)
                select (folder, owner);
     }
 
-    /// <summary>The numbered folder that a file has; null for none.</summary>
+    /// <summary>
+    /// The numbered report folder, such as <c>nightly-2</c>, that a scenario file owns; null for none.
+    /// </summary>
     private static string? Numbered(string newest, string owner) =>
         Taken(newest).FirstOrDefault(folder => OwnerIn(folder) is { } by && Is(by, owner));
 
-    /// <summary>The numbered folders; the first may be free.</summary>
+    /// <summary>The numbered report folders in use. Always includes number 1, which may be free.</summary>
     private static IEnumerable<string> Taken(string newest) =>
         Numbers(newest).TakeWhile((folder, i) => i == 0 || File.Exists(Path.Combine(folder, Made)));
 
@@ -163,7 +171,9 @@ public sealed record ReportPlace(string Newest, string Own)
         NewFile.Replace(Path.Combine(folder, Made), stream => stream.Write(TextOf(owner)));
     }
 
-    /// <remarks>Includes a timestamp, which makes this the only file that differs between identical commands.</remarks>
+    /// <summary>
+    /// The marker file's content. Its timestamp makes it the only file that differs between identical commands.
+    /// </summary>
     private static byte[] TextOf(string owner) => Encoding.UTF8.GetBytes(FormattableString.Invariant(
         $"{owner}\n{DateTime.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, {Build.Name}\n"));
 
@@ -201,10 +211,12 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>The time compression of the scenario; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
-    /// <summary>The results whose estimates its tables qualify.</summary>
+    /// <summary>The results that supply the qualifiers of estimates in this folder's tables.</summary>
     internal IReadOnlyList<ScenarioResult> Results { get; set; } = [];
 
-    /// <summary>Data that another build did not store. Each report notes the gaps that affect it.</summary>
+    /// <summary>
+    /// Data missing from runs that another build simulated. Each report notes the gaps that affect it.
+    /// </summary>
     internal IReadOnlyList<NotStored> NotStored { get; init; } = [];
 
     /// <summary>The CSV layouts that the scenario's format version guarantees.</summary>
@@ -256,7 +268,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         foreach (string name in names) File.Delete(PathOf(name));
     }
 
-    /// <summary>Writes a file as it is given.</summary>
+    /// <summary>Writes a file with the given bytes.</summary>
     internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));
 
     /// <summary>Draws a plot if plots were requested or the file already exists, so that no stale plot remains.

@@ -86,7 +86,9 @@ public sealed partial class ResultsFolder
         return $"{place.Newest}.html";
     }
 
-    /// <summary>Writes a sheet as HTML and Markdown into the scenario file's report folder.</summary>
+    /// <summary>
+    /// Writes a document, such as a runbook, as HTML and Markdown into the scenario file's report folder.
+    /// </summary>
     /// <param name="name">The file name without extension.</param>
     /// <returns>The path of the HTML file.</returns>
     public string Write(string scenarioFile, Sheet sheet, string name)

@@ -15,7 +15,7 @@ internal static class RuleEvaluation
     /// <summary>Whether any set of the scenario has experimental consensus rules.</summary>
     public static bool Compares(Scenario scenario) => scenario.Sets.Any(set => set.Parameters.Rules is not null);
 
-    /// <summary>The metrics that a comparison of rules always shows.</summary>
+    /// <summary>The extra metrics that a comparison of consensus rules always shows.</summary>
     /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
     /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
     public static string[] Price(OnRecord records) => !Compares(records.Scenario) || records.IsStudy ? [] :
@@ -27,7 +27,9 @@ internal static class RuleEvaluation
     ];
 
     /// <summary>Adds <c>messages-per-block</c> to a record, even if its run has no pipeline.</summary>
-    /// <remarks>Only for scenarios with rules: one more metric changes the adjusted p-values of all others.</remarks>
+    /// <remarks>
+    /// Use only for scenarios with experimental rules: one more metric changes the adjusted p-values of all others.
+    /// </remarks>
     public static RunRecord WithMessages(RunRecord record)
     {
         if (record.Measurement is not { FinalizedBlocks: > 0 and long blocks } run) return record;
@@ -69,8 +71,10 @@ internal static class RuleEvaluation
         return all.Length == 0 ? null : all;
     }
 
-    /// <summary>Whether consensus nodes ran images with different rules, or one whose rules have an activation.
-    /// Otherwise the run is no evidence on a rollout.</summary>
+    /// <summary>
+    /// Whether consensus nodes ran images with different rules, or an image whose rules change at an activation.
+    /// Otherwise the run says nothing about a rollout.
+    /// </summary>
     private static bool ChangesRules(RunSpec spec, Measurement run)
     {
         ConsensusRules?[] used = [.. spec.Upgrade!.Images.Zip(spec.ImageParameters)

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>Files with more scenarios get short answers unless details are requested.</summary>
+    /// <summary>The maximum number of scenarios that are printed in full without <c>--details</c>.</summary>
     private const int MostInFull = 3;
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
@@ -21,7 +21,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     /// <summary>Performs a scenario's <c>tune</c> search; null to simulate only its listed sets.</summary>
     public Func<ScenarioFile, Scenario, CancellationToken, int>? Search { get; init; }
 
-    /// <summary>Throws a <see cref="ScenarioException"/> for a search that cannot start, before anything is simulated.
+    /// <summary>
+    /// Validates a <c>tune</c> search before anything is simulated; throws <see cref="ScenarioException"/>.
     /// </summary>
     public Action<Scenario>? CheckSearch { get; init; }
 
@@ -115,8 +116,7 @@ public sealed record RunOptions(
     /// <summary>Where progress is shown; null for the command's output.</summary>
     public ProgressOutput? ProgressOutput { get; init; }
 
-    /// <summary>This command's reports so far. Searches run after the other scenarios and extend the same CSV file.
-    /// </summary>
+    /// <summary>This command's reports so far. A <c>tune</c> search runs last and extends their CSV file.</summary>
     internal List<PageReport> Reports { get; } = [];
 
     /// <summary>Whether the output ends with the number of runs and their CPU time.</summary>

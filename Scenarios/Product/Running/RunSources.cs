@@ -59,7 +59,7 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
 /// <param name="store">Cached runs that need no simulation; null for none.</param>
 internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : IRunSource
 {
-    /// <summary>Memory limit, above which each request first evicts the least recently used runs.</summary>
+    /// <summary>The memory limit. Each call to simulate first evicts the least recently used runs above it.</summary>
     private const long MostBytes = 256 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<string, Kept> kept = new(StringComparer.Ordinal);
@@ -95,7 +95,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
             if ((bytes += known.Bytes.Length) > MostBytes) kept.TryRemove(id, out _);
         }
 
-        // Two sets may have the same run.
+        // Simulate a run only once if several parameter sets share it.
         IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id, StringComparer.Ordinal)];
         WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
         {
@@ -112,7 +112,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         var reply = Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), cancel);
         reply.Failure?.ThrowIfOfRule(run.Name);
         Interlocked.Increment(ref simulated);
-        // Do not cache a lost run, since a retry may succeed.
+        // Do not cache a transient failure, such as running out of memory: a retry may succeed.
         if (reply.Failure is not { IsLost: true })
             kept[run.Id] = Use(new Kept(Encoding.ASCII.GetBytes(reply.Result + "\n"), reply.Failure));
         return reply.Failure;

@@ -23,8 +23,9 @@ internal sealed record SavedSearch(
 {
     private const string Format = "flowsim-search/1";
 
-    /// <summary>The run ids of the search in progress. Every stage goes through <see cref="Execution"/>, so the set is
-    /// complete.</summary>
+    /// <summary>
+    /// Collects the run ids of the current search; complete, as all its stages use <see cref="Execution"/>.
+    /// </summary>
     private static readonly AsyncLocal<HashSet<string>?> Used = new();
 
     /// <summary>The runs of the proposed sets and the scenario's original sets.</summary>
@@ -86,7 +87,7 @@ internal sealed record SavedSearch(
         }
     }
 
-    /// <summary>The line that says that a scenario has no current search.</summary>
+    /// <summary>The message that a scenario has no cached <c>tune</c> search, with the command to run one.</summary>
     public static string Missing(string results, ScenarioFile file, Scenario scenario) =>
         $"{scenario.Name}: no 'tune' search is cached for this scenario and build, so only the sets in the file are "
         + $"included. To search: {CommandHint.Program} run {Quote.Argument(file.Name)}"
@@ -96,7 +97,7 @@ internal sealed record SavedSearch(
     public OnRecord In(RecordStore store) =>
         OnRecord.Of(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find, [], null);
 
-    /// <remarks>The hash ignores comments and the file's other scenarios.</remarks>
+    /// <summary>The file's first line: format and input hash. The hash ignores comments and other scenarios.</summary>
     private static string Head(ScenarioFile file, Scenario scenario)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -9,13 +9,13 @@ namespace FlowSim.Scenarios.Running;
 /// counts as a grid, and a study with a rare cause has only divergence.md.</summary>
 internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness, Limitations }
 
-/// <summary>All that the evaluation of one scenario found. Exporters only format it.</summary>
+/// <summary>The evaluation of one scenario. Exporters only format it.</summary>
 /// <param name="Result">The typed result.</param>
 /// <param name="Report">Determines which files are written.</param>
 /// <param name="Runs">The underlying runs, baseline first.</param>
 internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The same runs with their plan; null for runs of another build.</summary>
+    /// <summary>The outcome's runs with their plan; null for runs of another build.</summary>
     public OnRecord? On { get; init; }
 
     public JudgedStudy? Judged { get; init; }
@@ -31,19 +31,21 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>The impact of the conditions on each primary metric.</summary>
     public IReadOnlyList<CostStudy> Costs { get; init; } = [];
 
-    /// <summary>The runs of all sets, with the result that heads divergence.md if they have an upgrade.</summary>
+    /// <summary>The inputs of divergence.md: its result (null without an upgrade) and the runs of all sets.</summary>
     public (ScenarioResult? Result, IReadOnlyList<Measurement> Runs) Rates { get; init; } = (null, Runs);
 
     /// <summary>The metrics that the user chose for the terminal and the plot; null for the usual ones.</summary>
     public Predicate<MetricDefinition>? Shown { get; init; }
 
-    /// <summary>Tables that replace the statement and the tables of the main report; null for none.</summary>
+    /// <summary>Tables that replace the whole content of the main Markdown report; null for none.</summary>
     public IReadOnlyList<SummaryTable>? Tables { get; init; }
 
     /// <summary>A line printed after the answer; empty for none.</summary>
     public string Remark { get; init; } = "";
 
-    /// <summary>Lines for standard error: missed expectations and reversed verdicts. Any fails the command.</summary>
+    /// <summary>
+    /// Lines for standard error: missed expectations and reversed verdicts. Any line fails the command.
+    /// </summary>
     public IReadOnlyList<string> Complaints { get; init; } = [];
 
     /// <summary>The run that is most worth replaying; null for none.</summary>
@@ -63,7 +65,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
 
     public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
 
-    /// <summary>Whether its runs come from several model variants.</summary>
+    /// <summary>Whether the outcome's runs come from several model variants.</summary>
     public bool IsOfVariants => Report is ReportKind.Sensitivity or ReportKind.Robustness;
 
     public bool HasRunsFile =>

@@ -22,7 +22,7 @@ internal sealed class ScenarioQueue(
     private readonly Dictionary<string, int> unfinished =
         new(due.CountBy(run => run.Id, StringComparer.Ordinal), StringComparer.Ordinal);
 
-    /// <summary>The ids that the first scenario may still wait for.</summary>
+    /// <summary>The run ids that the first waiting scenario may still need.</summary>
     private Queue<string>? awaited;
     private bool isServing;
 
@@ -34,8 +34,10 @@ internal sealed class ScenarioQueue(
         }
     }
 
-    /// <summary>Evaluates completed scenarios while other runs are in progress. Returns immediately if another thread
-    /// is already serving; that thread also takes scenarios completed meanwhile.</summary>
+    /// <summary>
+    /// Evaluates completed scenarios while other runs are in progress. If another thread is already evaluating, returns
+    /// at once and leaves the newly completed scenarios to that thread.
+    /// </summary>
     public void Serve(Action<Scenario> evaluate)
     {
         for (Scenario? next = Take(isServer: false); next is not null; next = Take(isServer: true)) evaluate(next);

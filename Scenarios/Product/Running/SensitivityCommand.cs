@@ -149,7 +149,9 @@ internal sealed class VariedWorlds
         worlds.RemoveAll(world => IsSame(world.Name));
     }
 
-    /// <summary>The variants of the assumptions, and those of a study's inputs that need runs.</summary>
+    /// <summary>
+    /// The model variants of a scenario's assumptions, plus the varied study inputs that need simulation.
+    /// </summary>
     public static VariedWorlds Of(ScenarioFile file, Scenario scenario, InputSensitivity? inputs)
     {
         if (inputs is null) return new VariedWorlds(file, scenario);
@@ -212,10 +214,12 @@ internal sealed class VariedWorlds
 
     public IEnumerable<string> Names => worlds.Select(world => world.Name);
 
-    /// <summary>Assumptions whose values the scenario sets itself.</summary>
+    /// <summary>
+    /// The assumptions that could not be varied, for instance because the scenario sets their values itself.
+    /// </summary>
     public IReadOnlyList<string> NotVaried { get; private set; }
 
-    /// <summary>How a study's own inputs are varied; null if they are not.</summary>
+    /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>
     public VariedInputs? Inputs { get; private set; }
 
     /// <summary>Whether a variant, under any condition, varies a study input that <c>assumed</c> does not list.
@@ -223,7 +227,9 @@ internal sealed class VariedWorlds
     public bool IsOfInput(string? world) =>
         world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
 
-    /// <summary>Removes the variants of unlisted study inputs, which must not affect the exit code.</summary>
+    /// <summary>
+    /// Drops the variants of study inputs that <c>assumed</c> does not list, so that they cannot affect the exit code.
+    /// </summary>
     public SensitivityStudy Listed(SensitivityStudy study) => study with
     {
         Answers = [.. study.Answers.Select(answer =>

@@ -17,7 +17,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     /// <summary>Whether each answer is printed with a few key numbers, instead of its tables and notes.</summary>
     public bool IsShort { get; init; }
 
-    /// <summary>The results so far. The exit code comes from them.</summary>
+    /// <summary>The results so far, which determine the exit code.</summary>
     public IReadOnlyList<ScenarioResult> Results => results;
 
     public void Export(ScenarioOutcome outcome)
@@ -52,8 +52,10 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         else table.WriteText(output);
     }
 
-    /// <summary>Prints the closing lines of <c>run</c>: after several full answers, one line per scenario, most severe
-    /// first; then the report's path and a suggested command for the most severe scenario.</summary>
+    /// <summary>
+    /// Prints the closing lines of <c>run</c>. After several full answers, lists the scenarios, most severe first. Then
+    /// prints the report's path and a suggested command for the most severe scenario.
+    /// </summary>
     /// <param name="report">The line that names the report; empty for none.</param>
     public void Summarize(string report, RunOptions options)
     {
@@ -74,7 +76,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
 
     private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
     {
-        // A short answer is indented under its question, which sets it apart.
+        // Separate full answers by a blank line. Short answers are set apart by their indentation.
         if (results.Count > 0 && !IsShort) output.Write("\n");
         results.Add(result);
         if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);

@@ -56,7 +56,7 @@ internal static class VariantEvaluation
             // A single set has no verdict to reverse.
             .. from set in robustness.Tested
                where robustness.Robust.Count == 0 && result.Decision is not null
-               // A halt of all sets is not a reversal; the scenario decides whether it fails the command.
+               // A variant in which all sets halt is no reversal; the scenario decides whether halts fail the command.
                where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
                    lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
                select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
@@ -76,7 +76,9 @@ internal static class VariantEvaluation
         };
     }
 
-    /// <summary>The outcome under the assumed model, with the problems and the runs of all variants.</summary>
+    /// <summary>
+    /// The outcome under the assumed model, including the problems and run counts of all model variants.
+    /// </summary>
     private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged, StudyKind kind)
     {
         JudgedStudy judged = on.Judged;
