@@ -25,8 +25,10 @@ public sealed record FinishedRun(
 /// <param name="workers">Number of concurrent runs; the first worker is this process.</param>
 /// <param name="isFresh">Whether to simulate cached runs again.</param>
 /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
-/// <param name="engine">The event queue on which each run is repeated as a cross-check; the default, the timing wheel,
-/// means no repetition.</param>
+/// <param name="engine">
+/// The event queue implementation on which each run is repeated as a cross-check. The default, the timing wheel, means
+/// no repetition.
+/// </param>
 public sealed class Execution(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool isWatched,
     QueueKind engine = QueueKind.Wheel)
 {
@@ -157,9 +159,12 @@ public static class QueueDifference
     }
 }
 
-/// <summary>Worker-pool work for a scenario file: each piece is one run and returns its serialized record.</summary>
-/// <remarks>Workers plan from the bytes that the parent process read, so editing the file meanwhile has no effect.
-/// Records stay serialized because parsing and rewriting them would add overhead that a single process does not have.
+/// <summary>
+/// The worker pool's tasks for a scenario file: each simulates one run and returns its serialized record.
+/// </summary>
+/// <remarks>
+/// Workers plan from the bytes that the parent process read, so editing the file meanwhile has no effect. Records stay
+/// serialized, to avoid the cost of parsing and rewriting them.
 /// </remarks>
 /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
 /// <param name="within">Optionally receives the completed fraction of the current run.</param>

@@ -102,8 +102,10 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
 /// <param name="Workers">Number of concurrent runs.</param>
 /// <param name="IsFresh">Whether to simulate cached runs again and compare the results.</param>
 /// <param name="IsWatched">Whether the invariant oracles are enabled.</param>
-/// <param name="Engine">The event queue on which each run is repeated as a cross-check; the default, the timing wheel,
-/// means no repetition.</param>
+/// <param name="Engine">
+/// The event queue implementation on which each run is repeated as a cross-check. The default, the timing wheel, means
+/// no repetition.
+/// </param>
 /// <param name="HasFigures">Whether to write plot files, which takes longer than a short run.</param>
 /// <param name="Shard">The shard to simulate, without a report; null for all runs.</param>
 public sealed record RunOptions(

@@ -9,8 +9,10 @@ internal static class Self
     private const string Host = "dotnet";
 
     /// <summary>Starts this executable as a child with the same environment and redirected streams.</summary>
-    /// <remarks>The executable may have any name and location. The <c>dotnet</c> host is used only if it already hosts
-    /// this process or FlowSim is used as a library. An application with custom rules starts itself.</remarks>
+    /// <remarks>
+    /// The executable may have any name and location. The <c>dotnet</c> host is used only if it already hosts this
+    /// process or FlowSim is used as a library. A program with custom rules starts another instance of itself.
+    /// </remarks>
     /// <param name="isProfiled">Whether to enable profile-guided optimization, unless the environment sets it.</param>
     public static Process Start(IReadOnlyList<string> words, bool isProfiled)
     {

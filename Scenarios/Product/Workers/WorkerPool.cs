@@ -11,8 +11,8 @@ namespace FlowSim.Scenarios.Workers;
 /// <summary>
 /// Distributes tasks over this process and worker processes, so that concurrent tasks never share a heap.
 /// </summary>
-/// <param name="order">Lets workers rebuild the plan.</param>
-/// <param name="here">This process's copy of the plan.</param>
+/// <param name="order">The input from which workers rebuild the tasks.</param>
+/// <param name="here">This process's own copy of the tasks.</param>
 /// <param name="count">The number of slots; the first is this process.</param>
 public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDisposable
 {
@@ -32,7 +32,9 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
     }
 
     /// <summary>Assigns numbered tasks to free slots and waits for all.</summary>
-    /// <param name="slots">The first runs on the calling thread, every other on its own.</param>
+    /// <param name="slots">
+    /// The executors. The first runs on the calling thread, and each other on its own thread.
+    /// </param>
     /// <param name="pieces">The number of tasks.</param>
     /// <param name="work">Runs a task on a slot; returns false to retire the slot.</param>
     /// <exception cref="OperationCanceledException">Cancelled before the last task finished.</exception>
@@ -83,8 +85,8 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
 }
 
 /// <summary>Runs tasks either in this process or in a lazily started worker.</summary>
-/// <param name="order">Lets the worker rebuild the plan.</param>
-/// <param name="here">This process's copy of the plan; null to use a worker.</param>
+/// <param name="order">The input from which the worker rebuilds the tasks.</param>
+/// <param name="here">This process's own copy of the tasks; null to use a worker process.</param>
 public sealed class WorkSlot(WorkOrder order, IWork? here) : IDisposable
 {
     private Worker? worker;
@@ -94,7 +96,7 @@ public sealed class WorkSlot(WorkOrder order, IWork? here) : IDisposable
 
     /// <summary>Runs a task.</summary>
     /// <param name="piece">The task's name in the plan.</param>
-    /// <param name="what">Describes the task if the worker is lost.</param>
+    /// <param name="what">The task's description, for the error message if the worker is lost.</param>
     /// <param name="cancel">Kills the worker.</param>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public Reply Do(string piece, string what, CancellationToken cancel)
@@ -114,7 +116,7 @@ public sealed class WorkSlot(WorkOrder order, IWork? here) : IDisposable
     public void Dispose() => worker?.Dispose();
 }
 
-/// <summary>A child process that receives task names from one plan and replies with their results.</summary>
+/// <summary>A child process that receives task names from its parent and replies with their results.</summary>
 /// <remarks>It writes no persistent files, so it may be killed at any time. It exits when its stdin closes, so it never
 /// outlives its parent.</remarks>
 public sealed class Worker : IDisposable
@@ -161,7 +163,7 @@ public sealed class Worker : IDisposable
     /// <param name="piece">The task's name in the plan.</param>
     /// <param name="cancel">Kills the process.</param>
     /// <exception cref="OperationCanceledException">Cancelled, or SIGINT or SIGTERM ended the worker first.</exception>
-    /// <exception cref="WorkerLostException">It ended.</exception>
+    /// <exception cref="WorkerLostException">The worker process exited.</exception>
     public Reply Ask(string piece, CancellationToken cancel)
     {
         using CancellationTokenRegistration killing = cancel.Register(process.Kill);
@@ -329,7 +331,7 @@ public sealed class WorkFailedException(Failure failure) : Exception(failure.Lin
 }
 
 /// <summary>A worker process was killed, ran out of memory or failed to start.</summary>
-/// <param name="how">Completes a sentence whose subject is the worker.</param>
+/// <param name="how">How the worker ended, as in "ended with exit code 1".</param>
 /// <param name="said">The worker's stderr.</param>
 public sealed class WorkerLostException(string how, string said) : Exception(ScenarioException.OneLine(how))
 {
