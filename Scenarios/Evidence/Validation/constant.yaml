@@ -7,7 +7,7 @@
 #   local-timeouts per 1000    48.3 and 14.2  199.7 and 18.2
 #   finality-p50 s             1.758 and 1.661 1.712 and 1.729
 #   wait-to-finality-p50 s     2.652 and 2.609 2.592 and 2.596
-# Evidence for vote checks: the runtime fell by 60 % with the faster cryptography of February 2024.
+# Evidence that vote checks matter: the runtime fell by 60 % with the faster cryptography of February 2024.
 format: 2
 scenarios:
   - name: votes

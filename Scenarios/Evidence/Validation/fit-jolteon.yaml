@@ -1,5 +1,5 @@
-# The fit of jolteon-aws: first-finality over the constant at n = 50. The constant is where the line between the two
-# neighbours meets 515 ms.
+# Fits the validation time of profile jolteon-aws on 50 nodes. The fitted value is where first-finality, interpolated
+# linearly between the two nearest scenarios, equals the measured 515 ms.
 format: 2
 scenarios:
   - name: validate-80

@@ -1,6 +1,6 @@
-# The fit of mainnet-2024: one time per signature check for the protocol runtime of 94 nodes after the release of
-# February 2024 (218 ms, measured) and before it (530 ms, derived; see the profile). A check took 4.4 times as long with
-# the former signature library, and the fit assumes that this explains the whole difference. Read protocol-runtime.
+# Fits the signature check time of profile mainnet-2024 to the protocol runtime of 94 nodes: 218 ms after the release of
+# February 2024 (measured) and 530 ms before it (derived; see the profile). A check took 4.4 times as long with the
+# former signature library, and the fit assumes that this explains the whole difference. Metric: protocol-runtime.
 format: 2
 scenarios:
   - name: signatures-since-2024

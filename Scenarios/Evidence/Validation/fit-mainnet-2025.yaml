@@ -1,6 +1,6 @@
-# Profile mainnet-2025 as shipped. One service time of its pipeline, serve-call, was chosen so that the median of
-# submission comes out as measured on mainnet from April to August 2025. The rest is predicted: read client-told-
-# executed and client-told-sealed.
+# Checks the fit of profile mainnet-2025. One service time, serve-call, was fitted to the median submission latency that
+# was measured on mainnet from April to August 2025. The metrics client-told-executed and client-told-sealed are
+# predictions.
 format: 2
 scenarios:
   - name: fit-mainnet-2025

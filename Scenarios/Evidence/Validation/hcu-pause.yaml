@@ -3,11 +3,11 @@
 #
 # "By hand" is the default operator delay, an assumption: median 5 min, sigma 0.6. A restart loads the state for 10 min
 # (flow-go issue 8308), or connects to a ledger service in 8 s. Both times come from mainnet's recorded pauses, so they
-# predict nothing. The pause is the second smallest of the nodes' times to be back, plus 1 to 4 s, because a node exits
+# predict nothing. The pause is the second smallest of the nodes' downtimes, plus 1 to 4 s, because a node exits
 # only once the boundary is finalized.
 #
 # All seven execution nodes are simulated, since the pause is an order statistic over them. The other roles only have to
-# finalize a block every 0.8 s. The freeze period is 10 blocks instead of 1,000, and both images execute alike.
+# finalize a block every 0.8 s. The freeze period is 10 blocks instead of 1,000, and both images execute identically.
 format: 2
 scenarios:
   - name: in-process-by-hand

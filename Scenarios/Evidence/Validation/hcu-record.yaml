@@ -7,7 +7,7 @@
 format: 2
 scenarios:
   # Until 2026-02-13, execution paused for about 8 min. The swap delay stands for that whole pause. All verifiers are
-  # back before it ends, so the window can close soon after execution resumes.
+  # back before it ends, so the divergence window can close soon after execution resumes.
   - &planned
     name: spread
     question: How often does an HCU halt if verifiers restart within 5 min of the height?
@@ -39,7 +39,7 @@ scenarios:
     upgrade-study: { strategies: [hcu], verifiers: by-operator, operators: { swap-delay: 0s } }
     sets: [ *usual ]
 
-  # The nodes of 2026-02-23, and the rule for conflicting seals that flow-go had until 2026-02-26.
+  # The incident of 2026-02-23, with the rule for conflicting seals that flow-go had until 2026-02-26.
   - &february
     name: early
     question: How often if one execution node is early and one verification node is outdated?

@@ -1,6 +1,6 @@
-# All processing zero: 314 to 317 ms from creation to the first commit, almost whatever n, is what half the round trips
-# of AWS medians of 2025 give for leaders drawn evenly and quorums of floor(2n/3)+1; the built-in matrix 'aws' has them.
-# Read first-finality.
+# Consensus latency without processing time: 314 to 317 ms from a block's creation to its first commit, almost
+# regardless of the committee size n. This follows from half of AWS's median round-trip times of 2025 (the built-in
+# matrix 'aws'), uniformly drawn leaders and quorums of floor(2n/3)+1. Metric: first-finality.
 format: 2
 scenarios:
   - name: jolteon-network-10

@@ -1,6 +1,7 @@
-# Jolteon's testbed without faults at 10,000 transactions per second, consensus latency in ms, mean and standard
-# deviation of five runs (asonnino/hotstuff at dc01ac8626): n = 10: 845, 191; n = 20: 609, 25; n = 50: 515, 4.
-# The profile's constant is fitted on n = 50; n = 10 and n = 20 are predictions. Read first-finality.
+# Compares with Jolteon's testbed without faults at 10,000 transactions per second (asonnino/hotstuff at dc01ac8626).
+# Its consensus latency, as mean and standard deviation of five runs: 845 and 191 ms for 10 nodes, 609 and 25 ms for 20,
+# 515 and 4 ms for 50. The profile's validation time is fitted on 50 nodes; 10 and 20 nodes are predictions. Metric:
+# first-finality.
 format: 2
 scenarios:
   - name: jolteon-10

@@ -1,4 +1,4 @@
-# The fit of 'outages' in mainnet-2024: lost-views beside the 1.64 per 1,000 that mainnet's median week loses.
+# Fits 'outages' of profile mainnet-2024. Compare lost-views with mainnet's weekly median of 1.64 per 1,000 views.
 format: 2
 scenarios:
   - name: ordinary-week

@@ -1,7 +1,8 @@
-# Devnet, August 2024: with seven nodes views were notably shorter than the controllers' own target, because a leader of
-# consecutive views observed its own block when it built it (cruisectl/README.md; flow-go pull requests 6379 and 6392).
-# Compare mean-view-time with target-view-duration within each set. The devnet's size of the effect is not published.
-# The model gives 9.8 ± 0.2 % below it with the former observation and 1.5 % above it with today's (n=20).
+# On a devnet with seven nodes in August 2024, views were notably shorter than the controllers' target, because a leader
+# of consecutive views observed its own block at construction (cruisectl/README.md; flow-go pull requests 6379 and
+# 6392). The size of that effect is not published. Compare mean-view-time with target-view-duration within each set. In
+# the model, views are 9.8 ± 0.2 % shorter than the target with observation at construction, and 1.5 % longer with
+# observation at publication, as in current flow-go (n=20).
 format: 2
 scenarios:
   - name: own-block

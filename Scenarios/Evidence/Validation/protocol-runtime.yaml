@@ -1,7 +1,7 @@
-# The protocol runtime at other committee sizes. Published: 827 ms in April and May 2023 (working group, 2024-03-28),
-# when signatures were slower and the committee larger; nothing for seven nodes. What 94 nodes take is fitted: fit-
-# mainnet-2024.yaml. Read protocol-runtime. Large committees have shorter epochs, since a run costs with the square of
-# the nodes and the figure hardly differs between runs.
+# The protocol runtime by committee size. The working group published 827 ms for April and May 2023 (2024-03-28), when
+# signature checks were slower and the committee was larger. No value is published for seven nodes. The value for 94
+# nodes is fitted (fit-mainnet-2024.yaml). Metric: protocol-runtime. Large committees have shorter epochs here, since
+# simulation time is quadratic in the number of nodes and the metric hardly varies between runs.
 format: 2
 scenarios:
   - name: mainnet-2024-7
