@@ -91,7 +91,7 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
 /// <param name="Messages">Target deliveries per measurement; determines the views.</param>
 /// <param name="FewestViews">Minimum views per measurement.</param>
 /// <param name="MemoryViews">Views of the shorter of the two runs whose memory is compared.</param>
-/// <param name="WeekViews">Simulated views from which the cost of a mainnet week is extrapolated.</param>
+/// <param name="WeekViews">Simulated views from which a mainnet week's CPU time is extrapolated.</param>
 /// <param name="HoldEvents">Events of the queue-only loop.</param>
 /// <param name="RolesViews">Views of the shorter of two runs of all five roles.</param>
 /// <param name="Rounds">Rounds of the parallel benchmark; each runs one worker, then both, then the other.</param>

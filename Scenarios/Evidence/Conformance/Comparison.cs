@@ -42,7 +42,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     /// <param name="name">The case's name in messages.</param>
     /// <param name="replay">Compares its values.</param>
     /// <param name="steps">
-    /// What messages call a step, such as "view". At step zero, only the word "step" is printed.
+    /// What messages call a step, such as "view". Any name but "step" is omitted at step zero.
     /// </param>
     public void Case(string name, Action replay, string steps = "step")
     {

@@ -222,7 +222,7 @@ internal sealed class CruisePartition : IPublishedFigures
     private const double PublishedCrossing = 535;
 
     /// <summary>
-    /// Mean view time while the controller makes up the 100 s, from the figure's views until the error crosses 0.
+    /// Mean view time during recovery, from the figure: 100 s are made up before the error crosses zero.
     /// </summary>
     private const double Recovering = CruiseWorld.Tau - 100 / (PublishedCrossing - PublishedStart);
 

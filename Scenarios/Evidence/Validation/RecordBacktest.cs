@@ -125,8 +125,7 @@ public sealed class RecordBacktest : IPublishedFigures
         name, recorded, [.. arm.Runs.Select(run => run[ExecutionPauses.Pause] / CoordinatedPause.SecondsPerMinute)]);
 
     /// <summary>
-    /// Compares the outage's length with mainnet's, using only runs in which consensus nodes exited on conflicting
-    /// seals.
+    /// Compares the outage's length with mainnet's, over runs where consensus nodes exited on conflicting seals.
     /// </summary>
     private static Finding Outage(BacktestArm arm)
     {

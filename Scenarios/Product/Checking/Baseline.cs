@@ -53,7 +53,7 @@ public static class BaselineText
     /// <summary>The header of format 1. Its layout is the same, but its digests also covered no-op messages.</summary>
     private const string First = Family + "1";
 
-    /// <summary>Marks a digest that is still in format 1, because only other scenarios were accepted since.</summary>
+    /// <summary>Marks a digest that is still in format 1, because only other scenarios were accepted again.</summary>
     private const string OldMark = "1:";
     private const string AcceptedMark = "accepted ";
     private const string ScenarioMark = "scenario: ";

@@ -125,8 +125,8 @@ public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
     /// <summary>
-    /// Whether it is unknown if the file or FlowSim changed this run. The baseline's release may have derived other
-    /// runs from the same <c>upgrade-study</c>.
+    /// Whether the change may stem from either an edit of the file or this release. The baseline's release may have
+    /// derived other runs from the same <c>upgrade-study</c>.
     /// </summary>
     internal bool IsCauseUnknown { get; init; }
 

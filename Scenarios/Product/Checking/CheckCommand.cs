@@ -68,8 +68,7 @@ public sealed class CheckCommand(
         string? folder = ResultsFolder.Find(run.Out, run.File);
         if (isInterrupted)
         {
-            // Save the history even when interrupted. Halts are slow to simulate, so omitting such checks undercounts
-            // them.
+            // Save the history even when interrupted: halts are slow to simulate, so skipping would undercount them.
             if (folder is not null && Saved(() => WithHistory(check, file, tonight, folder)) is { } problem)
                 error.Write($"{problem}\n");
             return ExitCode.Interrupted;

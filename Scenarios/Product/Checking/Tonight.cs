@@ -239,8 +239,7 @@ public sealed class Nights(string folder)
     }
 
     /// <summary>
-    /// The runs of a snapshot; empty if the file is damaged or in an older format. That loses only the dates of
-    /// changes.
+    /// The runs of a snapshot; empty if it is damaged or in an older format, which loses only change dates.
     /// </summary>
     public static IReadOnlyList<RunLine> RunsOf(string path)
     {

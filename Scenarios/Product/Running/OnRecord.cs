@@ -259,7 +259,9 @@ public sealed record OnRecord(
         [.. Others.Prepend(this).Where(there => there.Runs.Count > 0 && there.OwnCriteria.Decides.Count > 0)
             .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
 
-    /// <summary>The criteria for judging this model variant alone; they omit the weighted downtime.</summary>
+    /// <summary>
+    /// The criteria for judging this model variant alone. A condition with a <c>chance</c> omits downtime.
+    /// </summary>
     private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {
         Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name], StringComparer.Ordinal)],

@@ -5,11 +5,14 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Finds pipeline overloads in upgrade studies, maps and grids. They do not affect the exit code.</summary>
+/// <summary>
+/// Finds the pipeline overloads that no comparison of sets reports. They do not affect the exit code.
+/// </summary>
 internal static class OverloadSearch
 {
     /// <summary>
-    /// Study arms whose sealing lag still grows after the rollout, and other sets with an overloaded pipeline stage.
+    /// Sets whose sealing lag still grows after a rollout and, in maps, grids and upgrade studies, other sets with an
+    /// overloaded pipeline stage.
     /// </summary>
     public static IEnumerable<ResultProblem> Of(OnRecord records, IReadOnlyList<DivergenceArm> arms)
     {

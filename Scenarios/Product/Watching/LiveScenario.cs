@@ -234,8 +234,7 @@ internal sealed class LiveScenario
 
         if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
             return keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]));
-        // Outside an upgrade study, swept sets come after listed ones. To keep them first, write the sweep out as a
-        // list.
+        // Outside an upgrade study, swept sets follow listed ones. List them explicitly to keep them first.
         return (IsStudy ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
             .With(Sets, WrittenOut([.. sets, .. more]));
     }
