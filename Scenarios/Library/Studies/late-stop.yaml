@@ -13,3 +13,9 @@ scenarios:
       old-image-stops: one-block-later
       change: { chunks-affected: 100% }
       rollout: { never: 10% }
+
+  - name: late-stop-orderings
+    question: Which orderings are unsafe if the old image stops one block late?
+    profile: mainnet-2026
+    seeds: [1]
+    upgrade-study: { strategies: [protocol-version], old-image-stops: one-block-later, orderings: all }
