@@ -62,7 +62,7 @@ public sealed class AccessEngine : IEngine
 
     public object? Saved => null;
 
-    /// <inheritdoc cref="TransactionProgress.SilentBelow"/>
+    /// <summary>A receipt below this height changes the status of no transaction.</summary>
     internal Height SilentBelow => progress.SilentBelow;
 
     public void Start(SimTime now, Effects into)
@@ -218,7 +218,7 @@ public sealed class AccessEngine : IEngine
 
     private List<NodeId> Executors()
     {
-        // New blocks carry no receipts for an already sealed result, so one scan per seal is enough.
+        // Rescan only when the latest seal changes: new blocks carry no receipts for an already sealed result.
         if (executorsOf != lastSeal.Result.Id)
         {
             executorsOf = lastSeal.Result.Id;

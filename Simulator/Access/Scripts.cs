@@ -83,7 +83,9 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
 /// </remarks>
 internal static class Recoveries
 {
-    /// <summary>Builds the event for a recovery call; returns other calls unchanged.</summary>
+    /// <summary>
+    /// Turns a <c>Recover</c> call into a <c>RecoverEpoch</c> call with its event; returns other calls unchanged.
+    /// </summary>
     /// <param name="state">The finalized protocol state.</param>
     /// <param name="planner">Builds the epoch service events; null in runs without contracts.</param>
     public static ContractCall? Prepare(ContractCall? call, CommittedState? state, EpochPlanner? planner)

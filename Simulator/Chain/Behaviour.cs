@@ -110,6 +110,7 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
         return new Behaviour(Mix64.Then(Key, part.Key), ofAny) { Terms = new Sum(this, part) };
     }
 
+    /// <summary>A combination of behaviours, as a linked list.</summary>
     /// <param name="Rest">The parts with lower keys.</param>
     /// <param name="Last">The part with the highest key.</param>
     private sealed record Sum(Behaviour Rest, Behaviour Last);

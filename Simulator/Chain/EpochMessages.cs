@@ -10,8 +10,10 @@ public abstract partial record Message
         private const long CallBytes = 1_000;
         private const long SnapshotBytesPerBlock = 20_000;
 
-        /// <summary>A node's own transaction, sent to an access node (combines flow-go's contract clients,
-        /// module/epochs, module/dkg).</summary>
+        /// <summary>
+        /// A node's own transaction, sent to an access node. It models the calls of flow-go's contract clients
+        /// (module/epochs, module/dkg).
+        /// </summary>
         public sealed record NodeCall(TransactionId Id, ContractCall Call) : Pipeline
         {
             public override MessageKind Kind => MessageKind.NodeCall;

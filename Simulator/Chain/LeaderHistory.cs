@@ -43,8 +43,8 @@ internal sealed record FailedLeaders(Height AsOf, (NodeId Node, LeaderFailures F
 
 /// <summary>What the finalized chain shows of one leader's failed views.</summary>
 /// <param name="Count">
-/// The number of failed views. In a series of consecutive failed views only the last counts, as the preceding view may
-/// have failed because its votes went to this leader.
+/// The number of failed views. In a series of consecutive failed views only the last counts, as a view's votes go to
+/// the next leader, which may thus have caused the earlier failure.
 /// </param>
 /// <param name="LastView">The latest failed view; 0 if there is none.</param>
 /// <param name="HasVotedSince">Whether the node has signed a QC of a later view.</param>

@@ -115,7 +115,7 @@ public sealed class Archive
     /// <summary>How many blocks are kept.</summary>
     public int Count => proposals.Count;
 
-    /// <summary>Moves a ledger up by one block.</summary>
+    /// <summary>Records that a ledger has finalized its next block, and stores the block if it is new.</summary>
     /// <returns>False if a different block is finalized at that height: a safety violation.</returns>
     internal bool TryAdvance(Message.Proposal proposal)
     {
@@ -179,7 +179,10 @@ public sealed record Snapshot(
     /// <summary>The finalized block that the snapshot is of.</summary>
     public Block Head => Segment[^1];
 
-    /// <summary>The segment's blocks that were unsealed at a spork; none if the segment has no spork root.</summary>
+    /// <summary>
+    /// The blocks between the segment's sealed block and a spork's root, both excluded; none if the segment has no
+    /// spork root.
+    /// </summary>
     internal IEnumerable<Block> BeforeSpork => Segment.Any(block => block.IsSporkRoot())
         ? Segment.Skip(1).TakeWhile(block => !block.IsSporkRoot())
         : [];

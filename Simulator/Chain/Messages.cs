@@ -102,7 +102,7 @@ public abstract partial record Message
     public sealed record Timeout(
         View View, QuorumCertificate NewestQc, TimeoutCertificate? LastViewTc, NodeId Signer, ulong Tick) : Message
     {
-        /// <inheritdoc cref="Message.Signatures"/>
+        /// <summary>How many signatures a receiver verifies per timeout object.</summary>
         public const int SignaturesInEach = 3;
 
         public override MessageKind Kind => MessageKind.Timeout;

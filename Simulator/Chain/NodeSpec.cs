@@ -15,9 +15,7 @@ public sealed record NodeSpec(
     string Name, Role Role, ulong Weight, int Region, string Operator, bool HasBeaconKey = true,
     string? TwinOf = null, int FirstEpoch = 0, int LastEpoch = int.MaxValue)
 {
-    /// <summary>
-    /// Whether this is a consensus node with weight, in any epoch, that does not share another's identity.
-    /// </summary>
+    /// <summary>Whether the node votes in some epoch: it is a consensus node with weight, and not a twin.</summary>
     public bool IsParticipant => this is { Role: Role.Consensus, Weight: > 0, TwinOf: null };
 
     /// <summary>Whether the node is planned to be in the consensus committee of an epoch.</summary>

@@ -24,8 +24,8 @@ public enum ActionKind : byte
     Spork,
 
     /// <summary>
-    /// The installation of an image within the version range of a stopped node's next block. Used only when boundaries
-    /// have a maximum version.
+    /// The installation, at a stopped node, of an image whose version is allowed for its next block. Used only when
+    /// version boundaries have a maximum version.
     /// </summary>
     VersionSwap,
 }
@@ -68,7 +68,7 @@ public enum SkipReason : byte
     /// <summary>The node has neither failed nor been given another image, so it is not rolled back.</summary>
     NothingToRollBack,
 
-    /// <summary>The operator was to forget a database migration, but none was needed.</summary>
+    /// <summary>The plan has the operator skip a database migration, but none was needed.</summary>
     NoMigration,
 
     /// <summary>The chain resumed before the diagnosis was complete.</summary>

@@ -169,7 +169,9 @@ public readonly record struct VersionBoundary(Height Height, string Version)
     /// <remarks>Nodes enforce the maximum only if the upgrade strategy sets an initial maximum.</remarks>
     public string? MaxVersion { get; init; }
 
-    /// <summary>Whether the maximum is a full version, which also excludes later patches and pre-releases.</summary>
+    /// <summary>
+    /// Whether <c>MaxVersion</c> is a full version such as 0.42.1, and so excludes later patches and pre-releases.
+    /// </summary>
     public bool HasExactMax() => MaxVersion.AsSpan().Count('.') > 1;
 
     /// <summary>The maximum as the end of a range: <c>0.42.x</c> or <c>0.42.1</c>; null without one.</summary>

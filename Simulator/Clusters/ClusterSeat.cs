@@ -52,7 +52,7 @@ public sealed class ClusterSeat
     /// <summary>The state that would survive a crash now.</summary>
     public SeatDisk Disk => start with { Chain = replica.Disk };
 
-    /// <inheritdoc cref="ICore.WorthOf"/>
+    /// <summary>Classifies a member's unwrapped cluster message before validation.</summary>
     public Worth WorthOf(Message inner) => replica.WorthOf(inner);
 
     /// <summary>Called when the process or the cluster starts.</summary>
@@ -154,7 +154,7 @@ public sealed class Seats
     /// <summary>The running replicas, oldest first.</summary>
     public IReadOnlyList<ClusterSeat> All => open;
 
-    /// <inheritdoc cref="All"/>
+    /// <summary>The running replicas as a span, oldest first.</summary>
     internal ReadOnlySpan<ClusterSeat> Current => open.Items();
 
     /// <summary>The replica for a cluster; null if the node runs none.</summary>

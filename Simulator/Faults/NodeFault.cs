@@ -125,7 +125,9 @@ public readonly record struct Window(SimTime From, SimTime Until)
 /// <summary>Computes how much voting weight remains connected during faults.</summary>
 public static class Reach
 {
-    /// <summary>The largest total weight of online members whose messages all reach one online member.</summary>
+    /// <summary>
+    /// The most voting weight that any online member can collect: that of the online members whose messages reach it.
+    /// </summary>
     /// <param name="members">A committee.</param>
     /// <param name="nodeFaults">The active node faults.</param>
     /// <param name="linkFaults">The active link faults; delays and partial loss do not block votes.</param>

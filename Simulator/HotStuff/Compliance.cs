@@ -21,7 +21,7 @@ internal sealed class Compliance(
     public bool IsPassed(Block block) => block.View < forks.FinalizedView || forks.Find(block.Id) is not null;
 
     /// <summary>
-    /// Whether the proposal of a new block is ignored as already cached, cached at once, or validated.
+    /// Classifies a new block's proposal: ignored if already cached, cached without validation, or validated.
     /// </summary>
     public Worth WorthOf(Block block) => pending.Contains(block.Id) ? Worth.Nothing
         : defersValidation && LacksParent(block) ? Worth.Caching

@@ -280,7 +280,7 @@ internal sealed class CruiseControlInputs
         if (observesConstruction) Observe(own, at, into);
     }
 
-    /// <inheritdoc cref="CruiseControl.TargetPublicationTime"/>
+    /// <summary>When a proposal should be published; the time may be in the past.</summary>
     public SimTime TargetPublicationTime(View view, SimTime viewEntered, Block parent) =>
         cruise.TargetPublicationTime(view, viewEntered, parent.Id);
 

@@ -23,8 +23,8 @@ public interface ICore
     bool IsPast(Message message) => WorthOf(message) == Worth.NothingEver;
 
     /// <summary>
-    /// The view whose valid timeout objects the node merely counts until a threshold, so their delivery can be
-    /// deferred. Null if any single timeout object may trigger an action.
+    /// The view in which the node only counts valid timeout objects until they reach a threshold, so the simulator may
+    /// defer their delivery. Null if any single timeout object may trigger an action.
     /// </summary>
     View? CountsTimeoutsOf => null;
 
@@ -209,16 +209,18 @@ public sealed class Effects
 
     public void Begin(Job job) => Put(EffectKind.Begin, default, default, job);
 
+    /// <summary>Exits the process.</summary>
     /// <param name="cause">The reason that the operator sees in the log.</param>
     public void Exit(StopCause cause = StopCause.Failure) =>
         Put(EffectKind.Exit, default, default, cause);
 
+    /// <summary>Queues a proposal from a batch for validation.</summary>
     /// <param name="from">The sender of the batch.</param>
     /// <param name="proposal">A proposal, or a cluster's proposal in its envelope.</param>
     public void Check(NodeId from, Message proposal) =>
         Put(EffectKind.Check, from, default, proposal);
 
-    /// <inheritdoc cref="Check"/>
+    /// <summary>Queues a cached proposal for validation, ahead of all others.</summary>
     internal void CheckFirst(NodeId from, Message proposal) => Put(EffectKind.CheckFirst, from, default, proposal);
 
     public void Report(Notice notice) => Put(EffectKind.Report, default, default, notice);

@@ -27,7 +27,7 @@ internal sealed class LeaderChoice
         else if (rules.LeaderPenalty > 0) reputation = new LeaderReputation(rules.LeaderPenalty);
     }
 
-    /// <summary>The leader of a view on a given parent; null if the epoch is unknown.</summary>
+    /// <summary>The node that may extend a given parent in a view; null if the epoch is unknown.</summary>
     public NodeId? After(Block parent, View view) => In(view, parent).Leader(view, LeaderHistory.Of(parent).Final);
 
     /// <summary>A block's rightful proposer; null if its epoch is unknown.</summary>

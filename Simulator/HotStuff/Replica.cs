@@ -75,7 +75,8 @@ public sealed class Replica : ICore
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
-                // The node sends its unpublished blocks to itself, so that the role's engine starts before seeing them.
+                // Recover the unpublished blocks as messages to this node itself, so that the role's engine starts
+                // before it sees them.
                 foreach (Message.Proposal own in unpublished) into.Send(self, own);
                 ProposeIfPrimary(now, into);
                 break;
@@ -349,8 +350,8 @@ public sealed class Replica : ICore
     }
 
     /// <summary>
-    /// Adopts the current view's rules. An activation is accepted only so far ahead that it is finalized before its
-    /// view.
+    /// Switches to the consensus rules of the current view. The finalized state suffices: an activation is accepted
+    /// only if scheduled far enough ahead to be finalized before its view.
     /// </summary>
     private void AdoptRules(SimTime now)
     {

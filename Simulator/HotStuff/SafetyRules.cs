@@ -176,8 +176,8 @@ public sealed class Validator(KnownEpochs epochs)
     }
 
     /// <summary>
-    /// Validates a message's certificates. A pass that depends on only one epoch is cached, as it holds for every node
-    /// that knows that epoch.
+    /// Validates a message's certificates. If they are valid and all from the message's epoch, the result is cached in
+    /// the message, as it holds for every node that knows that epoch.
     /// </summary>
     private RejectReason? CheckEvidence(
         Message message, CommittedEpoch epoch, View view, QuorumCertificate qc, TimeoutCertificate? tc)

@@ -2,8 +2,9 @@ namespace FlowSim.HotStuff;
 
 /// <summary>All timeout objects a node holds, by view (flow-go timeoutaggregator/timeout_aggregator.go).</summary>
 /// <remarks>
-/// Every node aggregates independently. Timeout objects for past views are dropped. None is far ahead, as each carries
-/// the certificates for its view. So there are few collectors, and they are searched linearly.
+/// Every node aggregates independently. Timeout objects for past views are dropped. None is for a view far ahead, as
+/// each carries the certificates that advance the node to its view. So there are few collectors, and they are searched
+/// linearly.
 /// </remarks>
 public sealed class TimeoutAggregator(KnownEpochs epochs)
 {

@@ -20,7 +20,7 @@ internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt
         enteredAt = now;
         double seconds = guarded.Seconds(change.To, input, static (own, asked) => own.Timeout(asked));
 
-        // Rounded to nanoseconds first, as 1.045 is a little less than 1,045 ms in binary.
+        // Round to nanoseconds before truncating to milliseconds: as a double, 1.045 s is just below 1,045 ms.
         var asked = new SimDuration(GoMath.ToInt64(seconds * SimDuration.NanosecondsPerSecond + 0.5));
         SimDuration limited = SimDuration.Min(SimDuration.Max(asked, config.MinTimeout), config.MaxTimeout);
         return SimDuration.FromMilliseconds(limited.Nanoseconds / SimDuration.NanosecondsPerMillisecond);

@@ -132,11 +132,10 @@ public sealed class Agenda(IEventQueue queue)
     /// <summary>Events pushed so far: the sequence number of the next one.</summary>
     public long Pushed { get; private set; }
 
-    /// <summary>
-    /// An optional store that may take offered events instead of the queue; null if all events are queued.
-    /// </summary>
+    /// <summary>Where <c>Offer</c> may put events instead of the queue; null if all events are queued.</summary>
     internal IAside? Aside { get; set; }
 
+    /// <summary>Adds an event to the queue.</summary>
     /// <param name="node">The target node.</param>
     /// <param name="from">The sender of a message; a generation for timers.</param>
     /// <param name="payload">The message or publication.</param>

@@ -157,10 +157,10 @@ public sealed class Quantiles : IEquatable<Quantiles>
         return bin < Bins - 1 ? Between(body[bin], body[bin + 1], FractionOf(draw)) : TailValue(draw << BinBits);
     }
 
-    /// <summary>The table's numbers in order, for digests and equality.</summary>
+    /// <summary>The quantiles of the equal-probability bins, in order, for digests and equality.</summary>
     public ReadOnlySpan<long> Body => body;
 
-    /// <inheritdoc cref="Body"/>
+    /// <summary>The finer quantiles within the last bin, in order.</summary>
     public ReadOnlySpan<long> Tail => tail;
 
     public bool Equals(Quantiles? other) =>

@@ -17,7 +17,7 @@ public sealed class TimingWheel : IEventQueue
     private const int ChunkSize = 1 << ChunkShift;
     private const int None = -1;
 
-    /// <summary>The largest bucket for which insertion sort alone is fastest.</summary>
+    /// <summary>Buckets with up to this many entries skip the presort: insertion sort alone is faster.</summary>
     private const int Few = 6;
 
     /// <summary>

@@ -18,6 +18,7 @@ public abstract partial record Liar
         internal override ICore Around(ICore honest, int node, LiarFactory factory) =>
             new Core(honest, factory.MinTimeout - Margin);
 
+        /// <summary>Delays the honest core's proposals.</summary>
         /// <param name="honest">The wrapped honest core.</param>
         /// <param name="patience">The minimum timeout less the margin.</param>
         private sealed class Core(ICore honest, SimDuration patience) : LyingCore(honest)

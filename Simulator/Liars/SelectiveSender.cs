@@ -44,6 +44,7 @@ public abstract partial record Liar
             return hearing;
         }
 
+        /// <summary>Turns the honest core's broadcasts into unicasts.</summary>
         /// <param name="honest">The wrapped honest core.</param>
         /// <param name="all">The identities that receive its proposals, including its own.</param>
         /// <param name="consensus">The subset that receives its timeout objects.</param>

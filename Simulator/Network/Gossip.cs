@@ -10,8 +10,10 @@ namespace FlowSim.Network;
 /// </remarks>
 internal sealed class Gossip
 {
-    /// <summary>Messages share routes if their transmission times round down to the same power of two, or are below 65
-    /// µs.</summary>
+    /// <summary>
+    /// The smallest size class of cached routes: transmission times below 65 µs. Above it, messages share routes if
+    /// their times round down to the same power of two.
+    /// </summary>
     private const int LeastWireBits = 16;
 
     /// <summary>
@@ -153,7 +155,8 @@ internal sealed class Gossip
         int index = (int)channel + (2 * cluster?.Index ?? 0);
         while (topics.Count <= index) topics.Add(null);
 
-        // A recovered epoch may add members to a cluster. Nodes subscribe to the other topics when the run begins.
+        // Rebuild a cluster's topic if its members changed, as a recovery epoch may add some. Nodes subscribe to the
+        // other topics when the run begins.
         int[]? members = cluster is { } id ? audiences.Of(Audience.Of(id)) : null;
         return topics[index] is { } topic && (members is null || members == topic.Mesh.Members)
             ? topic

@@ -10,7 +10,10 @@ internal readonly record struct Mail(SimTime At, long Sequence, int From, Messag
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, From, Message);
 }
 
-/// <summary>Keeps receipts and guarantees out of the event queue while their receiver cannot react to them.</summary>
+/// <summary>
+/// Saves events by holding receipts and guarantees in per-node mailboxes, outside the event queue, while their receiver
+/// cannot react to them.
+/// </summary>
 internal sealed class Mailboxes
 {
     private const int IndexBits = 20;

@@ -49,8 +49,8 @@ public sealed class Processing
     }
 
     /// <summary>
-    /// Creates the model with processing times per image, or one entry for all images. The CPU core count belongs to
-    /// the machine, and is equal in all entries.
+    /// Takes one <c>ProcessingSpec</c> per software image, or a single one for all images. The CPU core count belongs
+    /// to the machine, and is equal in all of them.
     /// </summary>
     internal Processing(IReadOnlyList<ProcessingSpec> specs, IReadOnlyList<NodeFault> faults,
         IReadOnlyList<NodeSpec> nodes, ulong[] keys, Luck luck)
@@ -87,8 +87,8 @@ public sealed class Processing
     /// response as one entry.
     /// </param>
     /// <returns>
-    /// When the message reaches the protocol logic: now if there is nothing to check. Null if it is queued, and never
-    /// if its queue is full (flow-go drops the newest).
+    /// When the message reaches the protocol logic: now if there is nothing to check. Null if it is queued, and
+    /// <c>SimTime.Never</c> if its queue is full (flow-go drops the newest).
     /// </returns>
     public SimTime? Checked(SimTime now, int node, int from, Message message, bool isAlone = true)
     {

@@ -117,12 +117,13 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(members[holder]);
         (Route held, long wire, bool isCalm) = (routes[holder], query.Wire, weather.IsCalm);
 
-        // Without faults, the base latency rules out most edges. With faults it cannot, as a fault may shorten an edge.
+        // Without faults, skip the many edges whose base latency alone makes them too slow. With faults, try every
+        // edge, as a fault may shorten one.
         long earliest = isCalm ? best[holder] + pause + hopCost : long.MinValue / 2;
         (int turn, int count) = (0, 0);
         unchecked
         {
-            // Which edges are faster is hard to predict, so this loop has no branch on it.
+            // Collect the edges that may improve a route, without a branch: it would often be mispredicted.
             foreach (int peer in targets)
             {
                 turn += peer == held.Via ? 0 : 1;

@@ -118,8 +118,8 @@ internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle
         last = block;
         if (blocks.Find(block.Id) is { } known && !ReferenceEquals(block, known) && !IsSame(block, known))
             throw Broken(entry, block.View, $"{Content(block)} here", $"elsewhere it is {Content(known)}");
-        // If images have different leader rules, skip the check: a follower may have accepted the block under its
-        // previous image.
+        // If images have different leader rules, check the proposer only when the block is built: a follower may have
+        // accepted the block under its previous image.
         if (mayDisputeLeaders && entry.Notice is not Notice.Built) return;
         NodeId? due = Cast.Leaders is { } log ? log.ChoiceOf(entry.Node).Of(block) : Cast.Epochs.Leader(block.View);
         if (due is { } leader && leader != block.Proposer)

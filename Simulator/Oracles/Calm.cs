@@ -26,7 +26,7 @@ public sealed class Calm
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Upper limit on how many views ahead a quorum must know the epoch.</summary>
+    /// <summary>A quorum must know the epoch of the upcoming views; this caps how many views ahead.</summary>
     private const ulong MostReserve = 10;
 
     private readonly Cast cast;
@@ -229,7 +229,8 @@ public sealed class Calm
     }
 
     /// <summary>
-    /// Whether a quorum is formed by the members that know a view's epoch and have missed no more than the given level.
+    /// Whether the members that know a view's epoch, and whose <c>Attendance</c> is no worse than the given one, form a
+    /// quorum.
     /// </summary>
     private bool HasQuorum(Attendance atMost, View known)
     {

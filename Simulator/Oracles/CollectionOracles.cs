@@ -5,7 +5,8 @@ namespace FlowSim.Oracles;
 
 /// <summary>
 /// Checks for duplicate collections and transactions. Like flow-go, it looks back over the transaction expiry window;
-/// entries twice as old are pruned. Clusters of two epochs may both accept a transaction; its reference block decides.
+/// entries twice as old are pruned. Transactions are checked per cluster: clusters of two epochs may both accept one,
+/// and its reference block decides which is responsible.
 /// </summary>
 internal sealed class CollectedOnce(Cast cast) : Oracle(
     "No fork includes a collection twice, and no cluster finalizes a transaction twice.", cast)
@@ -113,8 +114,9 @@ internal sealed class CollectedOnce(Cast cast) : Oracle(
 }
 
 /// <summary>
-/// Checks the clusters' chains, each member against its own finalized main-chain height. Agreement is not required of a
-/// cluster with so much faulty weight that two quorums may share no honest member.
+/// Checks that a cluster's members finalize one chain, and run it only in the cluster's lifetime, judged by each
+/// member's finalized main-chain height. Agreement is not required of a cluster with so much faulty weight that two
+/// quorums may share no honest member.
 /// </summary>
 internal sealed class ClusterChains(Cast cast) : Oracle(
     "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)

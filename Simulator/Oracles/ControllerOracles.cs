@@ -28,8 +28,8 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
 }
 
 /// <summary>
-/// Checks that the controller observes each view at most once. Skipped views count once, so a double timeout is one
-/// error to correct. Whether the correction oscillates is a metric, not an invariant.
+/// Checks that the controller observes each view at most once. A jump over several views is one observation, so two
+/// consecutive timeouts are one error to correct. Whether the correction oscillates is a metric, not an invariant.
 /// </summary>
 internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
     "The cruise controller observes strictly increasing views.", cast)
@@ -83,8 +83,9 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
 }
 
 /// <summary>
-/// Checks the controller's error against the epoch schedule. The controller learns of an extension just after the node
-/// does, so recent states' schedules are accepted too. Nodes restored from an old disk are exempt.
+/// Checks the controller's error against the epoch schedule. The controller learns of an epoch extension just after its
+/// node does, so the schedules of the node's last few protocol states are accepted too. Nodes restored from an old disk
+/// are exempt.
 /// </summary>
 internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
@@ -204,9 +205,9 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 }
 
 /// <summary>
-/// Checks when leaders publish. The target counts from the parent's observation if the parent is the newest observed
-/// block; otherwise it is the build time. A node that is ever paused or has a clock offset is exempt, as its local time
-/// differs.
+/// Checks when leaders publish. If the parent is the controller's newest observed block, the target publication time
+/// counts from that observation; otherwise it is the build time. A node that is ever paused or has a clock offset is
+/// exempt, as its local time differs.
 /// </summary>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)

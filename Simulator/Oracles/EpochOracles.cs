@@ -5,8 +5,8 @@ using FlowSim.Specs;
 namespace FlowSim.Oracles;
 
 /// <summary>
-/// Checks epoch switchovers and extensions. An extension is due once a block is within the safety threshold of the
-/// epoch's end. It may be late by the views without a block between that block and its parent.
+/// Checks epoch switchovers and extensions. An extension is due at the first block within the safety threshold of the
+/// epoch's end; after failed views, that block may lie past the threshold view.
 /// </summary>
 internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
     "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.", cast)
@@ -54,6 +54,7 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
     }
 }
 
+/// <summary>Checks that each epoch ends close to its target end time.</summary>
 /// <remarks>
 /// <para>Preconditions: no fault, Byzantine node or twin; flow-go's defaults; at least four equal members; delays and
 /// jitter that are short relative to a view; a target view time well inside the limits; an epoch long enough to settle.

@@ -120,8 +120,8 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         private bool isRestored;
 
         /// <summary>
-        /// Whether the node's next execution may build on a sealed result that it did not compute. A rolled-back node
-        /// is given one if even its oldest state has diverged.
+        /// Whether the node's next execution may build on a sealed result that it did not compute. A rollback gives the
+        /// node such a result if even its oldest stored state has diverged.
         /// </summary>
         public bool MayBeGiven { get; private set; }
 

@@ -61,7 +61,7 @@ internal sealed class Agreement(Cast cast) : Oracle(
 /// <summary>
 /// Checks the 2-chain rule at the first node that finalizes a height; <c>Agreement</c> checks that all others finalize
 /// the same block. A child is certified by the QC in any known block or, if nodes finalize on QCs, by any assembled QC.
-/// A descendant is finalized in the same step, right after its ancestors.
+/// A block without its own proof passes if a descendant with one is finalized in the same step.
 /// </summary>
 internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
@@ -130,9 +130,9 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
 /// <summary>
 /// Checks that finalization makes progress. Four consecutive healthy leaders finalize the first one's block unless a
 /// timeout intervenes: two propose the certified blocks, and two carry the proof. Failed rounds lengthen the timeouts
-/// until that succeeds, but success stays random where delays are comparable to a timeout. So finality is required only
-/// after two such leader sequences per backoff step, plus a few hundred. Checked only if the maximum timeout covers a
-/// whole view.
+/// until that succeeds, but success stays random where delays are comparable to a timeout. So the check fails only
+/// after 200 such leader sequences without finalization, plus two per backoff step. Checked only if the maximum timeout
+/// covers a whole view.
 /// </summary>
 internal sealed class FinalizationAdvances : Oracle
 {

@@ -179,7 +179,8 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     }
 
     /// <summary>
-    /// Uplink time for the sync responses of one scan: twice a node's share of all requests, plus one requester's.
+    /// A serving node's uplink time for the sync responses of one scan: twice its average share of all nodes' requests,
+    /// plus all requests of one node.
     /// </summary>
     private static Int128 Answers(RunSpec spec, SyncConfig sync)
     {

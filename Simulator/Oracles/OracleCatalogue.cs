@@ -164,7 +164,7 @@ public abstract class Watcher(Cast cast)
     /// <exception cref="InvariantViolation">An invariant is violated.</exception>
     public abstract void On(in TraceEvent entry);
 
-    /// <inheritdoc cref="On"/>
+    /// <summary>Called when the run ends, for final checks.</summary>
     public virtual void End(SimTime at)
     {
     }

@@ -78,10 +78,10 @@ internal sealed class TimeoutsAreDue : Oracle
 }
 
 /// <summary>
-/// Checks each view timeout against the failed rounds, recounted from the notices: a TC adds one up to saturation, a QC
-/// subtracts one, a restart resets. The formula is the pacemaker's own, which matches flow-go's recorded outputs. The
-/// oracle runs its own instance of a user's rule. It checks only the limits if it cannot know the node's clock, or if
-/// the rule changes with a protocol version.
+/// Recomputes each view timeout from the node's failed-round counter: a TC adds one up to saturation, a QC subtracts
+/// one, a restart resets it. The formula is the pacemaker's own, which matches flow-go's recorded outputs. For a user's
+/// timeout rule, the oracle runs its own instance; it checks only the minimum and maximum if the node is ever paused or
+/// has a clock offset, or if the rule changes with a protocol version.
 /// </summary>
 internal sealed class TimeoutsFollowFailures : Oracle
 {

@@ -90,7 +90,7 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
     /// <summary>Identifies the process, for non-deterministic results.</summary>
     public ulong Process { get; init; }
 
-    /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
+    /// <summary>Whether rule changes and bugs select chunks by height and index alone, not by block ID.</summary>
     internal bool DrawsChunksByHeight { get; init; }
 
     /// <summary>A chunk's end state; null if the process crashes on it.</summary>
