@@ -27,7 +27,7 @@ public sealed record FalseClaims(int Studies, string? Example);
 /// <param name="MostSeeds">The final size of each subsample.</param>
 /// <param name="Coverages">The coverage at each of <see cref="Sizes"/>.</param>
 /// <param name="FalseDifferences">Verdicts of better, worse or different where the full sample differs by less than the
-/// margin in that direction; or verdicts on "most runs" that hold in less than half of all runs.</param>
+/// margin in that direction; or claims about most runs that hold in less than half of all runs.</param>
 /// <param name="FalseEquivalences">Verdicts of equivalence where the full sample differs by more than the margin.
 /// </param>
 public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds, IReadOnlyList<Coverage> Coverages,
@@ -121,7 +121,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         private void Hold(Estimate? printed, Estimate? all, int seeds, string kind)
         {
             if (printed is not { HasInterval: true } || all is null) return;
-            // If the reference value is censored, only a certain miss counts as an error.
+            // If the full sample's value is censored, an interval misses only if it excludes every possible value.
             Bounded truth = new(all.Value, all.Bound);
             Intervals.Add((seeds, kind, printed.Low <= truth.High && truth.Low <= printed.High));
         }

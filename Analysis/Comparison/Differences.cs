@@ -15,8 +15,10 @@ namespace FlowSim.Analysis.Comparison;
 public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
 {
     /// <summary>The p-value of a difference beyond the equivalence margin.</summary>
-    /// <remarks>For a window metric, the e-value is the mean of the sequential test's and <see cref="Bet"/>. The
-    /// confidence interval must also be beyond the margin, as it allows for rare runs that the sample missed.</remarks>
+    /// <remarks>
+    /// For a window metric, it is the inverse of the mean of two e-values: the sequential test's and <see cref="Bet"/>.
+    /// The confidence interval must also be beyond the margin, as it allows for rare runs that the sample missed.
+    /// </remarks>
     public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
         : IsBeyondMargin
             ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(Margin ?? 0, Tested!.Mean))))
@@ -47,6 +49,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
 
     internal bool IsOfWindow { get; private init; }
 
+    /// <summary>Computes a set's paired differences from the baseline.</summary>
     /// <param name="common">The number of seeds that both sets have.</param>
     /// <param name="margin">The equivalence margin.</param>
     public static Differences Of(

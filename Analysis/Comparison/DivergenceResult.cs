@@ -7,7 +7,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>How often nodes diverged in a scenario with an upgrade. Every output format renders this.</summary>
-/// <param name="Window">The period that is counted.</param>
+/// <param name="Window">The observation window, in which divergence is counted.</param>
 /// <param name="Nodes">The size of the network.</param>
 /// <param name="Arms">What is compared: strategies, cells or parameter sets. At least one.</param>
 public sealed record DivergenceResult(
@@ -170,8 +170,8 @@ public sealed record DivergenceArm
     /// <summary>
     /// Whether nodes that diverged outside the observation window could change a conclusion. They could if no node
     /// diverged inside it, or if they would raise a role's rate by more than the equivalence margin. If an old image
-    /// never stops, any window misses some. Recovered runs do not count: a recovery downgrades verifiers, which then
-    /// diverge on the newest blocks.
+    /// never stops, any window misses some divergences. Runs with a runbook recovery do not count: a recovery
+    /// downgrades verifiers, which then diverge on the newest blocks.
     /// </summary>
     internal bool WindowMisleads => OutsideWindow
         .Where(one => !Halts.Any(halt => halt.Seed == one.Run.Seed && halt.Kind is HaltKind.Recovered))
@@ -254,6 +254,7 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
     /// </summary>
     internal int Censored { get; private init; }
 
+    /// <summary>Computes the pooled rate over runs.</summary>
     /// <param name="runs">Events and cases of each run.</param>
     /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
     internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs, bool[]? halted = null) =>
@@ -282,7 +283,7 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     /// </summary>
     internal Frequency? Stuck { get; init; }
 
-    /// <summary>Why no node of this role could diverge; null if the plan does not rule it out.</summary>
+    /// <summary>Why no node of this role could diverge; null unless the plan rules out divergence.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>

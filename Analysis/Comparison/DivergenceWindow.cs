@@ -2,12 +2,15 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The period of a run in which divergence is counted. It does not depend on the run's duration.</summary>
+/// <summary>
+/// The observation window (or divergence window): the period of a run in which divergence is counted. It does not
+/// depend on the run's duration.
+/// </summary>
 public sealed record DivergenceWindow(SimTime From, SimTime Until)
 {
     /// <summary>
-    /// The minimum time to observe a node after an event such as a restart: enough to catch up on a few minutes of
-    /// blocks.
+    /// The follow-up: the minimum time to observe a node after an event such as a restart. It suffices to catch up on a
+    /// few minutes of blocks.
     /// </summary>
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 

@@ -13,6 +13,7 @@ public sealed class Family
 
     private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = new(StringComparer.Ordinal);
 
+    /// <summary>Weights the hypotheses, and adjusts their p-values.</summary>
     /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
     /// <param name="decisive">The number of primary metrics.</param>
     public Family(IReadOnlyList<IReadOnlyList<Differences>> differences, int decisive)
@@ -77,8 +78,10 @@ public sealed class Family
 
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 
-    /// <remarks>A window metric in which fewer than five pairs differ is not tested, and takes no share of the error
-    /// rate, as in Tarone's method (1990).</remarks>
+    /// <summary>
+    /// Whether the differences are tested. A window metric in which fewer than five pairs differ is not, and takes no
+    /// share of the error rate, as in Tarone's method (1990).
+    /// </summary>
     private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
         && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
 

@@ -5,16 +5,17 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A row of a grid: an event, and the process starts that are counted.</summary>
+/// <summary>A row of a <c>GridStudy</c>: an event to test, and which process starts are counted.</summary>
 /// <param name="Class">The class of process starts to count; null for all except first starts.</param>
 /// <param name="Nodes">The nodes whose starts count; null for all.</param>
 public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
 /// <summary>
-/// A grid of upgrade strategies by cases (events to test), at several sensitivities (fractions of chunks affected).
+/// A table of results for each upgrade strategy and case (event to test), at several sensitivities (fractions of chunks
+/// affected).
 /// </summary>
 /// <param name="Strategies">The columns.</param>
-/// <param name="Cases">The rows; the first is the reference for losses.</param>
+/// <param name="Cases">The rows; time lost is compared with the first.</param>
 /// <param name="Sensitivities">The fractions of chunks affected, in descending order.</param>
 /// <param name="Role">The role whose starts count; null for all.</param>
 /// <param name="Seeds">Runs planned per cell.</param>
@@ -25,9 +26,7 @@ public sealed record GridStudy(
     IReadOnlyList<double> Sensitivities, Role? Role, int Seeds, IReadOnlyList<GridCell> Cells,
     IReadOnlyList<GridScore> Scoreboard)
 {
-    /// <summary>
-    /// The placeholder sensitivity of a grid whose behaviours keep their own, differing sensitivities.
-    /// </summary>
+    /// <summary>Placeholder for the sensitivity if each behaviour keeps its own value, and these differ.</summary>
     public const double AsWritten = double.NaN;
 
     /// <summary>Formats a sensitivity for cell names and table titles.</summary>

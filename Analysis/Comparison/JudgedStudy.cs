@@ -64,10 +64,10 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
 }
 
 /// <summary>The verdicts on a scenario's sets under one condition and model variant.</summary>
-/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
+/// <param name="Condition">An adverse condition, such as offline nodes; <c>calm</c> is the base case.</param>
 public sealed record JudgedThere(string Condition, JudgedStudy Judged)
 {
-    /// <summary>The model variant; empty for the assumed model.</summary>
+    /// <summary>The model variant, which changes the model's assumptions; empty for the assumed model.</summary>
     public string Instead { get; init; } = "";
 
     /// <summary>Sets that break a limit under this condition and model variant.</summary>
@@ -213,7 +213,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     public IReadOnlyList<string> Assumed { get; init; } = [];
 
     /// <summary>The comparisons in primary metrics that more seeds may still decide.</summary>
-    /// <remarks>Rare halts are ignored if there is another primary metric: they would take hundreds of seeds.</remarks>
+    /// <remarks>
+    /// If halts differ in few pairs and there is another primary metric, they are ignored: a verdict would take
+    /// hundreds of seeds.
+    /// </remarks>
     public IReadOnlyList<Judged> Open =>
     [
         .. from metric in Metrics.Take(Decisive)

@@ -13,7 +13,7 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     /// <summary>Cases that the rate excludes because their node is stuck.</summary>
     internal int Stuck { get; init; }
 
-    /// <summary>Why none of the cases could diverge; null if the plan does not rule it out.</summary>
+    /// <summary>Why none of the cases could diverge; null unless the plan rules out divergence.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>
@@ -69,8 +69,8 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
 
     /// <summary>
-    /// Returns the reason for a zero rate, or null if an observed case refutes it. The plan cannot tell whether a
-    /// boundary is announced in time.
+    /// Returns the reason why a rate is zero by construction, or null if an observed case refutes it. That can happen,
+    /// as the plan cannot tell whether a version boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
         cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one))

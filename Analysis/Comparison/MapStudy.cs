@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The results of one map cell: a pair of factor levels.</summary>
+/// <summary>The results for one pair of factor levels in a <c>MapStudy</c>.</summary>
 /// <param name="X">Level of the first factor.</param>
 /// <param name="Y">Level of the second factor.</param>
 /// <param name="Runs">Counted runs.</param>

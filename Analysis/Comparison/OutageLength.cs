@@ -26,7 +26,9 @@ internal static class OutageLength
 
     /// <summary>The assumed downtime of a run that the sample missed: the mean, plus the larger of an unseen outage and
     /// the longest observed downtime.</summary>
-    /// <remarks>Without the mean, an arm with frequent lognormal outages has a coverage of only 90% at 10 seeds.
+    /// <remarks>
+    /// Without the mean term, confidence intervals have only 90% coverage at 10 seeds if lognormal outages are
+    /// frequent.
     /// </remarks>
     /// <param name="downtimes">The sample of one arm.</param>
     /// <param name="unseen">The length of an unseen outage.</param>

@@ -40,8 +40,8 @@ public enum HaltKind : byte
 public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 {
     /// <summary>
-    /// The shortest stall that counts as a halt: half a divergence case's follow-up. Shorter stalls are common after a
-    /// few timeouts.
+    /// The shortest stall that counts as a halt: half of <c>DivergenceWindow.FollowUp</c>. Shorter stalls are common
+    /// after a few timeouts.
     /// </summary>
     private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
 
@@ -102,8 +102,11 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static SimTime? HaltedSince(UpgradeCourse course, SimTime at) =>
         CutSince(course, at) ?? StalledSince(course, at, "sealing");
 
-    /// <remarks><see cref="Measurement.Halted"/> waits for the network after each planned restart, so during a rollout
-    /// it misses a stall that has begun shortly before the end.</remarks>
+    /// <summary>The halt at the end of a run; null for none.</summary>
+    /// <remarks>
+    /// <see cref="Measurement.Halted"/> alone would miss a late stall during a rollout, as it gives the network time to
+    /// resume after each planned restart.
+    /// </remarks>
     private static RunHalt? AtEnd(Measurement run)
     {
         if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, "finality")) is not { } since)

@@ -38,7 +38,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     /// <summary>The estimate by which sets are compared.</summary>
     internal Estimate? Compared => Absolute ?? Estimate;
 
-    /// <summary>Quantiles of the magnitude over the runs that were measured, for metrics that have them.</summary>
+    /// <summary>Quantiles of the absolute value over measured runs, for metrics that report them.</summary>
     public IReadOnlyList<RunQuantile> Magnitudes { get; init; } = [];
 
     public static SetFigure Of(SetOfRuns set, MetricDefinition metric)
@@ -202,8 +202,8 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
     /// <summary>
-    /// An upper bound for a run's window metric. Times and counts have no useful bound, so their intervals are
-    /// approximate: they use the observed maximum, the planned pause or an unseen outage.
+    /// The largest value that confidence intervals assume for a run's window metric. Times and counts have no useful
+    /// bound, so their intervals are approximate: they use the observed maximum, the planned pause or an unseen outage.
     /// </summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0

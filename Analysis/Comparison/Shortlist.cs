@@ -83,7 +83,8 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     }
 
     /// <summary>
-    /// Whether a limit of zero failures holds in every run. No sample can confirm a mean of zero, so that suffices.
+    /// Whether the limit allows no failure, and no run had one. This counts as meeting the limit, as no sample can
+    /// confirm a mean of zero.
     /// </summary>
     /// <remarks>The window metrics of a halted run are only lower bounds, so they confirm nothing.</remarks>
     private bool IsUnbrokenZero(string set, RunsThere there) =>

@@ -32,9 +32,11 @@ public enum StructuralZero : byte
 }
 
 /// <summary>Derives from a run's plan and its strategy's rules which rates are zero by construction.</summary>
-/// <remarks>The conditions are sufficient, not necessary. They cover execution and verification nodes. An execution
-/// node can also inherit a wrong state from a backup, a peer or a seal, so its restores, copies and joins are safe only
-/// where no node can diverge at all. Where images differ in their leader rule, any node can.</remarks>
+/// <remarks>
+/// These checks are sufficient, not necessary. They cover execution and verification nodes. An execution node can also
+/// inherit a wrong state from a backup, a peer or a seal, so its restores, copies and joins are safe only where no node
+/// can diverge at all. Where images differ in their leader rule, any node can.
+/// </remarks>
 internal sealed class StructuralZeros
 {
     private readonly RunSpec run;

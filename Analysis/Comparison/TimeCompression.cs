@@ -69,7 +69,10 @@ public sealed record TimeCompression(int Factor)
     private static SimTime Rounded(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
         (real.Nanoseconds + SimDuration.NanosecondsPerMillisecond / 2) / SimDuration.NanosecondsPerMillisecond);
 
-    /// <remarks>Detection runs in uncompressed protocol time, so its delay is not scaled.</remarks>
+    /// <summary>
+    /// Converts a divergence case to real time. The detection delay is not scaled, as protocol time is never
+    /// compressed.
+    /// </summary>
     private WindowedCase InRealTime(WindowedCase one) => one with
     {
         Simulated = one,

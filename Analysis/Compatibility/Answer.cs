@@ -76,7 +76,7 @@ public static class TuneAnswer
         ResultText.Of(TuneStudy.OfNames(study.Worlds[0].Judged));
 }
 
-/// <summary>The summary sentence above a map's table.</summary>
+/// <summary>The summary sentence above a <c>MapStudy</c>'s table.</summary>
 public static class MapAnswer
 {
     /// <summary>The first sentence of the map's statement.</summary>

@@ -88,11 +88,14 @@ public static class GridAnswer
     private static int Met(GridStudy grid, string strategy) =>
         grid.Scoreboard.Count(score => IsOf(score.Strategy, strategy) && score.Verdict is "met");
 
-    /// <remarks>Counts cases, not starts: strategies differ in how many starts each case has.</remarks>
+    /// <summary>
+    /// Counts the grid rows in which a strategy diverged. Rows are counted, as strategies differ in their starts per
+    /// row.
+    /// </summary>
     private static int Wrong(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Manifest?.Value > 0);
 
-    /// <remarks>Counts only cases with relevant starts: the others say nothing about the strategy.</remarks>
+    /// <summary>Counts a strategy's grid rows with a counted start; the others say nothing about it.</summary>
     private static int WithStarts(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Starts > 0);
 

@@ -144,9 +144,10 @@ internal sealed class CaseRecorder
             isBug: scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0, isInherited);
     }
 
+    /// <summary>Classifies a case's image and state as old or new, relative to an activation.</summary>
     /// <remarks>
-    /// With several activations, the group refers to the last one that the node's state has passed, if the image is too
-    /// old for it. Otherwise it refers to the next activation.
+    /// That is the last activation that the node's state has passed, if the image is too old for it; otherwise the next
+    /// one.
     /// </remarks>
     private CaseGroup GroupOf(DivergenceCase one, Trigger[] triggers)
     {
@@ -172,8 +173,8 @@ internal sealed class CaseRecorder
             : at == SimTime.Zero ? CaseKind.FirstStart
             : CaseKind.Join;
         if (kind is null) return;
-        // An upgrade during a restore is a separate case. The last case opened takes any exposure: the upgrade before
-        // activation, the restore after it.
+        // An upgrade during a restore is a separate case. Use of the wrong rules is attributed to the case opened last:
+        // the upgrade before activation, the restore after it.
         CaseKind[] kinds = !since.HasSeparateUpgrade || runs.Image == scene.ImageOf(node) ? [kind.Value]
             : activated.Count == 0 ? [kind.Value, CaseKind.Upgrade]
             : [CaseKind.Upgrade, kind.Value];
@@ -218,8 +219,10 @@ internal sealed class CaseRecorder
             nodes[node].Open(CaseKind.OldVersion, NameOf(image), at, heights.Of(node));
     }
 
-    /// <remarks>A consensus node that rejects a proposal may be right. It has diverged once that block is finalized.
-    /// </remarks>
+    /// <summary>
+    /// Handles a protocol state mismatch. A consensus node that rejects a proposal may be right, so it has diverged
+    /// only once that block is finalized.
+    /// </summary>
     private void Mismatched(int node, Block block, SimTime at)
     {
         if (scene.RoleOf(node) == Role.Consensus && block.Height > final)

@@ -3,7 +3,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>The schedule of a run's compiled-in forks, as known so far.</summary>
+/// <summary>
+/// The schedule of a run's hard forks, whose height or time is compiled into an image, as known so far.
+/// </summary>
 /// <remarks>Whether a node runs a release before a fork depends on the rollout's random draws and the block rate. The
 /// plan estimates both until the fork's block is executed or a node runs the release.</remarks>
 internal sealed class CompiledForks

@@ -250,7 +250,10 @@ public sealed class DivergenceObserver : IMeter
         foreach (IOutcome outcome in outcomes) outcome.Executed(scene, in execution);
     }
 
-    /// <remarks>If a long-sealed block is re-executed, its facts are not stored.</remarks>
+    /// <summary>
+    /// Checks a result against the reference execution. The facts are cached, unless a long-sealed block is
+    /// re-executed.
+    /// </summary>
     private ResultFacts FactsOf(ExecutionResult result)
     {
         if (results.TryGetValue(result.Id, out ResultFacts? known)) return known;

@@ -68,8 +68,10 @@ internal sealed class GrantedVersions
         return !Boundaries.SequenceEqual(before);
     }
 
-    /// <remarks>Nodes drop a beacon whose versions decrease, so a boundary with a lower version than an earlier one is
-    /// ignored.</remarks>
+    /// <summary>
+    /// The boundaries expected after the pending calls. One with a lower version than an earlier one is ignored, as
+    /// nodes drop a beacon whose versions decrease.
+    /// </summary>
     private List<VersionBoundary> Expected(VersionTable table)
     {
         BoundaryCalls next = new(table);

@@ -77,6 +77,7 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
     private double Share(Func<SealedBlock, UInt128> which, Func<SealedBlock, int> image) =>
         blocks.Count(block => (which(block) >> image(block) & 1) == 1) / (double)blocks.Count;
 
+    /// <summary>A sealed block's re-execution results.</summary>
     /// <param name="Image">The image specified for the block.</param>
     /// <param name="Wrong">One bit per image that re-executes the block incorrectly.</param>
     /// <param name="Unseen">One bit per image whose incorrect result matches the seal.</param>

@@ -16,7 +16,7 @@ internal sealed class NetworkReference
     private readonly Luck.Purpose chance;
     private readonly IBehaviours[] behaviours;
 
-    /// <summary>Each image's rules, identified by the first of the consecutive images that share them.</summary>
+    /// <summary>For each image, the index of the first of the consecutive images that share its rules.</summary>
     private readonly int[] rulesOf;
     private readonly int[] running;
 
@@ -121,6 +121,7 @@ internal sealed class NetworkReference
             && finalized.GetValueOrDefault(height, group.Result.BlockId) == group.Result.BlockId)
         .MinBy(group => (HasBug(group), -group.Members.Count, group.Rules));
 
+    /// <summary>Records which rules applied at the next height.</summary>
     /// <remarks>
     /// Most blocks have the same result under old and new rules. For these, the reference group's majority decides the
     /// network's rules. The rules do not revert just because an upgraded node is offline.

@@ -67,9 +67,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         if (hasNewRules || kind != CaseKind.Restart) cause = latest;
     }
 
-    /// <summary>
-    /// Records that the node has shown a result in its latest divergence case, which makes the case observed.
-    /// </summary>
+    /// <summary>Sets the latest divergence case's <c>ObservedAt</c>, if it is unset.</summary>
     public void Observe(SimTime at)
     {
         if (observed == latest) return;
@@ -152,6 +150,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         if (relapse is null) diverged(all[of]);
     }
 
+    /// <summary>Whether a correct result proves that the node is repaired.</summary>
     /// <remarks>A diverged state carries over between blocks, so one correct block at or above the first incorrect one
     /// proves a repair. Chunk verdicts and scripts are independent and mostly correct even under the wrong rules, so
     /// for them the cause must be gone too.</remarks>

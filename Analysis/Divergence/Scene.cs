@@ -222,6 +222,7 @@ public readonly record struct Trigger(SpecifiedChange Change, Height? Height, bo
 /// <remarks>A copy of a correct node's disk is treated like a backup: its head may precede an activation.</remarks>
 public static class Rejoins
 {
+    /// <summary>Classifies a process start.</summary>
     /// <param name="triggers">The run's rule changes, in order.</param>
     /// <param name="specification">Decides which images support which change.</param>
     public static RejoinClass Of(
@@ -263,9 +264,9 @@ public static class Rejoins
             : RejoinClass.Unclassified;
     }
 
-    /// <remarks>
-    /// A new node is classified by the first activation after its snapshot or, without one, the last before it.
-    /// </remarks>
+    /// <summary>
+    /// Classifies a new node by the first activation after its snapshot or, without one, the last before it.
+    /// </summary>
     private static RejoinClass OfNewNode(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {

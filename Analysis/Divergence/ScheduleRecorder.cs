@@ -31,7 +31,10 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
             waves.Add(new WavePeriod(review.Rollout, review.Wave + 1, at, null));
     }
 
-    /// <remarks>Every node reports each change, and a restored node reports old ones again.</remarks>
+    /// <summary>
+    /// Records each epoch phase change once, although every node reports it, and a restored node reports old ones
+    /// again.
+    /// </summary>
     private void Changed(EpochState before, EpochState after, SimTime at)
     {
         ulong epoch = after.Current.Counter;

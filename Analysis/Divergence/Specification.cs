@@ -5,8 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>Reference model: the rules that each image applies to each block, and those that every node should
-/// apply.</summary>
+/// <summary>
+/// Reference model: the rules that each image applies to each block, and the specified rules, which every node should
+/// apply.
+/// </summary>
 /// <remarks>
 /// The strategy determines an image's rules, as it does for nodes. The specified changes are listed in the run's
 /// upgrade, or else the strategy derives them from what the contracts and the protocol state accept. Without any, the
@@ -23,7 +25,7 @@ public sealed class Specification
     /// <summary>The compiled-in fork schedule; null unless it decides the changes.</summary>
     private readonly CompiledForks? forks;
 
-    /// <summary>The version boundary in force behind each rule change.</summary>
+    /// <summary>The version boundary that causes each rule change.</summary>
     private readonly Dictionary<SpecifiedChange, VersionBoundary> minimums = [];
 
     /// <summary>The rule changes, excluding version boundaries that the contract refused.</summary>
@@ -64,7 +66,7 @@ public sealed class Specification
     /// <summary>The rule changes known so far, in order. Each names the image whose rules are then specified.</summary>
     /// <remarks>
     /// The list is updated when the contract refuses a call. A boundary whose deletion came too late is added. A
-    /// refused boundary stays listed but never applies; it is dropped if another change brings its image.
+    /// refused boundary stays listed but never applies; it is dropped if another change names the same image.
     /// </remarks>
     public IReadOnlyList<SpecifiedChange> Changes { get; private set; } = [];
 
@@ -74,7 +76,7 @@ public sealed class Specification
     /// <summary>Decides where rule changes apply, if the network's own results are the reference; else null.</summary>
     internal NetworkReference? Network { get; }
 
-    /// <param name="run">A run with an upgrade.</param>
+    /// <summary>Creates the reference model of a run with an upgrade.</summary>
     public static Specification Of(RunSpec run) => new(run);
 
     /// <summary>Whether the contract or the protocol state has permanently refused a rule change.</summary>

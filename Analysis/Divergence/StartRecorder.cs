@@ -177,9 +177,10 @@ public sealed class StartRecorder(Scene scene)
         { IsNew = facts.Before is null };
     }
 
-    /// <remarks>
-    /// Rules that differ only in registers are excluded for verification nodes, which approve either way.
-    /// </remarks>
+    /// <summary>
+    /// The probability that a node's result for one chunk differs from the specified one. Differences only in registers
+    /// are excluded for verification nodes, which approve either way.
+    /// </summary>
     private double ChanceOf(int node, ResultFacts facts) =>
         Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified,
             part => part.Difference != Difference.Register || scene.RoleOf(node) != Role.Verification);

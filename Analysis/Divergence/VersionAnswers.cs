@@ -86,7 +86,10 @@ public sealed class VersionAnswers
         return questions > 0 ? open / questions : null;
     }
 
-    /// <remarks>If two answers differ, the correct one is unknowable, so all count as unanswered.</remarks>
+    /// <summary>
+    /// Counts the queries about one height, and the unanswered ones. If two answers differ, the correct one is
+    /// unknowable, so all count as unanswered.
+    /// </summary>
     private (int All, int Unanswered) Ask(
         List<(Memory Memory, IReadOnlyList<SealedBeacon> Beacons)> asked, Height height)
     {

@@ -54,8 +54,8 @@ public sealed record MetricDefinition(
     public bool IsOccasional { get; init; }
 
     /// <summary>
-    /// For a metric that counts part of a class of process starts, the metric that counts the whole class; otherwise
-    /// null.
+    /// The denominator of a metric that counts some process starts of a class: the metric that counts them all.
+    /// Otherwise null.
     /// </summary>
     public MetricDefinition? Among { get; init; }
 
@@ -127,7 +127,7 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
     /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
     public Bounded Compared(Bounded value) => Good == Good.Zero ? value.Magnitude : value;
 
-    /// <summary>The censoring direction if the true value may be worse.</summary>
+    /// <summary>The censoring of a value whose true value may be worse: a lower bound if lower is better.</summary>
     public Bound OrWorse => Good switch
     {
         Good.Neither or Good.Zero => Bound.InPart,

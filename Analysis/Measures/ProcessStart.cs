@@ -117,8 +117,10 @@ public sealed record ProcessStart(
     public bool IsUndetected => IsManifest && By == Detector.Nobody;
 }
 
-/// <summary>The class of a process start. "The rule change" is the point in the chain from which other rules are
-/// specified.</summary>
+/// <summary>
+/// The class of a process start. In the descriptions, a rule change is the point in the chain from which new rules
+/// apply.
+/// </summary>
 /// <remarks>A class's external name is its member name (<c>ClassMetrics.NameOf</c>), and its description appears in its
 /// metrics' definitions. Records store its number, so a new class goes last.</remarks>
 public enum RejoinClass : byte

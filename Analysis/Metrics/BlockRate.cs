@@ -75,9 +75,10 @@ public sealed class BlockRate(ObservedCommittee committee)
         return waited < PatienceSeconds ? null : blocks[node] / waited;
     }
 
-    /// <remarks>
-    /// The minimum view duration is a floor: a live chain cannot meet a lower target, as found in test snapshots.
-    /// </remarks>
+    /// <summary>
+    /// <c>PatienceViews</c> in seconds. A view counts as at least the minimum view duration: test snapshots have lower
+    /// targets, which no live chain can meet.
+    /// </summary>
     private double PatienceSeconds => PatienceViews * Math.Max(committee.Epochs[0].Timing.TargetViewTimeSeconds,
         committee.CruiseControl.Enabled ? committee.CruiseControl.MinViewDuration.TotalSeconds : 0);
 }

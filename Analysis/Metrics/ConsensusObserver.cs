@@ -103,7 +103,7 @@ public sealed class ConsensusObserver : IMeter
     {
         directory.On(entry);
         int node = entry.Node.Index;
-        // A Byzantine twin's second process is not measured, but its views count as chain progress.
+        // A twin (a Byzantine node's second process) is not measured, but its views count as chain progress.
         if (entry.Notice is Notice.EnteredView ahead) halt.Enter(ahead, entry.At);
         if (!committee.Contains(node)) return;
         switch (entry.Notice)
@@ -194,8 +194,10 @@ public sealed class ConsensusObserver : IMeter
         controller.Entered(entered);
     }
 
-    /// <remarks>A node that catches up observes blocks late, and mistakes its downtime for controller error. That error
-    /// steers nothing, and hours from two such nodes would swamp a view's mean error.</remarks>
+    /// <summary>
+    /// Records a controller observation, unless the node is catching up. Such a node mistakes its downtime for
+    /// controller error, which steers nothing but would swamp the view's mean error.
+    /// </summary>
     private void Observed(int node, in ControllerObservation observation)
     {
         newestObserved = ulong.Max(newestObserved, observation.View.Value);

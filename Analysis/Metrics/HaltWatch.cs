@@ -68,10 +68,10 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         (finalized, finalizedAt) = (view, at);
     }
 
-    /// <remarks>
-    /// Timeouts differ between nodes, as some have counted more failed views. The longest is kept, as it delays the
-    /// chain.
-    /// </remarks>
+    /// <summary>
+    /// Records a view entry, and keeps the newest view's longest timeout, which delays the chain. Timeouts differ, as
+    /// some nodes have counted more failed views.
+    /// </summary>
     public void Enter(Notice.EnteredView view, SimTime at)
     {
         if (!view.ByTc && view.View > certified) certified = view.View;
@@ -161,7 +161,9 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
             [.. directory.Spec.LinkFaults.Where(fault => IsForGood(fault.During))]) < of.WeightToCertify;
     }
 
-    /// <summary>The latest end of the finished faults that began by a given time and can block votes.</summary>
+    /// <summary>
+    /// When the last fault ended that can block votes, among those that began by <c>begun</c> and are over.
+    /// </summary>
     private SimTime HeldUpUntil(SimTime begun, SimTime end)
     {
         IEnumerable<Window> faults =

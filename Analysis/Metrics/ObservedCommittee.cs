@@ -6,7 +6,9 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>The nodes and views that are measured.</summary>
-/// <remarks>Measures the consensus nodes with positive weight in any epoch, except second twins.</remarks>
+/// <remarks>
+/// Measures the consensus nodes with positive weight in any epoch, except a Byzantine node's second process (its twin).
+/// </remarks>
 public sealed class ObservedCommittee
 {
     private readonly bool[] members;

@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>The metrics of the transaction pipeline.</summary>
 /// <remarks>
-/// Times have the names of the protocol working group (2024-03-28, 2024-04-25) and of module/metrics/transaction.go.
+/// Latencies are named as by the protocol working group (2024-03-28, 2024-04-25) and flow-go's
+/// module/metrics/transaction.go.
 /// </remarks>
 public static class PipelineMetrics
 {

@@ -19,6 +19,7 @@ public sealed class SkippedActions : IMeter
     private int skipped;
     private bool isDiagnosed;
 
+    /// <summary>Counts a skipped action.</summary>
     /// <remarks>
     /// A version swap that is pending at the end does not count: a random restore may just have taken the node out of
     /// its version range.

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>
 /// The mean view time is each node's time from its first to its last measured view entry, divided by the views between,
 /// including skipped ones. Nodes are weighted by views, so one that stopped early weighs little. If the last view takes
-/// longer than that mean, the mean is the total time divided by all views.
+/// longer than that mean, the total time divided by all views is reported instead.
 /// </remarks>
 public sealed class ViewTimes(ObservedCommittee committee)
 {
@@ -203,7 +203,9 @@ public struct ViewSlot
         Offline = Entries == 0 ? null : Offline,
     };
 
-    /// <remarks>Rounding to microseconds halves a PID term's size in a run record. Adding 0 turns -0 into 0.</remarks>
+    /// <summary>
+    /// A PID term's mean, rounded to microseconds, which halves its size in a run record. Adding 0 turns -0 into 0.
+    /// </summary>
     private readonly double MeanTerm(double sum) =>
         Observations == 0 ? double.NaN : Math.Round(sum / Observations * 1e6) / 1e6 + 0.0;
 

@@ -31,7 +31,10 @@ internal static class BoundedMean
     /// An e-value for the mean lying beyond <c>limit</c>, on the side away from <c>worst</c>. Under the null
     /// hypothesis, it ever reaches K with probability at most 1/K, whatever the distribution.
     /// </summary>
-    /// <remarks>It is the mean capital of three constant bets (Waudby-Smith and Ramdas 2024).</remarks>
+    /// <remarks>
+    /// It is a betting e-value: the mean final capital of three bets with constant stakes (Waudby-Smith and Ramdas
+    /// 2024).
+    /// </remarks>
     public static double Evidence(IReadOnlyList<double> values, double worst, double limit) =>
         ((double[])[0.2, 0.5, 0.999]).Average(stake => values.Aggregate(1.0, (capital, value) =>
             capital * (1 - stake + stake * Math.Abs(worst - value) / Math.Max(Math.Abs(worst - limit), 1e-9))));

@@ -1,9 +1,10 @@
 namespace FlowSim.Analysis.Statistics;
 
 /// <summary>The counts of one stratum.</summary>
-/// <param name="Schedules">The screened random schedules that fell in the stratum, which estimate its weight.</param>
+/// <param name="Schedules">Random schedules of restarts, restores and joins that fell in the stratum. They are computed
+/// without simulating, and estimate its weight.</param>
 /// <param name="Events">Runs with the outcome.</param>
-/// <param name="Runs">All runs of the stratum, which are independent of the screened schedules.</param>
+/// <param name="Runs">All runs of the stratum, which are independent of those schedules.</param>
 internal sealed record StratumCount(int Schedules, int Events, int Runs)
 {
     /// <summary>Runs whose outcome is unknown. They count as events for the upper end only.</summary>

@@ -46,8 +46,10 @@ public sealed class Explanation
         _ => "The run ended before its block could be finalized.",
     };
 
-    /// <remarks>A lone timeout is normal for the leader, which waits for its own delayed proposal and the
-    /// next.</remarks>
+    /// <summary>
+    /// Whether more than a third of the weight timed out. A lone timeout is normal for the leader, which waits for its
+    /// own delayed proposal and the next.
+    /// </summary>
     private bool IsLate => facts.Reached(node => node.GaveUp, facts.Committee.WeightToTimeout) is not null;
 
     private string Cause(SimTime start)

@@ -66,7 +66,9 @@ public static class TimeText
     public static string Since(SimTime start, SimTime at) =>
         Seconds((at - start).Nanoseconds, 1_000_000, "+0.000;-0.000;+0.000");
 
-    /// <remarks>Truncates with integer arithmetic, so the digits are the same wherever it is printed.</remarks>
+    /// <summary>
+    /// Formats seconds, truncated with integer arithmetic so that the digits are the same everywhere.
+    /// </summary>
     private static string Seconds(long nanoseconds, long unit, string format) =>
         ((decimal)(nanoseconds / unit) * unit / SimDuration.NanosecondsPerSecond)
             .ToString(format, CultureInfo.InvariantCulture) + " s";
