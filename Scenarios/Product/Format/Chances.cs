@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The probability of each scenario condition that has a <c>chance</c>.</summary>
+/// <summary>The probability (<c>chance</c>) that an upgrade meets each of a scenario's <c>conditions</c>.</summary>
 /// <param name="All">Each condition with its share of upgrades, in millionths, and source position.</param>
 internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Place At)> All)
 {
@@ -20,8 +20,8 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
     ]);
 
     /// <summary>
-    /// The names of a model variant combined with each condition that has a chance. The variant's expected downtime
-    /// needs those runs. Empty if it already has a condition.
+    /// The names of the variants that add one condition with a <c>chance</c> to a model variant, whose expected
+    /// downtime needs their runs. Empty if that variant already has a condition.
     /// </summary>
     /// <param name="world">The model variant; null for the assumed model.</param>
     public IEnumerable<string> WorldsUnder(string? world) => Scenario.ConditionOf(world) is JudgedThere.Calm

@@ -23,7 +23,7 @@ internal static class CommitteeFormat
         Counts = [.. nodes.Counts.Select(one => one.Role == Role.Consensus ? (one.Role, SizeOf(set, nodes)) : one)],
     };
 
-    /// <summary>The committee of each set; empty unless their sizes differ.</summary>
+    /// <summary>The committee size of each parameter set; empty if all sizes are equal.</summary>
     public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes)
     {
         if (written.DistinctBy(set => SizeOf(set, nodes)).Count() <= 1) return [];

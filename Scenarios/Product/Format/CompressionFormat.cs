@@ -52,7 +52,9 @@ internal static class CompressionFormat
     public static YamlMapping Written(TimeCompression compression) => Yaml.Mapping((By.Key, compression.Factor),
         (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule));
 
-    /// <summary>Raises the images' shares of affected chunks to match the compression factor.</summary>
+    /// <summary>
+    /// Raises the images' shares of affected chunks, since a time-compressed chunk stands for several real ones.
+    /// </summary>
     public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>
         upgrade is null || compression is not { Factor: var factor } ? upgrade : upgrade with
         {

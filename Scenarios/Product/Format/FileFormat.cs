@@ -22,7 +22,7 @@ public sealed record FileFormat(int Number)
     public required bool MayEndEarly { get; init; }
 
     /// <summary>
-    /// Whether an expectation on an unmeasurable metric just fails, instead of making the file invalid.
+    /// Whether <c>expect</c> may name an unmeasurable metric: the expectation then fails, but the file is valid.
     /// </summary>
     public required bool MayExpectAnything { get; init; }
 

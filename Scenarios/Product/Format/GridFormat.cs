@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed grid: the cross product of strategies, cases and sensitivities.</summary>
+/// <summary>A parsed <c>grid</c>: every upgrade strategy in every test case, at every sensitivity.</summary>
 /// <param name="Role">The role whose node starts count; null for all.</param>
 /// <param name="Strategies">The columns.</param>
 /// <param name="Cases">The rows; the first is the baseline.</param>
@@ -61,10 +61,12 @@ public sealed record GridLayer(
     public double? BugChance { get; init; }
 }
 
-/// <summary>A line of the scoreboard: met if every condition holds in every run.</summary>
+/// <summary>
+/// A pass/fail criterion of a grid's <c>scoreboard</c>: all its metric limits must hold in every run.
+/// </summary>
 public sealed record WrittenCriterion(YamlScalar Name, IReadOnlyList<WrittenCondition> All);
 
-/// <summary>A scoreboard condition: a metric limit that a grid case must meet at the first sensitivity.</summary>
+/// <summary>A metric limit that a grid row (case) must meet at the first listed share of affected chunks.</summary>
 public sealed record WrittenCondition(YamlScalar Case, Limit Outcome);
 
 /// <summary>The <c>grid</c> section: compares upgrade strategies across test cases.</summary>

@@ -58,7 +58,7 @@ internal sealed class SharedSchemas
     /// <summary>The definitions, named after the first key that uses each.</summary>
     public JsonObject Definitions { get; } = [];
 
-    /// <summary>Counts each subschema's occurrences, descending only into the first.</summary>
+    /// <summary>Counts each subschema's occurrences, descending only into its first occurrence.</summary>
     private JsonObject Count(JsonObject schema, string key)
     {
         string text = TextOf(schema);

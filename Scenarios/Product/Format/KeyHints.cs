@@ -23,7 +23,9 @@ internal static class KeyHints
             : wrong;
     }
 
-    /// <summary>The hint for a key that sets or scenarios can vary, but a sweep cannot.</summary>
+    /// <summary>
+    /// The error hint for a key that may differ between sets or scenarios, but not in a <c>sweep</c>.
+    /// </summary>
     /// <param name="key">The key under <c>sweep</c>.</param>
     /// <param name="factors">What a sweep can vary.</param>
     public static string? InSweep(string key, IEnumerable<string> factors)

@@ -25,7 +25,7 @@ internal static class MaxVersionFormat
     /// <summary>The clause that follows "Not implemented in flow-go," in messages.</summary>
     public const string Ahead = "whose version boundaries give only a minimum version";
 
-    /// <summary>The keyword that caps at the whole version of the boundary, or of the first image.</summary>
+    /// <summary>The keyword that makes the boundary's (or first image's) full version the maximum.</summary>
     public const string Exact = "exact";
 
     /// <summary>The operational cost of an exact maximum, as a clause.</summary>
@@ -82,8 +82,8 @@ internal static class MaxVersionFormat
     }
 
     /// <summary>
-    /// The strategy of an upgrade. A maximum version adds a cap from the start of the run, and makes verification nodes
-    /// stop at boundaries.
+    /// Builds an upgrade's strategy. If the plan sets any maximum version, <c>hcu</c> has one from the start of the
+    /// run, and verification nodes stop at boundaries.
     /// </summary>
     public static Strategy StrategyOf(WrittenUpgrade upgrade, WrittenProtocol? protocol)
     {

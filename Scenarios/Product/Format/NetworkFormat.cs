@@ -177,7 +177,7 @@ public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRead
     /// <summary>The index of a region, or -1. Also accepts an availability zone, such as <c>us-east-1a</c>.</summary>
     public int IndexOf(string region) => IndexOf(index, region);
 
-    /// <inheritdoc cref="IndexOf(string)"/>
+    /// <summary>Finds a region or availability zone among the given names; -1 if absent.</summary>
     public static int IndexOf(NameIndex index, string region)
     {
         int found = index.IndexOf(region);

@@ -1,8 +1,8 @@
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>
-/// The properties of a study arm (a strategy with its options) that decide whether a node diverges under an ordering of
-/// events.
+/// The settings of a study arm (a strategy with its options) that decide which orders of a node's upgrade events make
+/// it diverge.
 /// </summary>
 internal sealed record OrderingArm(StrategySetup Strategy)
 {

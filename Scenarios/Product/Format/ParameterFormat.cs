@@ -136,7 +136,7 @@ public static class ParameterFormat
             .Select(setting => $"{setting.Field.Key} is {setting.TextIn(made)}"));
 
     /// <summary>
-    /// Creates the error for invalid parameters, located at the first one whose default would fix it.
+    /// Creates the error for invalid parameters, pointing at the first one that could be reset to fix it.
     /// </summary>
     private static ScenarioException Mistake(Values at, Parameters made, string why)
     {

@@ -4,7 +4,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The parsed <c>rare-cause</c> of a study: the event for which seeds are screened.</summary>
+/// <summary>
+/// A study's parsed <c>rare-cause</c>: a rare event that is oversampled by searching (screening) for seeds that
+/// schedule it.
+/// </summary>
 /// <param name="Event">A restore or a restart; an upgrade for <c>unsafe-orderings</c>.</param>
 /// <param name="Role">The role of the affected node.</param>
 /// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
@@ -13,7 +16,8 @@ internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int
     public bool IsOrderings => Event == CaseKind.Upgrade;
 
     /// <summary>
-    /// Whether allocation is proportional: the file's seeds run unchanged, and screened seeds only fill rare strata.
+    /// Whether strata get seeds in proportion to their weight: the file's seeds run, and extra seeds only fill rare
+    /// strata.
     /// </summary>
     public bool IsByWeight { get; init; }
 
@@ -21,7 +25,7 @@ internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int
     public int? MinSeeds { get; init; }
 }
 
-/// <summary>The stratification of a rare-cause study's seeds.</summary>
+/// <summary>Groups a study's seeds into strata by the rare event (<c>rare-cause</c>) that they schedule.</summary>
 /// <param name="Probability">The probability that a random seed schedules the cause.</param>
 /// <param name="BySeed">The stratum of each screened seed.</param>
 internal sealed record SeedStrata(

@@ -16,6 +16,7 @@ internal static class ReleaseRules
     public static YamlMapping? Of(Values change) =>
         change.Layer(Key) is YamlMapping { Entries.Count: > 0 } rules ? rules : null;
 
+    /// <summary>Checks that every strategy can roll out the study's consensus rules.</summary>
     /// <exception cref="ScenarioException">The study has rules, and a strategy that cannot roll them out.</exception>
     public static WrittenStudy Checked(WrittenStudy study) => study.Change.Rules is { } rules
         && study.Strategies.FirstOrDefault(one => one != StrategySetup.Rolling && !IsVersioned(one)) is { } other

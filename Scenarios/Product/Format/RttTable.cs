@@ -165,6 +165,7 @@ internal sealed class RttTable
         return null;
     }
 
+    /// <summary>Reads one matrix and returns the next unread row.</summary>
     /// <param name="header">The row of the header.</param>
     /// <param name="first">The column with the names of rows.</param>
     /// <param name="columns">The names in the header.</param>

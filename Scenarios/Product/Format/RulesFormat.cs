@@ -105,7 +105,7 @@ internal static class RulesFormat
 
     private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
-    /// <summary>Sets the rules. flow-go's are stored as null, so that listing them keeps the run id.</summary>
+    /// <summary>Sets the consensus rules. flow-go's rules become null, so spelling them out keeps the run id.</summary>
     private static Parameters With(Parameters parameters, ConsensusRules rules) =>
         parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
 

@@ -32,7 +32,7 @@ public sealed record Scenario
     /// <summary>Notes on assumed values and ignored input.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Warnings about possible decimal commas. Shown even by commands that show only new notes.</summary>
+    /// <summary>Warnings about possible decimal commas, which commands show even if they hide known notes.</summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
@@ -80,15 +80,15 @@ public sealed record Scenario
     internal IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
 
     /// <summary>
-    /// Whether the sets are compared with each other. False for map and grid cells, and for rare-cause studies, whose
-    /// seeds are not a random sample.
+    /// Whether the sets are compared with each other. False for the cells of a <c>map</c> or <c>grid</c>, and with
+    /// <c>rare-cause</c>, whose seeds are not a random sample.
     /// </summary>
     internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);
 
     /// <summary>The scenario's kind in messages, if it does not compare sets.</summary>
     internal string CellKind => Map is not null ? "map" : Strata is not null ? "study with a rare cause" : "grid";
 
-    /// <summary>The seed strata, if the <c>upgrade-study</c> has a rare cause.</summary>
+    /// <summary>The strata of the seeds; null unless the study has <c>rare-cause</c>.</summary>
     internal SeedStrata? Strata { get; init; }
 
     /// <summary>The compression of real time in the runs; null if uncompressed.</summary>
@@ -105,7 +105,9 @@ public sealed record Scenario
     /// <summary>The uncertain model assumptions and their alternatives.</summary>
     public required IReadOnlyList<Assumption> Assumed { get; init; }
 
-    /// <summary>Names of the conditions under which every set also runs, to measure their impact.</summary>
+    /// <summary>
+    /// Names of the <c>conditions</c>: model variants, such as added faults, whose impact on each set is measured.
+    /// </summary>
     public required IReadOnlyList<string> Conditions { get; init; }
 
     /// <summary>The conditions' probabilities.</summary>
@@ -176,7 +178,7 @@ public sealed record Scenario
     /// <summary>The two-factor <c>map</c> of an outcome; null for none.</summary>
     public ScenarioMap? Map { get; init; }
 
-    /// <summary>The <c>grid</c> of strategies and cases; null for none.</summary>
+    /// <summary>The <c>grid</c> of upgrade strategies and test cases; null for none.</summary>
     public ScenarioGrid? Grid { get; init; }
 
     /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>

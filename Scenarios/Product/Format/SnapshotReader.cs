@@ -28,10 +28,12 @@ internal static class SnapshotReader
         file.Text.Contains("\"SealingSegment\"", StringComparison.OrdinalIgnoreCase)
         || file.Text.Contains("\"serializedSnapshot\"", StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>Reads a snapshot from disk.</summary>
     /// <exception cref="ScenarioException">The file is missing, damaged, too old or not a snapshot.</exception>
     public static ProtocolSnapshot Read(string path) =>
         Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
 
+    /// <summary>Parses a snapshot.</summary>
     /// <exception cref="ScenarioException">The file is damaged, too old or not a snapshot.</exception>
     public static ProtocolSnapshot Read(InputFile file) => Parse(file, root => Snapshot(file.Name, root));
 

@@ -86,6 +86,7 @@ internal static class StudyConflicts
                 _ => !above.Equals(DivergenceWindowFormat.Key.Key, StringComparison.Ordinal),
             };
 
+    /// <summary>Rejects scenario keys that conflict with its <c>upgrade-study</c>.</summary>
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Refuse(YamlMapping scenario)
     {
@@ -151,7 +152,7 @@ internal static class StudyConflicts
         }
     }
 
-    /// <summary>Rejects <c>verifiers: by-operator</c> under a maximum version.</summary>
+    /// <summary>Rejects combining <c>verifiers: by-operator</c> with <c>max-version</c>.</summary>
     public static void RefuseCappedSwaps(WrittenStudy study)
     {
         if (study is { IsCapped: true, Procedure.ByOperatorAt: { } at })

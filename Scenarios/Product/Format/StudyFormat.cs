@@ -54,6 +54,7 @@ internal sealed record WrittenStudy(
     public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
 }
 
+/// <summary>What a study's release changes.</summary>
 /// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
 /// <param name="Bug">The bug in the release; null for none.</param>
 internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
@@ -71,11 +72,13 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
     public bool IsPatch { get; init; }
 }
 
+/// <summary>A bug in a study's release.</summary>
 /// <param name="ChunksAffected">The share of chunks that trigger the bug.</param>
 /// <param name="Effect">A value of <c>effect</c> in an image's <c>bugs</c>.</param>
 /// <param name="Difference">How an affected chunk differs.</param>
 internal sealed record StudyBug(long ChunksAffected, string Effect, Difference Difference);
 
+/// <summary>How a study's release reaches the nodes.</summary>
 /// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
 /// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
 /// <param name="CrossesSwitchover">Whether an epoch ends halfway through the rollout.</param>
@@ -91,6 +94,7 @@ internal sealed record StudyRollout(
     public StudyCanary? Canary { get; init; }
 }
 
+/// <summary>The nodes that join during a study.</summary>
 /// <param name="Share">The share of each role that joins.</param>
 /// <param name="OnOldImage">The probability that a joiner has the old image.</param>
 internal sealed record StudyJoiners(long Share, long OnOldImage);

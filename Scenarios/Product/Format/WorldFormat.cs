@@ -221,7 +221,7 @@ public static class AssumptionFormat
         "Assumed or fitted model inputs and their alternatives; 'flowsim sensitivity' varies them.");
 }
 
-/// <summary>A model variant: an alternative to an assumption, or a condition.</summary>
+/// <summary>A model variant: a varied assumption, or an entry of <c>conditions</c>.</summary>
 /// <param name="Name">Unique within its list.</param>
 /// <param name="World">Overrides of the model's sections.</param>
 /// <param name="Faults">Faults in addition to the scenario's.</param>

@@ -18,7 +18,7 @@ internal sealed class Diagnosis(Closure files)
 
     private readonly List<ScenarioException> found = [];
 
-    /// <summary>Lets the first error find the file's other errors on demand.</summary>
+    /// <summary>Attaches to the first error a callback that finds the file's other errors.</summary>
     public static void Offer(ScenarioException first, Closure files) =>
         first.FindAll = () => new Diagnosis(files).Lines(first);
 

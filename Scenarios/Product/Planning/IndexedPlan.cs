@@ -10,6 +10,7 @@ internal sealed class IndexedPlan
     private readonly List<Block> blocks = [];
     private readonly List<int> starts = [];
 
+    /// <summary>Indexes a file's selected runs.</summary>
     /// <exception cref="ScenarioException">The file has an error or too many runs, or nothing is selected.</exception>
     public IndexedPlan(ScenarioFile file, Selection selection, bool isWatched)
     {

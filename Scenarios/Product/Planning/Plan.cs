@@ -185,7 +185,9 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// <summary>Keeps only the first N seeds of each scenario; null for all.</summary>
     public int? FirstSeeds { get; init; }
 
-    /// <summary>Whether unselected scenarios are only validated, which skips the screening of their seeds.</summary>
+    /// <summary>
+    /// Whether unselected scenarios are only validated, skipping their <c>rare-cause</c> seed search.
+    /// </summary>
     public bool IsAlone { get; init; }
 
     /// <summary>Whether runs of a scenario may match.</summary>

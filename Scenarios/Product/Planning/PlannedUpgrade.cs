@@ -30,7 +30,7 @@ internal record PlannedUpgrade(
     public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
 
     /// <summary>
-    /// Whether epoch membership is random for this seed. An unlucky draw must not invalidate the plan.
+    /// Whether this seed draws the epoch members at random. An unlucky draw must not invalidate the plan.
     /// </summary>
     public bool HasDrawnMembers => IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => entry.Of.IsDrawn);
 
@@ -92,6 +92,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
     /// <summary>An instant as users write it.</summary>
     public static string Format(SimTime at) => GoDuration.Format(at - SimTime.Zero);
 
+    /// <summary>Rejects a time outside the run.</summary>
     /// <exception cref="ScenarioException">The time is not before the run's planned end.</exception>
     public void Refuse(Place at, SimTime when)
     {
@@ -99,6 +100,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
         throw at.Error($"the run is planned to end at {Format(End)}; choose an earlier time, or a longer 'duration'");
     }
 
+    /// <summary>Rejects a height or view outside the run.</summary>
     /// <exception cref="ScenarioException">A height or view lies beyond the run.</exception>
     public void Refuse(Place at, string what, ulong number)
     {

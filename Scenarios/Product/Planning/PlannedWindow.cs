@@ -15,8 +15,8 @@ namespace FlowSim.Scenarios.Planning;
 internal static class PlannedWindow
 {
     /// <summary>
-    /// How long before the first upgrade step the observation window opens. Also the length of the step assumed if none
-    /// is planned.
+    /// How long before the first upgrade step the observation window opens. If no step is planned, one of this length
+    /// is assumed.
     /// </summary>
     private static readonly SimDuration Lead = SimDuration.FromSeconds(300);
 

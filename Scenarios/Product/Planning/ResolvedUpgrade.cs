@@ -20,6 +20,7 @@ internal sealed class ResolvedUpgrade(
     private int attempt;
     private bool hasDrawn;
 
+    /// <summary>Resolves the upgrade, redrawing random picks that violate a rule.</summary>
     /// <exception cref="ScenarioException">A name is unknown, or the plan is inconsistent.</exception>
     public UpgradeSpec Spec()
     {

@@ -71,7 +71,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     }
 
     /// <summary>
-    /// Loads a file without screening seeds for a rare cause. Workers use this, as they receive each seed explicitly.
+    /// Loads a file without the <c>rare-cause</c> seed search, for workers, which are told each seed.
     /// </summary>
     internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
     {

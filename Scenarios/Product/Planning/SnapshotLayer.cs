@@ -19,6 +19,7 @@ internal sealed class SnapshotLayer
     private readonly List<string> conflicts = [];
     private readonly List<string> overridden = [];
 
+    /// <summary>Applies a snapshot to a profile.</summary>
     /// <param name="snapshot">The snapshot.</param>
     /// <param name="profile">The profile.</param>
     /// <param name="at">Where the snapshot is named; errors about its values point there.</param>

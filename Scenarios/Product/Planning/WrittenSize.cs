@@ -12,6 +12,7 @@ internal static class WrittenSize
     /// <summary>Counts are capped at this value, so that their products cannot overflow.</summary>
     private const long Enough = 1_000_000_000;
 
+    /// <summary>Rejects a file with too many arms or runs.</summary>
     /// <param name="file">The whole file.</param>
     /// <param name="leastSeeds">See <see cref="ScenarioFile.LeastSeeds"/>.</param>
     /// <param name="others">See <see cref="ScenarioFile.Others"/>.</param>

@@ -126,7 +126,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         return whole.ToArray();
     }
 
-    /// <remarks>Encoding: a number for a value, false if unmeasured, [value, bound kind] if censored.</remarks>
+    /// <summary>Encodes each metric as a number, false if unmeasured, or [value, bound kind] if censored.</summary>
     private JsonArray FiguresOf(IReadOnlyList<MetricValue> values)
     {
         int next = 0;

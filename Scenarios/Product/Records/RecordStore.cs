@@ -237,7 +237,7 @@ public sealed class RunNames(string results)
             one.Key.Seed.ToString(CultureInfo.InvariantCulture)])
         .Prepend(Columns).Select(row => string.Join(',', row.Select(Quote.Csv)) + "\n");
 
-    /// <remarks>Best effort: the user may have edited or locked the table.</remarks>
+    /// <summary>Reads a CSV file's run names, if possible: the user may have edited or locked it.</summary>
     private static List<(string Digest, RunKey Key)> Read(string table)
     {
         List<(string, RunKey)> names = [];

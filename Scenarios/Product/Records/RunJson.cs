@@ -92,7 +92,7 @@ internal sealed class RunJson
             RuleAnswers = RuleAnswers,
         });
 
-    /// <remarks>JSON has no NaN or infinity, so they become null.</remarks>
+    /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>
     public static double? Real(double value) => double.IsFinite(value) ? value : null;
 
     public static double Real(JsonElement value) =>
@@ -106,7 +106,9 @@ internal sealed class RunJson
     public static EndedOutages? OutagesOf(long? finalization, long? sealing) =>
         finalization is { } known ? new EndedOutages(new SimDuration(known), new SimDuration(sealing ?? 0)) : null;
 
-    /// <remarks>JsonElement is much faster to read, but JsonNode takes less code to build.</remarks>
+    /// <summary>
+    /// Converts a JsonNode, which is easier to build, to a JsonElement, which is much faster to read.
+    /// </summary>
     private static JsonElement? Element(JsonNode? node) =>
         node is null ? null : JsonSerializer.SerializeToElement(node, RecordJson.Default.JsonNode);
 
@@ -211,7 +213,7 @@ internal static class UpgradeJson
     public static IReadOnlyList<ProcessStart> Starts(JsonElement? rows) => rows is not { } known ? []
         : [.. known.EnumerateArray().Select(row => Start([.. row.EnumerateArray()]))];
 
-    /// <remarks>Exposure and divergence columns are omitted if there was neither.</remarks>
+    /// <summary>Encodes a process start, without exposure and divergence columns if it had neither.</summary>
     private static JsonArray Row(ProcessStart start)
     {
         JsonNode?[] row =
@@ -264,6 +266,7 @@ internal static class UpgradeJson
             change.Image, change.Height, change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds,
             change.PassedAt?.Nanoseconds))]))));
 
+    /// <summary>Decodes an upgrade timeline.</summary>
     /// <param name="course">Rule changes, and stalls and outages per layer.</param>
     /// <param name="end">When the run ended.</param>
     public static UpgradeCourse? Course(JsonElement? course, SimTime end) => course is not { } known ? null : new(end,

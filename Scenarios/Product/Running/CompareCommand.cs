@@ -30,6 +30,7 @@ public sealed class CompareCommand(
     private readonly IReadOnlyList<string>? metrics =
         compare.Metrics is { } named ? [.. named.Select(name => FirstNames.MetricNow(name) ?? name)] : null;
 
+    /// <summary>Runs the comparison.</summary>
     /// <returns>An <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel)
@@ -64,6 +65,7 @@ public sealed class CompareCommand(
         }
     }
 
+    /// <summary>Simulates and compares the file's current seeds.</summary>
     /// <returns>The exit code, and the next seed count if the comparison is still undecided.</returns>
     private (int Code, int? Seeds) Make(ScenarioFile file, Selection selection, CancellationToken cancel)
     {
@@ -126,6 +128,7 @@ public sealed class CompareCommand(
             + "raises the false-positive rate\n");
     }
 
+    /// <summary>Evaluates the comparison.</summary>
     /// <param name="all">The runs of all sets.</param>
     /// <param name="on">The runs of the compared sets.</param>
     private ScenarioOutcome Compared(OnRecord all, OnRecord on)

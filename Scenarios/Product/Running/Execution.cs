@@ -32,7 +32,10 @@ public sealed record FinishedRun(
 public sealed class Execution(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool isWatched,
     QueueKind engine = QueueKind.Wheel)
 {
-    /// <summary>The estimated CPU time of the shortest study that was measured to gain (docs/speed.md).</summary>
+    /// <summary>
+    /// The estimated CPU time of the shortest study that profile-guided optimization measurably sped up
+    /// (docs/speed.md).
+    /// </summary>
     private const double LongSeconds = 120;
 
     private readonly bool isRepeated = engine != QueueKind.Wheel;

@@ -39,7 +39,9 @@ public static partial class Expected
         && unfinished == Unfinished.Nothing
         && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
 
-    /// <remarks>An unmeasured value fails, as does a censored value that may lie outside the range.</remarks>
+    /// <summary>
+    /// Whether a value is in the expected range; false if unmeasured, or censored and possibly outside.
+    /// </summary>
     private static bool Holds(Expectation expectation, Bounded? value) =>
         value is { } measured && measured.IsWithin(expectation.Min, expectation.Max);
 

@@ -3,11 +3,10 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>
-/// Adds the finality and sealing impact of a release with other processing times to a divergence result.
-/// </summary>
+/// <summary>Measures how a release's processing times affect finality and sealing.</summary>
 internal static class ImpactEvaluation
 {
+    /// <summary>Adds that impact to a divergence result.</summary>
     /// <param name="arms">The runs of each arm, ordered like the result's arms.</param>
     public static DivergenceResult WithImpact(
         this DivergenceResult result, IReadOnlyList<PlannedRun> planned, IReadOnlyList<ArmRuns> arms)

@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Judges one upgrade strategy for the limitations table, from a grid of event orderings.</summary>
+/// <summary>
+/// Judges which known upgrade limitations a strategy overcomes, from its runs of all event orderings.
+/// </summary>
 internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 {
     private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;

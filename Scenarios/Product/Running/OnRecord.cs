@@ -151,8 +151,7 @@ public sealed record OnRecord(
     }
 
     /// <summary>
-    /// How often nodes diverged in the scenario's cached runs; null without an upgrade, or if the seeds are screened
-    /// for a rare cause.
+    /// How often nodes diverged in the scenario's cached runs; null without an upgrade, or with <c>rare-cause</c>.
     /// </summary>
     public DivergenceResult? Divergence { get; private init; }
 
@@ -216,8 +215,10 @@ public sealed record OnRecord(
             ? run.Record.Measurement with { Values = [] }
             : run.Record.Measurement)];
 
-    /// <summary>The measurements of this condition, without downtime if the base case's expected downtime already
-    /// includes it.</summary>
+    /// <summary>
+    /// This variant's measurements; without downtime if its condition has a <c>chance</c>, since the base case's
+    /// expected downtime includes it.
+    /// </summary>
     private Measurement[] AsCondition =>
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
 

@@ -11,8 +11,8 @@ namespace FlowSim.Scenarios.Running;
 internal static class OverloadSearch
 {
     /// <summary>
-    /// Sets whose sealing lag still grows after a rollout and, in maps, grids and upgrade studies, other sets with an
-    /// overloaded pipeline stage.
+    /// Reports sets whose sealing lag still grows after a rollout. In maps, grids and upgrade studies, also reports
+    /// other sets with an overloaded pipeline stage.
     /// </summary>
     public static IEnumerable<ResultProblem> Of(OnRecord records, IReadOnlyList<DivergenceArm> arms)
     {

@@ -33,6 +33,7 @@ public sealed class Progress : IDisposable
     /// <summary>Output buffered during a pause; null when not paused.</summary>
     private string? held;
 
+    /// <summary>Starts showing progress.</summary>
     /// <param name="total">Number of runs.</param>
     /// <param name="isTerminal">Whether a line can be rewritten.</param>
     /// <param name="workers">Number of concurrent runs.</param>
@@ -42,8 +43,10 @@ public sealed class Progress : IDisposable
     {
     }
 
-    /// <summary>With <paramref name="byScenario"/>, progress and remaining time refer to the current scenario only,
-    /// because run times differ too much between scenarios to extrapolate.</summary>
+    /// <summary>
+    /// Starts showing progress. With <paramref name="byScenario"/>, it covers only the current scenario: run times
+    /// differ too much between scenarios to extrapolate.
+    /// </summary>
     internal Progress(int total, TextWriter output, bool isTerminal, int workers, Action<string>? told,
         TimeProvider clock, IReadOnlyList<PlannedRun>? byScenario = null)
     {

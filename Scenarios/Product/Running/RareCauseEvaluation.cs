@@ -7,7 +7,8 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>
-/// Computes risks and problems from runs whose seeds were screened for a rare cause. Strata are never pooled.
+/// Computes risks and problems of a study whose seeds are stratified by a rare event (<c>rare-cause</c>). Strata are
+/// never pooled.
 /// </summary>
 internal static class RareCauseEvaluation
 {

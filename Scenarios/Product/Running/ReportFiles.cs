@@ -16,8 +16,7 @@ internal static class ReportFiles
     private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
 
     /// <summary>
-    /// The reports that assume random seeds. They are deleted when results of seeds screened for a rare cause are
-    /// written.
+    /// The reports that assume random seeds. Writing the results of a <c>rare-cause</c> study deletes them.
     /// </summary>
     private static readonly string[] Unweighted =
     [

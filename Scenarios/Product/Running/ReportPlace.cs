@@ -281,7 +281,9 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         Attempt(name + ".svg", drawn.WriteSvg);
     }
 
-    /// <remarks>Also catches load errors, since the drawing library's native dependencies may be missing.</remarks>
+    /// <summary>
+    /// Writes a file or records why it failed, such as the drawing library's missing native dependencies.
+    /// </summary>
     private void Attempt(string name, Action<Stream> write)
     {
         string target = Path.Combine(path, name);

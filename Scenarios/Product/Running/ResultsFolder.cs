@@ -19,6 +19,7 @@ public sealed partial class ResultsFolder
     private readonly bool hasFigures;
     private readonly RunNames names;
 
+    /// <summary>Opens a results folder.</summary>
     /// <param name="root">The path as the user gave it.</param>
     /// <param name="tell">Receives warnings about damaged records and failed writes.</param>
     /// <param name="hasFigures">Whether plots are written.</param>

@@ -32,6 +32,7 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     /// <summary>The path of the HTML report; null if none was written.</summary>
     public string? PageFile { get; private set; }
 
+    /// <summary>Runs the command.</summary>
     /// <returns>An <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel)
@@ -179,6 +180,7 @@ public sealed class Interruption : IDisposable
 /// <summary>Formats the line with run counts and CPU time.</summary>
 internal static class Cost
 {
+    /// <summary>Formats the line.</summary>
     /// <param name="here">CPU time of this process.</param>
     /// <param name="beside">CPU time of the worker processes.</param>
     /// <param name="elapsed">Wall-clock time.</param>

@@ -89,6 +89,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
+    /// <summary>Runs the command.</summary>
     /// <returns>An <see cref="ExitCode"/>; a variant that reverses a verdict counts as a missed expectation.</returns>
     /// <exception cref="ScenarioException">Invalid input; nothing was written.</exception>
     public int Run(CancellationToken cancel) =>
@@ -222,8 +223,7 @@ internal sealed class VariedWorlds
     /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>
     public VariedInputs? Inputs { get; private set; }
 
-    /// <summary>Whether a variant, under any condition, varies a study input that <c>assumed</c> does not list.
-    /// </summary>
+    /// <summary>Whether a model variant changes a study input that <c>assumed</c> does not list.</summary>
     public bool IsOfInput(string? world) =>
         world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
 

@@ -183,7 +183,7 @@ public sealed class Worker : IDisposable
         process.Dispose();
     }
 
-    /// <remarks>Write errors are ignored: a lost worker is detected when its reply is read.</remarks>
+    /// <summary>Sends the worker a line. Ignores write errors: reading the reply detects a lost worker.</summary>
     private void Tell(string line)
     {
         try

@@ -38,6 +38,7 @@ internal static class OrderingExpansion
         return isAsked;
     }
 
+    /// <summary>Replaces a scenario's study with the grid of event orderings.</summary>
     /// <exception cref="ScenarioException">The scenario has a key that the orderings would ignore.</exception>
     public static WrittenScenario Of(WrittenScenario text)
     {

@@ -6,8 +6,8 @@ using static FlowSim.Scenarios.Reading.Yaml;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>
-/// Builds a grid with a case per ordering of one node's upgrade events and a strategy per study arm, on one small
-/// network.
+/// Builds a <c>grid</c> on one small network. Each row (case) is an order of one node's upgrade events; each column
+/// (strategy) is a study arm.
 /// </summary>
 /// <remarks>
 /// A case applies the same ordering to one execution node and one verification node. A seal needs two receipts, so the
@@ -38,8 +38,8 @@ internal static class OrderingGrid
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
 
     /// <summary>
-    /// A fourth verifier that leaves after the first epoch. That epoch then has three even without a joining node, and
-    /// later the same three verify every chunk.
+    /// A fourth verifier that leaves after the first epoch. The first epoch thus has three verifiers even without a
+    /// joining node; later, the same three verify every chunk.
     /// </summary>
     private static readonly YamlMapping Leaver = Mapping(("of", Verifiers(4)), ("leaves-after", 0));
 
@@ -144,8 +144,8 @@ internal static class OrderingGrid
     }
 
     /// <summary>
-    /// The time in seconds from which the tested node's outcome counts. For an event after the activation, the time
-    /// before it is excluded, as other orderings cover it. Earlier events and late upgrades count from 0.
+    /// The second from which the tested node's outcome counts: shortly before an event that follows the activation, as
+    /// other orderings cover the time before; 0 for earlier events and late upgrades.
     /// </summary>
     public static int BeginOf(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
@@ -155,8 +155,8 @@ internal static class OrderingGrid
     private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
     /// <summary>
-    /// The time in seconds of an event in an upgrade period; its downtime and backup fit in the period too. After the
-    /// activation, all stopped executors and verifiers are back by then.
+    /// The second at which an event in this upgrade period occurs; its downtime and backup fit in the period too. An
+    /// event after the activation occurs once all stopped executors and verifiers are back.
     /// </summary>
     private static int TimeIn(UpgradePeriod period) => period switch
     {

@@ -76,6 +76,7 @@ internal static class ActivationRules
         _ => false,
     };
 
+    /// <summary>A version boundary or version upgrade that stops outdated nodes.</summary>
     /// <param name="Name">The activation's name in notes.</param>
     /// <param name="Stops">Whether a node of this role stops if its image is too old.</param>
     /// <param name="Suffices">Whether an image is new enough to continue after the activation.</param>

@@ -79,7 +79,7 @@ internal static class GovernanceRules
         plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
-    /// <summary>Rejects a version boundary that is within the freeze period even when seen from height 0.</summary>
+    /// <summary>Rejects a version boundary whose height does not exceed the freeze period.</summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;

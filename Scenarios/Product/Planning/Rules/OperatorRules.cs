@@ -84,7 +84,9 @@ internal static class OperatorRules
         if (text.DuringAt is { } during) plan.PlannedLength.Refuse(during, text.Rate.During.From);
     }
 
-    /// <summary>Forgetting a migration requires an earlier image with the same version and a newer schema.</summary>
+    /// <summary>
+    /// An image that forgets a database migration must follow one with the same version and a newer schema.
+    /// </summary>
     private static void RefuseNothingToForget(PlannedUpgrade plan, WrittenAct text, OperatorAct.ForgetMigration forget)
     {
         Image unmigrated = plan.Spec.Images[forget.Image];

@@ -118,7 +118,7 @@ internal static class ParameterRules
             string image = upgrade.Images[i].Name;
             if (!given.Contains(i))
             {
-                // An image's consensus rules also affect other roles, so warn only if it changes none.
+                // Do not warn about an image that changes consensus rules: those affect other roles too.
                 if (texts[i].Parameters is not null && run.Spec.ImageParameters[i].Rules == run.Spec.Parameters.Rules)
                     yield return new Note($"unused parameters: {image}",
                         $"the 'parameters' of image '{image}' have no effect: they apply only to consensus nodes, and "

@@ -100,6 +100,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(StrategyRules.AheadOfFlowGo),
     ];
 
+    /// <summary>Applies the error rules for this type of subject.</summary>
     /// <exception cref="ScenarioException">The error of the first rule that fails.</exception>
     public static void Refuse<T>(T planned)
     {

@@ -43,9 +43,11 @@ internal sealed class ExpectedStarts
     private readonly List<DueEvent> due = [];
     private readonly List<ExpectedStart> starts = [];
 
+    /// <summary>Prepares predictions for one study arm.</summary>
     /// <param name="run">Any run of the arm.</param>
-    /// <param name="isForEstimate">Whether each node's pause at activation is drawn, and hides the events during it.
-    /// Otherwise every swap takes the median delay, on which the screened seeds of existing files depend.</param>
+    /// <param name="isForEstimate">Whether to draw each node's pause at activation and skip the events during it.
+    /// Otherwise every swap takes the median delay; changing that would change the seeds that <c>rare-cause</c> picks
+    /// for existing files.</param>
     public ExpectedStarts(PlannedRun run, bool isForEstimate = false)
     {
         this.isForEstimate = isForEstimate;

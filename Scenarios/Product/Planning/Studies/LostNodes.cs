@@ -15,6 +15,7 @@ internal sealed class LostNodes
     private readonly bool[] isLost;
     private readonly bool?[] known = new bool?[Enum.GetValues<OrderingEvent>().Length * 18];
 
+    /// <summary>Prepares predictions for one study arm.</summary>
     /// <param name="run">Any run of the arm.</param>
     /// <param name="arm">The upgrade mechanism, which determines each ordering's outcome.</param>
     public LostNodes(PlannedRun run, OrderingArm arm)

@@ -11,10 +11,10 @@ internal static class OrderingStrata
 {
     private const int MostSchedules = 1_000_000;
 
-    /// <summary>The number of node starts that one screening may predict, about two seconds of work.</summary>
+    /// <summary>The most node starts to predict while estimating the strata, about two seconds of work.</summary>
     private const double MostStarts = 4e7;
 
-    /// <summary>The search for seeds may take this multiple of the screening time.</summary>
+    /// <summary>The search for seeds may take this many times as long as estimating the strata.</summary>
     private const int MostSearches = 20;
 
     /// <summary>
@@ -23,7 +23,7 @@ internal static class OrderingStrata
     private const ulong FirstScreened = 1UL << 62;
 
     /// <summary>
-    /// Under proportional allocation, a stratum by default gets at least one seed per this many in the file. The three
+    /// With proportional allocation, a stratum's default minimum is the file's seed count divided by this. The three
     /// rare strata then add at most 15% to the runs.
     /// </summary>
     private const int SeedsPerMinSeed = 20;

@@ -8,7 +8,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Replaces a study's seeds with a stratified sample for its rare cause.</summary>
+/// <summary>
+/// Screens seeds: replaces a study's seeds with a sample stratified by its rare event (<c>rare-cause</c>).
+/// </summary>
 /// <remarks>A seed s from the file has the candidates s, s + <see cref="Stride"/>, s + 2 <see cref="Stride"/> and so
 /// on; the first one in the stratum is used. Different seeds thus give independent samples, and adding seeds does not
 /// change existing ones.</remarks>

@@ -39,6 +39,7 @@ internal sealed class StudyClock
     /// <summary>The length of the study's longest rollout.</summary>
     private readonly SimDuration rollout;
 
+    /// <summary>Chooses the compression factor.</summary>
     /// <param name="variants">The study in each set, in real time.</param>
     /// <exception cref="ScenarioException">The requested compression factor is not feasible.</exception>
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
@@ -221,7 +222,7 @@ internal sealed class StudyClock
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
     /// <summary>
-    /// The shortest that an operator delay may become: scaled so that its distribution has the minimum median.
+    /// Scales a delay by the factor that lowers its distribution's median to the minimum; never lengthens it.
     /// </summary>
     private static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
@@ -279,6 +280,7 @@ internal sealed class StudyClock
     private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
         Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
 
+    /// <summary>An upper limit on the compression factor.</summary>
     /// <param name="Factor">The largest factor that an interval allows.</param>
     /// <param name="Why">The reason for the limit, for messages.</param>
     private sealed record Limit(int Factor, string Why)

@@ -42,8 +42,8 @@ internal sealed class StudyEstimates
     public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
 
     /// <summary>
-    /// All divergence estimates. Only one includes its sensitivity to the inputs: that of the first listed set in which
-    /// a node can diverge.
+    /// All divergence estimates. Only the first of the given sets in which a node can diverge gets its input
+    /// sensitivity.
     /// </summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {

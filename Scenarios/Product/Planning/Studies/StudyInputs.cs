@@ -229,6 +229,7 @@ internal sealed class StudyInputs
         var seconds => Invariant($"{seconds:0.###} s"),
     };
 
+    /// <summary>An alternative value of a study input.</summary>
     /// <param name="Phrase">See <see cref="OtherWorld.Phrase"/>.</param>
     /// <param name="Value">The key's value.</param>
     private sealed record Level(string Name, string Phrase, object Value);

@@ -10,6 +10,7 @@ internal sealed class StudyPeriod
 {
     private readonly List<string> notes = [];
 
+    /// <summary>Derives the window and the duration.</summary>
     /// <exception cref="ScenarioException">The scenario's duration is too short for the upgrade.</exception>
     public StudyPeriod(WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
     {

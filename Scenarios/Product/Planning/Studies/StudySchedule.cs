@@ -56,6 +56,7 @@ internal sealed class StudySchedule
 
     private readonly SimDuration secondSetup;
 
+    /// <summary>Computes the timeline.</summary>
     /// <param name="variants">The study in each set, in simulated time.</param>
     /// <param name="clock">Converts from real time.</param>
     /// <exception cref="ScenarioException">The study would last longer than a run can.</exception>
@@ -283,6 +284,7 @@ internal sealed class StudySchedule
         return step <= LargestStep ? (views + step - 1) / step * step : views;
     }
 
+    /// <summary>The schedule before the first wave.</summary>
     /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
     /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves.</param>
     /// <param name="CrossedEpoch">Views of epoch 0 if it ends during the longest rollout's waves.</param>

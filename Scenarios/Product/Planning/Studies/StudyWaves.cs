@@ -18,6 +18,7 @@ internal sealed class StudyWaves
     private readonly StudyWorld world;
     private readonly Dictionary<Role, RoleWaves> roles;
 
+    /// <summary>Plans each role's waves.</summary>
     /// <exception cref="ScenarioException">The waves do not fit into the time that the study gives them.</exception>
     public StudyWaves(WrittenStudy study, StudyWorld world)
     {
@@ -128,6 +129,7 @@ internal sealed class StudyWaves
             allowed < heaviest, canaries);
     }
 
+    /// <summary>The waves of one role.</summary>
     /// <param name="Used">The waves that have nodes of the role, other than canaries.</param>
     /// <param name="Batches">Sequential restart batches in the largest wave.</param>
     /// <param name="Limit">The value of <c>max-offline</c>; null if no wave can reach it.</param>

@@ -18,6 +18,7 @@ internal sealed class StudyWorld
     private readonly Profile profile;
     private readonly List<Note> notes = [];
 
+    /// <summary>Builds the network for one parameter set.</summary>
     /// <exception cref="ScenarioException">A role has too few nodes.</exception>
     public StudyWorld(
         WrittenScenario text, WrittenSet set, WrittenStudy study, Profile profile, IReadOnlyList<NodeSpec> nodes)
