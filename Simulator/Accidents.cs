@@ -34,9 +34,8 @@ internal sealed class Accidents(
         foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, 0);
     }
 
-    /// <param name="kind">The kind of failure.</param>
+    /// <summary>Schedules a node's next random failure, which in turn schedules the one after it.</summary>
     /// <param name="last">When the node's previous failure ended, or the start of the run.</param>
-    /// <param name="node">The node.</param>
     /// <param name="count">The number of its earlier failures.</param>
     private void Await(Kind kind, SimTime last, int node, ulong count)
     {

@@ -90,7 +90,8 @@ internal sealed class Boot
                 BeginAtRoot(node, disks[node]);
         }
 
-        // The root replaces a backup that is refused later, so the archive must retain it.
+        // A restore may find its backup discarded by the spork and start from the root instead. This unused ledger
+        // keeps the root in the archive.
         if (spec.Upgrade.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
             _ = new Ledger(archive, snapshot.Head.Height);
         return (highest, snapshot.Head);

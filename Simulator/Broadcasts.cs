@@ -38,7 +38,7 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         log[count++] = broadcast;
     }
 
-    /// <summary>Marks the newest timeout object as pending for a node, which will read it or count it as
+    /// <summary>Marks the newest timeout object as pending for a node: it is either read later, or only counted as
     /// delivered.</summary>
     public void Open(int node) => open[(count - 1) * words + (node >> 6)] |= 1UL << (node & 63);
 

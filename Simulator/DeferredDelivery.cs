@@ -24,7 +24,7 @@ internal sealed class DeferredDelivery(
     /// schedule one of an earlier class in the same instant.</summary>
     private (SimTime At, ulong Order) reached;
 
-    /// <summary>The arrivals that were handled without an event.</summary>
+    /// <summary>The number of arrivals handled without a queue event.</summary>
     public long Events { get; private set; }
 
     /// <summary>Whether a run can defer delivery. Incompatible message formats prevent it, as readability then depends
@@ -42,7 +42,8 @@ internal sealed class DeferredDelivery(
         if (mailboxes.EarliestOf(due.Node) <= due.At) Deliver(due.Node);
     }
 
-    /// <summary>Bounds the mailboxes of nodes that have no events, such as those that are down.</summary>
+    /// <summary>Delivers long backlogs, which build up at nodes that have no events, such as those that are
+    /// down.</summary>
     public void Trim()
     {
         foreach (int node in audiences.Everyone)
@@ -58,7 +59,8 @@ internal sealed class DeferredDelivery(
     }
 
     /// <summary>After a node's event, decides which of its messages may be deferred until its next event.</summary>
-    /// <remarks>A paused node gets its messages when it resumes, so they need events.</remarks>
+    /// <remarks>Nothing is deferred for a paused node: it gets its messages when it resumes, which takes queue
+    /// events.</remarks>
     public void Update(int node, SimTime now) => mailboxes.Limit(node,
         fleet.StandsUntil(node) > now ? default
         : fleet.IsUp(node) ? fleet.CoreOf(node).SilentBelow

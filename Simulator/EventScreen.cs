@@ -7,7 +7,7 @@ namespace FlowSim;
 /// <summary>A random crash or restore.</summary>
 /// <param name="Node">The index of its node.</param>
 /// <param name="At">When it is due.</param>
-/// <param name="State">The time of the state that the node restarts from.</param>
+/// <param name="State">The time that the node's state dates from: the crash, or the backup.</param>
 public readonly record struct DueEvent(int Node, SimTime At, SimTime State);
 
 /// <summary>Predicts, without simulating, whether a seed schedules a random crash or restore in a role.</summary>
@@ -32,22 +32,22 @@ public sealed class EventScreen
         ExpectedEvents = nodes.Length * ((double)exposure.Nanoseconds / mean.Nanoseconds);
     }
 
-    /// <summary>The number of nodes that can have the event.</summary>
+    /// <summary>The number of nodes subject to the crashes or restores.</summary>
     public int Nodes => nodes.Length;
 
-    /// <summary>The mean number of events that are due in the period, which is Poisson distributed.</summary>
+    /// <summary>The mean of the Poisson-distributed number of crashes or restores due in the period.</summary>
     public double ExpectedEvents { get; }
 
     private RestoreRate? Restores { get; init; }
 
-    /// <summary>The screen for crashes in a period; null if the role has none. The spec's seed does not matter.
-    /// </summary>
+    /// <summary>A predictor of a role's crashes in a period; null if the role has none. The spec's seed is
+    /// ignored.</summary>
     public static EventScreen? OfCrashes(RunSpec spec, Role role, Window period) =>
         spec.Upgrade?.Operators.Crashes.FirstOrDefault(rate => rate.Role == role) is { MeanBetween: var mean }
             ? new EventScreen(spec, role, _ => true, EventTimes.OfCrashes(mean), mean, period)
             : null;
 
-    /// <summary>The screen for restores from backup in a period; null if the run has none.</summary>
+    /// <summary>A predictor of a role's restores from backup in a period; null if the run has none.</summary>
     public static EventScreen? OfRestores(RunSpec spec, Role role, Window period) =>
         spec.Upgrade?.Operators.Restores is { MeanBetween: var mean, During: var during } rate
             ? new EventScreen(spec, role, rate.Nodes.Contains, EventTimes.OfRestores(mean), mean,
@@ -64,7 +64,7 @@ public sealed class EventScreen
             .Min(node => (SimTime?)times.Next(new Luck(spec.Seed), keys[node], SimTime.Zero, 0));
     }
 
-    /// <summary>Whether at least one event is due in the period.</summary>
+    /// <summary>Whether a seed schedules at least one crash or restore in the period.</summary>
     public bool IsDueUnder(ulong seed) => Find(new Luck(seed), null);
 
     /// <summary>Adds the events that are due in the period to a list, by node and time.</summary>

@@ -2,7 +2,7 @@ using FlowSim.Specs;
 
 namespace FlowSim;
 
-/// <summary>Extends a run while execution nodes still make progress on the blocks that it waits for.</summary>
+/// <summary>Extends a run while execution nodes make progress on the blocks that its stop condition awaits.</summary>
 /// <remarks>Only a node's first execution of a height is progress, so a crash loop cannot extend the run.</remarks>
 internal sealed class ExecutionWait(RunSpec spec, AwaitedBlocks awaited)
 {

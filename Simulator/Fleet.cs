@@ -17,6 +17,7 @@ internal sealed class Fleet
     private readonly NodeDisk[] disks;
     private readonly SortedDictionary<(int Node, int Backup), NodeDisk> backups = [];
 
+    /// <summary>Creates the nodes, all down and with empty disks.</summary>
     /// <param name="boot">Makes a node's core from its disk.</param>
     /// <param name="nodes">How many nodes there are.</param>
     public Fleet(Func<int, NodeDisk, DiskLoss, ICore> boot, int nodes)

@@ -26,6 +26,7 @@ internal sealed class Processes
     /// <summary>The time of the order (fault or operator action) being executed.</summary>
     private SimTime clock;
 
+    /// <summary>Connects the nodes' processes to the event queue and the observers.</summary>
     /// <param name="spec">The run.</param>
     /// <param name="agenda">The event queue.</param>
     /// <param name="boot">Makes cores.</param>
@@ -142,8 +143,8 @@ internal sealed class Processes
         operations?.Stopped(now, node, cause, Requirement(node, why), (why as Notice.OutsideVersionRange)?.InForce);
     }
 
-    /// <summary>A test for images that meet the version requirement that stopped a node; null if the requirement is
-    /// unknown.</summary>
+    /// <summary>A predicate: whether an image meets the version requirement that stopped a node. Null if the
+    /// requirement is unknown.</summary>
     private Predicate<Image>? Requirement(int node, Notice? why)
     {
         if (why is Notice.UnsupportedVersion needed)

@@ -11,9 +11,9 @@ namespace FlowSim;
 
 /// <summary>A running node's core (protocol state machine), with direct references to its message handlers.</summary>
 /// <remarks>
-/// A core is up to three wrappers around its replica or follower and the engine of its role. They only pass most
-/// messages on, at the price of a cache miss and an indirect call each. A core or engine of any other type, such as a
-/// Byzantine one or a test's, has no shortcut.
+/// A core is up to three wrappers around a replica or follower and a role engine. The wrappers only forward most
+/// messages, each at the price of a cache miss and an indirect call, so this struct bypasses them. It does not for
+/// other core or engine types, such as Byzantine or test ones.
 /// </remarks>
 internal readonly struct RunningCore
 {
@@ -39,8 +39,8 @@ internal readonly struct RunningCore
     /// <summary>The node's honest main-chain consensus replica, if any.</summary>
     public Replica? Replica { get; }
 
-    /// <summary>The height below which guarantees and receipts cause no effects at the node. Valid until its next input
-    /// of another kind.</summary>
+    /// <summary>The height below which guarantees and receipts cause no effects at the node. Valid until the node gets
+    /// any other input.</summary>
     public Height SilentBelow => isAlwaysSilent ? new Height(ulong.MaxValue) : access?.SilentBelow ?? default;
 
     /// <summary>Whether the node processes a message now.</summary>

@@ -53,7 +53,7 @@ internal sealed class TimeoutInbox
 
     /// <summary>Finds the timeout objects that arrive before an event, in arrival order.</summary>
     /// <param name="until">The event.</param>
-    /// <param name="places">Receives each one's index in the low bits, with its time above.</param>
+    /// <param name="places">Receives a sort key for each: arrival time in the high bits, index in the low bits.</param>
     /// <returns>How many there are.</returns>
     public int Arrived(in Event until, ref ulong[] places)
     {

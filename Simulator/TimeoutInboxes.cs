@@ -124,8 +124,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
             return true;
         }
 
-        // The node's own timeout object may cross a threshold if due now: the node has counted others since its last
-        // update.
+        // Do not defer the node's own timeout object if it is due now: with the others counted since the last update,
+        // it may cross a threshold.
         bool isOwn = entry.From == node;
         if (isOwn && (vigil.Left < 1 || entry.At == agenda.Now)) return false;
         inbox.Add(entry);
@@ -351,14 +351,14 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         inbox.Add(copy);
     }
 
-    /// <summary>A node's deferral state.</summary>
+    /// <summary>One node's bookkeeping of how long its timeout objects can be deferred.</summary>
     private struct Vigil
     {
         /// <summary>The view whose timeout objects the node counts; 0 for none.</summary>
         public ulong View;
 
-        /// <summary>The highest view of a timeout object that reached the node through the main queue. Below that view,
-        /// nothing is deferred.</summary>
+        /// <summary>The highest view of a timeout object that reached the node through the main queue. While the node
+        /// is below that view, nothing is deferred.</summary>
         public ulong Ahead;
 
         /// <summary>The log index of the first broadcast that the node has not examined.</summary>

@@ -20,8 +20,8 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
     public void Forget(int node) => viewPersisted[node] = SimTime.Zero;
 
     /// <summary>When a message signed now may be sent.</summary>
-    /// <remarks>Votes and timeout objects wait until the safety data is persisted. For a proposal, it already
-    /// is.</remarks>
+    /// <remarks>Votes and timeout objects wait until the safety data is persisted; a proposal's is persisted
+    /// already.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Vote or Message.Timeout
             ? processing.Persisted(MaySign(now, node), node, message)

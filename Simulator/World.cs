@@ -36,7 +36,8 @@ internal sealed partial class World
     private readonly DeferredDelivery? deferred;
     private readonly Effects effects = new();
 
-    /// <summary>Whether a node may refuse a sender; otherwise the check is skipped.</summary>
+    /// <summary>Whether nodes must check each message's sender, as they may refuse one, for example after an
+    /// ejection.</summary>
     private readonly bool asksAdmission;
     private readonly bool persistsViews;
     private SimTime now;

@@ -42,6 +42,7 @@ internal sealed partial class World
         return null;
     }
 
+    /// <summary>Executes one effect of a node's state machine.</summary>
     /// <param name="node">The emitting node.</param>
     /// <param name="effect">The effect, in the node's local time.</param>
     /// <param name="offset">How far its clock is ahead.</param>

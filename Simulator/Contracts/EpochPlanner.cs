@@ -165,6 +165,7 @@ public sealed class EpochTable
     private readonly Luck luck;
     private readonly int clusters;
 
+    /// <summary>Plans the members and clusters of every epoch.</summary>
     /// <param name="nodes">All nodes; each specifies the epochs in which it is a member.</param>
     /// <param name="luck">The run's random number generator.</param>
     /// <param name="epochs">How many epochs to plan.</param>

@@ -131,8 +131,8 @@ public enum ContractPhase : byte
 /// <param name="Next">The next one; null before it is set up.</param>
 public sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Current, ServiceEvent.EpochSetup? Next)
 {
-    /// <summary>The current epoch's end by the contract's schedule, which can differ from its target end time after a
-    /// recovery; otherwise null.</summary>
+    /// <summary>The current epoch's end by the contract's schedule, which can differ from its target end time. Null
+    /// except after a recovery.</summary>
     /// <remarks>The schedule counts epochs and ignores extensions (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
     public ulong? ScheduledEnd { get; init; }
 

@@ -26,6 +26,7 @@ public sealed class DkgPart : IEpochPart
     private ContractSubmission? result;
     private ulong secret;
 
+    /// <summary>Sets up a node's DKG participation from its persisted keys.</summary>
     /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
     /// <param name="spec">The DKG settings.</param>
     /// <param name="contracts">Reads the contracts.</param>
@@ -48,8 +49,8 @@ public sealed class DkgPart : IEpochPart
 
     public void Start(SimTime now, Effects into)
     {
-        // A node that starts from the root of a running chain has lost its disk. It may have dealt before, so it gets a
-        // new secret.
+        // A node that starts from the root of a running chain has lost its disk. It may have dealt DKG shares before,
+        // and now deals from a new secret.
         if (!start.IsRestart && start.Snapshot is null) secret = unchecked((ulong)now.Nanoseconds);
         EpochState epochs = head.State.Epochs;
         if (start.IsRestart && spec.RequireBeaconKey && BeaconKeys.IsHolder(epochs.Current.Commit, start.Self)
@@ -216,6 +217,7 @@ internal sealed class DkgRun
     private SimTime shareAt;
     private int sharesSent;
 
+    /// <summary>Starts a DKG: the node deals its secret.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="self">The node, a participant.</param>
     /// <param name="spec">The DKG settings.</param>

@@ -14,6 +14,7 @@ internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal S
     /// <summary>The newest sealed block as of the last finalized block.</summary>
     public BlockId LastSealed => Seal.BlockId;
 
+    /// <summary>The head at a finalized block.</summary>
     /// <exception cref="ArgumentException">The block has no protocol state.</exception>
     public static Head Of(Block block, Ledger chain) =>
         block.Payload is Payload.Main { State: KeyValueSnapshot state } main

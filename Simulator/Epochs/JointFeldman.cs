@@ -11,10 +11,10 @@ public readonly record struct DkgOutcome(ulong GroupKey, bool HasShare);
 /// over the qualified dealers (crypto, dkg_jointfeldman.go, dkg_feldmanvssq.go).</summary>
 /// <remarks>
 /// No participant is Byzantine: a dealer's messages are correct or lost. As in flow-go, a participant applies its own
-/// broadcasts locally, so one whose broadcasts never reach the whiteboard computes a different key from all others. So
-/// does one that lost its disk and deals again, as only a dealer's first vector counts. The model does not distinguish
-/// a share of the second dealing, received instead of the first, nor the two dealings of a node that joined from a
-/// snapshot twice.
+/// broadcasts locally, so one whose broadcasts never reach the whiteboard (broadcast log) computes a different key from
+/// all others. So does one that lost its disk and deals again, as only a dealer's first vector counts. Two cases are
+/// not distinguished: a share from the second dealing that is received instead of the first, and the two dealings of a
+/// node that joined from a snapshot twice.
 /// </remarks>
 public sealed class JointFeldman
 {
@@ -26,6 +26,7 @@ public sealed class JointFeldman
     private bool sharesEnded;
     private bool complaintsEnded;
 
+    /// <summary>Creates a participant's state before any dealing.</summary>
     /// <param name="epoch">The epoch that the key is for.</param>
     /// <param name="participants">Ascending; the node is among them.</param>
     /// <param name="node">The local participant.</param>
@@ -168,6 +169,7 @@ public sealed class JointFeldman
             if (!HasVector) (HasVector, Secret) = (true, secret);
         }
 
+        /// <summary>Records a participant's complaint about the dealer.</summary>
         /// <returns>False if the dealer is disqualified, or the complaint is a duplicate.</returns>
         public bool Complain(int from)
         {

@@ -20,6 +20,7 @@ public sealed class RootVotePart : IEpochPart
     private Head head;
     private ContractSubmission? vote;
 
+    /// <summary>Sets up a collection node's root block voting.</summary>
     /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
     /// <param name="spec">How it votes.</param>
     /// <param name="contracts">Reads the contracts.</param>

@@ -31,6 +31,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     private readonly SealedBeacons beacons;
     private readonly Ledger ledger;
 
+    /// <summary>Restores a node's protocol state from its disk.</summary>
     /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
     /// <param name="role">The engine of the node's role.</param>
     /// <param name="parts">The components that prepare the next epoch.</param>
@@ -115,7 +116,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         if (payloads is null && !Commits(block, into))
         {
-            // The block's protocol state is invalid here. On an unsupported version, the earlier exit takes precedence.
+            // The block's protocol state does not match this node's. If an unsupported version has already caused an
+            // exit, that one takes precedence.
             into.Exit();
             return;
         }

@@ -33,7 +33,7 @@ public sealed class ExecutionEngine : IEngine
     private int running;
     private bool isUp;
 
-    /// <param name="start">The node's startup state.</param>
+    /// <summary>Creates an execution node from its disk.</summary>
     /// <param name="machine">This node's virtual machine.</param>
     /// <param name="control">Its stop control; null if it never stops.</param>
     public ExecutionEngine(

@@ -16,6 +16,7 @@ internal sealed class ExecutionPlan
     private bool isCatchingUp;
     private long added;
 
+    /// <summary>Restores the queue from the persisted blocks.</summary>
     /// <param name="threshold">A node that starts more than this many heights behind finalization loads only finalized
     /// blocks.</param>
     /// <param name="written">The persisted blocks, parents first; the first is executed and finalized.</param>

@@ -27,6 +27,7 @@ internal sealed class SharedResults
         if (slot is null || slot.Height <= result.Height) slot = result;
     }
 
-    /// <summary>The height of the last spork, which replaces the system contracts but keeps the result ID.</summary>
+    /// <summary>The height of the last spork. Results with equal IDs can differ in it, as a spork replaces their system
+    /// contracts.</summary>
     private static Height? SporkOf(ExecutionResult result) => (result.Contracts as SystemContracts)?.SporkedAt;
 }

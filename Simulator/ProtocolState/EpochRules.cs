@@ -86,6 +86,7 @@ internal static class HappyPathOrFallback
         parent.Epochs.Phase != EpochPhase.Committed
         && view.Value + parent.FinalizationSafetyThreshold >= parent.Epochs.Current.Setup.Views.FinalView.Value;
 
+    /// <summary>Applies a block's epoch transition and service events, and records their outcomes.</summary>
     /// <returns>Whether no event was invalid.</returns>
     private static bool Apply(EpochRules rules, IReadOnlyList<ServiceEvent> events,
         ICollection<EventOutcome> outcomes, bool untilFault)

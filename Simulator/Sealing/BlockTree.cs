@@ -57,6 +57,7 @@ internal sealed class BlockTree
     private readonly Seal ofRoot;
     private IdMap<TreeBlock> blocks = new();
 
+    /// <summary>Creates a tree that holds only finalized blocks.</summary>
     /// <param name="tail">Finalized blocks up to the last one, the lowest first.</param>
     /// <param name="ofRoot">The seal that is trusted from the start.</param>
     public BlockTree(IReadOnlyList<Block> tail, Seal ofRoot)

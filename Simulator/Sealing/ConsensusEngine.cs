@@ -43,6 +43,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     private Height withReceipts;
     private readonly bool isEmergency;
 
+    /// <summary>Creates a consensus node's engine from its disk.</summary>
     /// <param name="start">The node's startup state.</param>
     /// <param name="spec">The rules.</param>
     /// <param name="assignments">Shared by all nodes of a run.</param>
@@ -219,8 +220,8 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         alarm.Within(receipts.Deadline, into);
     }
 
-    /// <summary>Checks for an execution fork as flow-go's sealing tracker does, which looks up candidate seals for its
-    /// log line.</summary>
+    /// <summary>Checks for an execution fork, as flow-go's sealing tracker does when it looks up candidate seals for
+    /// logging.</summary>
     /// <remarks>It covers only results of the first unsealed block, and of these the ones that were checked for missing
     /// approvals or for emergency sealing (engine/consensus/approvals/tracker).</remarks>
     private void Track(ulong lag, Effects into)

@@ -2,10 +2,10 @@ namespace FlowSim.Sealing;
 
 /// <summary>The height at which each collection was finalized, stored once for all nodes.</summary>
 /// <remarks>
-/// A node reads it through its own <see cref="CollectionLedger"/>. Entries far below the highest node are pruned: a
-/// node that far behind is catching up on blocks that others have validated.
+/// A node reads it through its own <see cref="CollectionLedger"/>. Entries far below the highest finalized height are
+/// pruned: a node that far behind is catching up on blocks that others have validated.
 /// </remarks>
-/// <param name="root">Final at every node.</param>
+/// <param name="root">The root block, which every node has finalized.</param>
 public sealed class FinalizedCollections(Block root)
 {
     private const int Kept = 1 << 13;

@@ -6,7 +6,7 @@ namespace FlowSim.Sealing;
 /// <summary>Requests missing receipts from execution nodes.</summary>
 /// <remarks>
 /// flow-go engine/common/requester, as engine/consensus/matching uses it: at fixed intervals, one request for the due
-/// blocks goes to one execution node. Blocks that this node lacks are due again at once.
+/// blocks goes to one execution node. Blocks missing from its response are due again at once.
 /// </remarks>
 internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTime startedAt)
 {
@@ -105,7 +105,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
 
         public SimTime DueAt { get; set; }
 
-        /// <summary>The last request's timeout; initially half of the first timeout.</summary>
+        /// <summary>The last request's timeout; it doubles before each request, including the first.</summary>
         public SimDuration Wait { get; set; }
     }
 }

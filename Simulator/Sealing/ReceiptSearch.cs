@@ -3,7 +3,7 @@ namespace FlowSim.Sealing;
 /// <summary>Finds the receipts for a leader's block, breadth first from the last sealed result: a result comes after
 /// the one it builds on (module/builder/consensus/builder.go).</summary>
 /// <remarks>In a sealing stall, nearly all unsealed results have all their receipts in finalized blocks. The search
-/// keeps its order of the finalized heights from one block to the next, and looks only at the other results, so that a
+/// caches its order for finalized heights between blocks, and examines only the other results, so that simulating a
 /// stall takes linear time.</remarks>
 internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRules rules, ResultTree results)
 {
@@ -44,7 +44,7 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         Drop(0, below);
 
         // Restart the search unless the sealed result is the only cached one at its height: higher results might
-        // descend from another.
+        // descend from a competing result.
         if (visited.Count == 0 || visited[0] != lastSealed
             || (visited.Count > 1 && visited[1].Height == lastSealed.Height))
         {

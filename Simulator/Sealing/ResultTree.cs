@@ -10,7 +10,7 @@ internal sealed class ResultTree
     private IdMap<KnownResult> known = new();
     private ulong lowest;
 
-    /// <param name="lastSealed">The last final seal.</param>
+    /// <summary>Creates a tree rooted at the last finalized seal's result.</summary>
     public ResultTree(Seal lastSealed)
     {
         lowest = lastSealed.Height.Value;
@@ -20,7 +20,7 @@ internal sealed class ResultTree
     /// <summary>The lowest height with a new result since <see cref="ForgetChanges"/>.</summary>
     public Height LowestAdded { get; private set; }
 
-    /// <summary>The results that were fully finalized, but have gained a receipt since
+    /// <summary>The results whose block and receipts were all finalized, but that have gained a receipt since
     /// <see cref="ForgetChanges"/>.</summary>
     public List<KnownResult> Reopened { get; } = [];
 

@@ -28,7 +28,7 @@ public sealed record RunSpec
 
     public required ProcessingSpec Processing { get; init; }
 
-    /// <summary>Consecutive epochs; a run needs one more than it is meant to complete.</summary>
+    /// <summary>The planned epochs, in order: one more than the run is meant to complete.</summary>
     public required IReadOnlyList<EpochTiming> Epochs { get; init; }
 
     /// <summary>A round-robin leader order; null for weighted random selection, as in Flow. Only for runs with

@@ -14,6 +14,7 @@ public sealed class ForkSchedule
     private readonly SortedList<ulong, (Behaviour Fork, long At, int Image)> forks = [];
     private readonly List<ForkRevision> revisions = [];
 
+    /// <summary>Derives the schedule from the forks compiled into the images.</summary>
     /// <param name="isByTime">Whether forks activate at timestamps, or else at heights.</param>
     /// <param name="outAt">The height or timestamp at which an image first reaches a node; the maximum value for
     /// never.</param>
@@ -118,10 +119,11 @@ public sealed class ForkSchedule
         foreach ((Behaviour fork, long from, _) in forks.Values.ToArray())
         {
             long? to = PositionIn(release, fork);
-            // A later release may apply the fork unconditionally.
+            // Neither keeping the activation point nor applying the fork to all blocks (0) is a revision.
             if (to == from || to == 0) continue;
             long announced = Enumerable.Range(0, images.Count).Where(one => PositionIn(one, fork) == from).Min(outAt);
-            // An activation point that reached no node in time never took effect.
+            // A revision is also in time if the old activation point reached nodes too late, and no earlier than this
+            // release.
             bool isInTime = outAt(release) < long.Min(from, to ?? from)
                 || (announced >= from && outAt(release) <= announced);
             revisions.Add(new ForkRevision(release, fork, from, to, isInTime));
@@ -141,7 +143,7 @@ public sealed class ForkSchedule
     private long? PositionIn(int image, Behaviour fork) => images[image].Behaviours
         .Where(entry => entry.Behaviour.Key == fork.Key).Min(entry => (long?)(PositionOf(entry) ?? 0));
 
-    /// <summary>A test of whether an image applies the intended rules to all blocks up to a height or
+    /// <summary>A predicate: whether an image applies the intended rules to all blocks up to a height or
     /// timestamp.</summary>
     private Func<int, bool> Agrees(long upTo) => image =>
         images[image].Behaviours.Select(PositionOf).OfType<long>().Concat(forks.Values.Select(fork => fork.At))

@@ -234,7 +234,7 @@ public sealed class Installations
     public void ForgetMigration(int node, int image) => unmigrated[node] = image;
 
     /// <summary>Whether a starting node must migrate its database from the given schema. If its operator forgets the
-    /// migration, installs the unmigrated image and returns false.</summary>
+    /// migration, installs the image that models this mistake and returns false.</summary>
     public bool NeedsMigration(int node, int schema)
     {
         Image next = NextOf(node);

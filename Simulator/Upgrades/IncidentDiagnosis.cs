@@ -42,7 +42,7 @@ internal sealed class IncidentDiagnosis(
     {
         if (!isDown && !HasFailedNodes) return null;
         IncidentCause cause = Examine(isDown);
-        // A bug needs its fix, and a spork cannot recover nodes that are unable to start.
+        // A spork would help neither a faulty release, which needs its fix, nor nodes that cannot start.
         if (!isDown || cause is IncidentCause.FaultyRelease
             || (cause is IncidentCause.OfflineNodes && Offline().Any(node => !context.Restarts.CanStart(node, now))))
             return cause;
@@ -94,8 +94,8 @@ internal sealed class IncidentDiagnosis(
             : IncidentCause.Unknown;
     }
 
-    /// <summary>Whether the release is diagnosed as faulty. A rolling upgrade that changes results is completed instead
-    /// if no node on the previous version matches the seals, as reverting is then impossible.</summary>
+    /// <summary>Whether the release is diagnosed as faulty. A rolling upgrade that changes results cannot be reverted
+    /// if no node on the previous version matches the seals; operators then complete it instead.</summary>
     private bool IsReleaseFaulty(bool isRefused)
     {
         if (!plan.IsRolling && context.Spec.Runbook!.Fix is null) return false;

@@ -2,9 +2,8 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Detects incidents and starts their recovery.</summary>
 /// <remarks>
-/// An incident under repair raises no second alert, but that grace period does not allow for unavailable operators. If
-/// the chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and ends earlier
-/// ones.
+/// Further alerts are suppressed for the usual repair time, which does not allow for unavailable operators. If the
+/// chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and ends earlier ones.
 /// </remarks>
 internal sealed class Incidents
 {
@@ -78,8 +77,8 @@ internal sealed class Incidents
         context.Attend(now + Interval, 0, Look);
     }
 
-    /// <summary>Polls the runbook, and opens an incident on an alert. A stall that outlasts an incident takes as long
-    /// to alert as a new stall.</summary>
+    /// <summary>Polls the runbook, and opens an incident on an alert. If a stall outlasts an incident, the alert delay
+    /// starts over.</summary>
     private void Follow(SimTime now, Watch watch, RunbookRun operators, bool isStalled)
     {
         bool wasOpen = operators.IsOpen;
@@ -91,6 +90,7 @@ internal sealed class Incidents
         context.Attend(Alert(now, watch, 0).Known, 0, due => operators.Diagnose(due, watch.IsAlerted(due)));
     }
 
+    /// <summary>Reports a new incident and draws its diagnosis time.</summary>
     /// <returns>The incident's number, and when its diagnosis is complete.</returns>
     private (int Incident, SimTime Known) Alert(SimTime now, Watch watch, int node)
     {

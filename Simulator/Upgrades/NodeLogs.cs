@@ -101,8 +101,8 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
             || (kind == ImageKind.Previous && other.IsByRelease);
     }
 
-    /// <summary>One node's log since its last repair. Each height is the last that it executed, overall or with one
-    /// kind of version.</summary>
+    /// <summary>One node's log since its last repair. The heights are the last that it executed: overall, and with the
+    /// previous, the released or a wrong version.</summary>
     internal sealed class Log
     {
         public Height Executed { get; set; }

@@ -17,10 +17,11 @@ internal sealed class Operations
     private readonly ReleaseSwaps releases;
     private readonly Incidents incidents;
 
-    /// <summary>Pending actions that skip a database migration. Each is done once its node starts the unmigrated
-    /// image.</summary>
+    /// <summary>Pending <c>ForgetMigration</c> actions. Each is done once its node starts on the unmigrated
+    /// database.</summary>
     private readonly List<(int Node, int Image, OpenActions.Entry Action)> forgotten = [];
 
+    /// <summary>Sets up the operators of a run's nodes.</summary>
     /// <param name="installations">Each node's image; read-only here.</param>
     /// <param name="chainOf">A node's finalized chain; null until it is bootstrapped.</param>
     /// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
@@ -143,8 +144,8 @@ internal sealed class Operations
         else give(now, node, new Order.DropBackup(backup));
     }
 
-    /// <summary>Schedules a scripted action for one node. An image swap's downtime is drawn in advance; a backup takes
-    /// the action's index as its number.</summary>
+    /// <summary>Schedules a scripted action for one node. An image swap's downtime is drawn in advance; a restore's
+    /// backup is numbered by the action's index.</summary>
     private void Plan(OperatorAct act, int number, int node)
     {
         if (act is OperatorAct.Restore { Backup: var backup })

@@ -107,8 +107,8 @@ public abstract record OperatorAct(NodeSet Nodes, SimTime At)
     public sealed record Crash(NodeSet Nodes, SimTime At) : OperatorAct(Nodes, At);
 
     /// <summary>Makes the nodes skip the database migration from then on.</summary>
-    /// <param name="Image">Models the unmigrated node: it runs instead of the image with the same version, which
-    /// expects a migrated database.</param>
+    /// <param name="Image">Models a node on an unmigrated database: it runs instead of the image of the same
+    /// version.</param>
     public sealed record ForgetMigration(NodeSet Nodes, SimTime At, int Image) : OperatorAct(Nodes, At)
     {
         public override bool Restarts => false;

@@ -31,9 +31,9 @@ public sealed record RestoreRate(
 }
 
 /// <summary>Schedules random restores and the backups that they need.</summary>
-/// <remarks>Time, backup age and downtime are drawn by node and count alone, so every strategy and every duration gets
-/// the same ones. Each restore is scheduled one maximum backup age ahead, whether or not the run lasts that long.
-/// </remarks>
+/// <remarks>Time, backup age and downtime are keyed by node and restore count alone, so they do not depend on the
+/// strategy or the run's length. Each restore is scheduled one maximum backup age ahead, even if the run ends before
+/// it.</remarks>
 internal sealed class RandomRestores
 {
     private readonly RestoreRate rate;

@@ -1,10 +1,10 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>Restarts nodes that stopped as outdated or outside their version range, with a suitable image.</summary>
-/// <remarks>A node whose disk has a sufficient image restarts with it after an ordinary downtime, also if the image
-/// arrives while the node waits. Otherwise its operator installs the newest release after the swap delay. A release
-/// replaces a newer version only if it is sufficient and that one is not. For a version range the operator chooses
-/// among the <see cref="AvailableImages"/> instead.</remarks>
+/// <remarks>An image is sufficient if it meets the requirement that stopped the node. A node with one on disk restarts
+/// after an ordinary downtime, also if the image arrives while the node waits. Otherwise its operator installs the
+/// newest release after the swap delay, but downgrades only from an insufficient image to a sufficient one. For a
+/// version range the operator chooses among the <see cref="AvailableImages"/> instead.</remarks>
 /// <param name="runbook">The runbook's decisions; null without a runbook.</param>
 internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook)
 {

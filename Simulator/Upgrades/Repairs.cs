@@ -131,8 +131,8 @@ internal sealed class Repairs(
         || (context.Restarts.DueAt(node) < now && context.Restarts.IsStuck(node, now))
         || context.Restarts.IsAbandoned(node);
 
-    /// <summary>Whether the runbook must upgrade a node now. Under a height-coordinated upgrade, a node that stops at
-    /// the height gets the release as planned instead.</summary>
+    /// <summary>Whether the runbook must upgrade a node now. False for a node that a height-coordinated upgrade stops
+    /// at its height: it gets the release then.</summary>
     private bool IsDue(SimTime now, int node)
     {
         Strategy strategy = context.Spec.Strategy;

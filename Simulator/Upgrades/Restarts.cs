@@ -20,6 +20,7 @@ internal sealed class Restarts
     /// intervenes.</summary>
     private readonly SimTime[] due;
 
+    /// <summary>Creates the restart tracker of a run's nodes.</summary>
     /// <param name="canStart">Whether a node can start at a given time.</param>
     /// <param name="give">Schedules an order for a node.</param>
     public Restarts(int nodes, Reactions reactions, Func<int, SimTime, bool> canStart, Action<SimTime, int, Order> give)

@@ -181,6 +181,7 @@ public sealed class RolloutPlan
     private readonly Luck.Purpose luck;
     private readonly RolloutStep[][] waves;
 
+    /// <summary>Draws the rollout's waves and each node's upgrade time.</summary>
     /// <exception cref="ArgumentException">The offline limit is less than a node's weight.</exception>
     public RolloutPlan(Rollout rollout, UpgradeSpec upgrade, IReadOnlyList<NodeSpec> nodes, Luck seed)
     {
@@ -210,7 +211,7 @@ public sealed class RolloutPlan
     /// <summary>The wait between a wave's end and the next wave.</summary>
     public SimDuration SoakOf(int wave) => rollout.Waves.Count == 0 ? SimDuration.Zero : rollout.Waves[wave].Soak;
 
-    /// <summary>A test of whether a seed makes a node skip a rollout, without planning its waves.</summary>
+    /// <summary>A predicate: whether a seed makes a node skip a rollout. It does not plan the waves.</summary>
     public static Predicate<Luck> Omits(Rollout rollout, UpgradeSpec upgrade, NodeSpec node)
     {
         ulong image = Mix64.OfText(upgrade.Images[rollout.Image].Name);

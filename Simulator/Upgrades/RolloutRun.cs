@@ -17,7 +17,8 @@ internal sealed class RolloutRun
     private readonly OpenActions.Entry?[] open;
     private readonly List<RolloutStep> waiting = [];
 
-    /// <summary>The nodes that were restarted, when, and whether they were stuck before.</summary>
+    /// <summary>The restarted nodes: when each was restarted, and whether it was already down for more than a
+    /// restart.</summary>
     private readonly List<(int Node, SimTime At, bool WasStuck)> changed = [];
 
     private int wave;
@@ -30,6 +31,7 @@ internal sealed class RolloutRun
 
     private bool isClosed;
 
+    /// <summary>Plans the upgrade's rollout with the given index.</summary>
     /// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
     public RolloutRun(OperatorContext context, int index, Func<int, int> faultsOf, Luck luck)
     {
@@ -77,6 +79,7 @@ internal sealed class RolloutRun
         else if (!isClosed) context.Pause.Attend(now + LookInterval, Speaker, AwaitHeight);
     }
 
+    /// <summary>Schedules the current wave's installs, restarts and final review.</summary>
     /// <param name="from">When the wave begins.</param>
     /// <param name="now">The current time.</param>
     private void BeginWave(SimTime from, SimTime now)

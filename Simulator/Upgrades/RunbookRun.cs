@@ -4,8 +4,8 @@ namespace FlowSim.Upgrades;
 /// recovered.</summary>
 internal sealed class RunbookRun
 {
-    /// <summary>How long a run continues after the last problem: one self-check of the execution nodes, plus one
-    /// poll.</summary>
+    /// <summary>How long a run continues after the last problem: one interval of the execution nodes' state check, plus
+    /// one operator poll.</summary>
     private static readonly SimDuration FollowUp = SimDuration.FromSeconds(80);
 
     /// <summary>How long after an incident operators wait for nodes to catch up and for the upgrade to activate.
@@ -35,6 +35,7 @@ internal sealed class RunbookRun
     private SimDuration lost;
     private SimTime settlesBy;
 
+    /// <summary>Sets up the runbook's logs, diagnosis and repairs.</summary>
     /// <param name="end">When the run is planned to end.</param>
     /// <param name="awaited">The last block that the run waits for; null for none.</param>
     /// <param name="databaseOf">An execution node's database; null until it has one.</param>
@@ -102,8 +103,8 @@ internal sealed class RunbookRun
         repairs.Watch(now);
         if (cause is not null) GoOn(now);
         else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now);
-        // An incident pauses rollouts. Under a height-coordinated upgrade only an outage does: delaying the
-        // verification nodes' restarts over a single failed node would itself halt sealing.
+        // An incident pauses rollouts. Under a height-coordinated upgrade, only a network outage does: delaying the
+        // verification nodes' restarts because of one failed node would itself halt sealing.
         if (IsOpen && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
         else if (!IsOpen && !isStalled) Resume(now);
 

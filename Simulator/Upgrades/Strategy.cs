@@ -11,8 +11,8 @@ public abstract record Strategy
     /// <param name="known">The node's version beacon index, which keeps growing.</param>
     public abstract IBehaviours BehavioursOf(Image image, SealedBeacons known);
 
-    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
-    /// does. A scenario can override these points.</summary>
+    /// <summary>The points, in order, at which the reference image changes: the one that defines correct execution,
+    /// initially the first. A scenario can override these points.</summary>
     /// <param name="asked">Governance's contract calls, in order.</param>
     public abstract IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked);
@@ -165,9 +165,9 @@ public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Str
             return image.FirstOf(entry => entry.FromVersion is not { } from || required?.CompareTo(from) >= 0);
         }
 
-        /// <summary>The software version that selects a block's rules. A beacon's first entry is the last boundary
-        /// passed at its emission. A flag that reads only this entry flips when a node learns that the beacon emitted
-        /// at the boundary is sealed.</summary>
+        /// <summary>The software version that selects a block's rules. <c>WhenKnown</c> reads only a beacon's first
+        /// entry, the last boundary passed at its emission. So the flag flips once the node learns that the beacon
+        /// emitted at the boundary is sealed.</summary>
         private SemanticVersion? VersionAt(Height height)
         {
             if (known.Highest(height)?.Beacon.Boundaries is not { } boundaries) return null;

@@ -45,8 +45,8 @@ public sealed record UpgradeSpec
 
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
-    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
-    /// does.</summary>
+    /// <summary>The points, in order, at which the reference image changes: the one that defines correct execution,
+    /// initially the first.</summary>
     /// <remarks>Only observers read it. If it is empty, they derive it from governance's calls.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
 

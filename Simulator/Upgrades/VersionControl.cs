@@ -4,8 +4,8 @@ namespace FlowSim.Upgrades;
 /// (engine/common/version/version_control.go).</summary>
 /// <remarks>
 /// As in flow-go, the start height is set once, at process start, and never raised. A node upgraded before it learns of
-/// the boundary therefore answers for earlier blocks by the new rules. Past its end height it ignores further beacons,
-/// and a process that starts there is not notified of an end height.
+/// the boundary therefore answers for earlier blocks by the new rules. Past the range's end, a node ignores further
+/// beacons, and a newly started process is not notified of an end height.
 /// </remarks>
 public sealed class VersionControl
 {
@@ -16,6 +16,7 @@ public sealed class VersionControl
     private Height? beyond;
     private SealedBeacon? examined;
 
+    /// <summary>Derives the initial height range from the beacons known at process start.</summary>
     /// <param name="image">The software; without a version it executes at every height.</param>
     /// <param name="beacons">The node's version beacon index.</param>
     /// <param name="finalized">The newest finalized height.</param>

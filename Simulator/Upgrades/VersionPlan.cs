@@ -20,6 +20,7 @@ internal sealed class VersionPlan
     private Height? sporked;
     private Height? activation;
 
+    /// <summary>Finds the upgrade's activation point.</summary>
     /// <param name="upgrade">The upgrade, which has a runbook.</param>
     /// <param name="asked">Governance's contract calls.</param>
     public VersionPlan(UpgradeSpec upgrade, IReadOnlyList<ContractCall> asked)

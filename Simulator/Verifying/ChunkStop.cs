@@ -5,13 +5,13 @@ namespace FlowSim.Verifying;
 
 /// <summary>A verification node's stop control: the height from which it no longer verifies chunks.</summary>
 /// <remarks>
-/// With a flag, the process exits when a chunk of exactly that height is assigned (verification/assigner/engine.go),
-/// and silently skips higher chunks (verification/fetcher/engine.go). With version beacons, which flow-go's verifiers
-/// do not read, it defers chunks at or above the boundary, and exits once the lower ones are done. For the last of
-/// these it waits until the execution nodes with their data are back: the next image would report chunk faults on them
-/// and halt sealing. Under a maximum version, each chunk is checked against its block's range instead. A node that is
-/// too new for a chunk exits at once: skipping the chunk could stall sealing permanently, and newer chunks could keep
-/// the node busy indefinitely.
+/// With a stop-height flag, the process exits when a chunk of exactly that height is assigned
+/// (verification/assigner/engine.go), and silently skips higher chunks (verification/fetcher/engine.go). With version
+/// beacons, which flow-go's verifiers do not read, it defers chunks at or above the boundary, and exits once the lower
+/// ones are done. It even waits for the execution nodes with their data to return, as the next image would report
+/// faults on those chunks and halt sealing. Under a maximum version, each chunk is checked against its block's range
+/// instead. A node that is too new for a chunk exits at once: skipping the chunk could stall sealing permanently, and
+/// newer chunks could keep the node busy indefinitely.
 /// </remarks>
 internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart start) : IExecutionKnowledge
 {

@@ -12,6 +12,7 @@ internal sealed class ResultFiles
     /// <summary>The newest result record for each block; it links to the block's other results.</summary>
     private IdMap<ResultFile> byBlock = new();
 
+    /// <summary>Restores the persisted result records.</summary>
     /// <param name="written">The records persisted before a restart.</param>
     /// <param name="lastSeal">The newest finalized seal.</param>
     public ResultFiles(IReadOnlyList<ResultFile> written, Seal lastSeal)
@@ -161,7 +162,6 @@ internal sealed class ChunkRequester
     private readonly List<NodeId> targets = [];
     private readonly List<NodeId> others = [];
 
-    /// <param name="start">The node's startup state.</param>
     public ChunkRequester(EngineStart start, VerificationSpec spec)
     {
         this.spec = spec;

@@ -33,7 +33,7 @@ public sealed class VerificationEngine : IEngine
     private bool hasStarted;
     private bool hasEnded;
 
-    /// <param name="start">The node's startup state.</param>
+    /// <summary>Creates a verification node from its disk.</summary>
     /// <param name="assignments">The chunk assignments, shared by all nodes.</param>
     /// <param name="machine">This node's virtual machine.</param>
     /// <param name="flag">The stop height set by its flag; null without one.</param>
@@ -222,6 +222,8 @@ public sealed class VerificationEngine : IEngine
         return false;
     }
 
+    /// <summary>Compares a re-executed chunk with its claimed outcome: reports a chunk fault, or publishes or withholds
+    /// an approval.</summary>
     /// <param name="own">The outcome that the node computed.</param>
     /// <param name="into">Receives the verdict.</param>
     private void Judge(ExecutionResult result, Chunk chunk, ChunkOutcome own, Effects into)
