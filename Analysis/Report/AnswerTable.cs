@@ -18,6 +18,7 @@ public static partial class AnswerTable
 /// <see cref="CompareTable"/>'s other details.</remarks>
 public static class StackedTable
 {
+    /// <summary>Builds the table.</summary>
     /// <param name="isShown">Selects the metrics; omitting one changes no verdict.</param>
     public static SummaryTable Of(JudgedStudy judged, Predicate<MetricDefinition> isShown)
     {

@@ -16,6 +16,7 @@ internal static class ArmTable
         (WindowMetrics.Paused.Name, "paused"), (WindowMetrics.Operators.Name, "operator"),
     ];
 
+    /// <summary>Builds the table.</summary>
     /// <param name="isExplained">Whether a later table's notes explain the asterisk on lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {

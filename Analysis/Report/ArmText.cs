@@ -18,7 +18,7 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
-    /// <summary>Whether to report the divergence rates as the answer when there is no verdict.</summary>
+    /// <summary>Whether an answer without a verdict states each strategy's divergence rate.</summary>
     private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
 
     public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
@@ -116,8 +116,8 @@ internal sealed class ArmText(ScenarioResult result)
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether to report a drawback. For observation-window metrics the CI must be above 0, except for halts and
-    /// incorrect seals.
+    /// Whether to report a drawback. In an observation-window metric other than halts and incorrect seals, the
+    /// difference's CI must be above 0.
     /// </summary>
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)

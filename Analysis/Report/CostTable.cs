@@ -25,9 +25,10 @@ public static class CostTable
         new("cost-high", "Upper end.", row => row.Set.Cost?.High),
     ];
 
-    /// <inheritdoc cref="JudgedThere.Calm"/>
+    /// <summary>The name of the base case.</summary>
     public const string Calm = JudgedThere.Calm;
 
+    /// <summary>Builds the table: a row per set, a column per condition.</summary>
     /// <param name="shortlist">Which sets meet the limits; null without limits.</param>
     /// <param name="isShort">Whether to omit the confidence intervals.</param>
     public static SummaryTable Of(CostStudy study, Shortlist? shortlist, bool isShort)

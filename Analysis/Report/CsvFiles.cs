@@ -161,7 +161,7 @@ public sealed class Column<TRow>
         : this(name, meaning, row => whole(row).ToString(CultureInfo.InvariantCulture)) =>
         Whole = row => (long)whole(row);
 
-    /// <remarks>The cell is 1 for true and 0 for false.</remarks>
+    /// <summary>A Boolean column, written as 1 or 0.</summary>
     public Column(string name, string meaning, Func<TRow, bool> isSo)
         : this(name, meaning, row => isSo(row) ? 1L : 0L)
     {
@@ -204,7 +204,7 @@ public sealed class ReportText(Stream stream, string file, string program)
     /// <summary>The results that the rows come from.</summary>
     public IReadOnlyList<ScenarioResult> Results { get; init; } = [];
 
-    /// <summary>What the file lacks because another build did not store it.</summary>
+    /// <summary>Data missing from the file because the build that simulated the runs did not store it.</summary>
     public IReadOnlyList<NotStored> NotStored { get; init; } = [];
 
     /// <summary>Writes the Markdown footer.</summary>

@@ -80,7 +80,8 @@ internal static class DecisionText
     ];
 
     /// <summary>
-    /// Alternative sentences that compare with the baseline; null if the ranking does so, or no comparison exists.
+    /// Wordings of an answer that compares the sets with the baseline; null if the ranking's wording does so, or no
+    /// comparison exists.
     /// </summary>
     private static string[]? VersusBaseline(ScenarioResult result, Decision decision)
     {
@@ -118,7 +119,7 @@ internal static class DecisionText
     }
 
     /// <summary>
-    /// Alternative sentences for a baseline that breaks or may break a limit, when no eligible set beats it.
+    /// Wordings of the answer when the baseline breaks or may break a limit, and no eligible set beats it.
     /// </summary>
     private static string[]? VersusIneligible(ScenarioResult result, Decision decision)
     {
@@ -139,7 +140,7 @@ internal static class DecisionText
         Same(decision.Leader, set) || Same(decision.Reference, set);
 
     /// <summary>
-    /// Alternative sentences for the ranking. If they omit the baseline, adds that it halts or breaks a limit.
+    /// Wordings of the ranking, adding that the baseline halts or breaks a limit where they would omit it.
     /// </summary>
     private static string[] WithBaseline(ScenarioResult result, Decision decision)
     {

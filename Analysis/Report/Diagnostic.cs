@@ -79,6 +79,7 @@ internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diag
 
     public int MoreWarnings => Rest.Count(one => one.Severity is not FindingSeverity.Note);
 
+    /// <summary>Splits diagnostics by their position in the summary.</summary>
     /// <param name="all">The diagnostics, most severe first.</param>
     public static FirstScreen Of(IReadOnlyList<Diagnostic> all)
     {

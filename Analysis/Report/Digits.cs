@@ -49,7 +49,7 @@ internal sealed class Digits
     /// <summary>The row label where sets are compared.</summary>
     public string ComparedLabel => Absolute + Label;
 
-    /// <summary>The name's prefix where sets are compared by absolute value.</summary>
+    /// <summary>The prefix <c>absolute</c> if sets are compared by absolute value; otherwise empty.</summary>
     public string Absolute => metric.Criterion.Good is Good.Zero ? "absolute " : "";
 
     /// <summary>The axis label, always with the unit.</summary>

@@ -5,6 +5,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Summarizes a divergence result: study size, failures, answer, table, drawbacks and caveats.</summary>
 public static class DivergenceAnswer
 {
+    /// <summary>Builds the summary with errors and warnings.</summary>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static Statement Of(DivergenceResult result, bool isShort) =>
         Of(result) with { Diagnostics = DiagnosticsOf(result, isShort) };

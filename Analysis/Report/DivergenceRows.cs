@@ -100,7 +100,9 @@ internal static class DivergenceRows
     public static bool IsNotable(CaseRow row, IReadOnlyList<DivergenceArm> arms) =>
         arms.Any(arm => row.In(arm) is { Diverged.Events: > 0 } or { Stuck: > 0 });
 
-    /// <remarks>Merges rows without events, but never a measured zero with a zero by construction.</remarks>
+    /// <summary>
+    /// Merges rows without diverged or stuck nodes, but never a measured zero with a zero by construction.
+    /// </summary>
     private static IEnumerable<CaseRow> Shared(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
         .GroupBy(row => IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion] ? row.KindLabel
             : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')),

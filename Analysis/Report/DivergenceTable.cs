@@ -156,7 +156,9 @@ public static class DivergenceTable
             ? Structural(role.Exposed)
             : Cell(result, role.Exposed);
 
-    /// <remarks>If per-group rows follow, they show the stuck cases instead of this row.</remarks>
+    /// <summary>
+    /// Formats a rate and its stuck nodes. If per-group rows follow, they show the stuck count instead.
+    /// </summary>
     private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
     {
         if (rate is null) return None;

@@ -142,6 +142,7 @@ public static class DivergenceText
     /// <summary>Notes on the observation window, excluded cases and the scenario's assumptions.</summary>
     public static IEnumerable<string> Limits(DivergenceResult result) => Limits(result, hasKinds: true);
 
+    /// <summary>Notes on the result's limitations.</summary>
     /// <param name="hasKinds">Whether the rates by kind of case are shown.</param>
     internal static IEnumerable<string> Limits(DivergenceResult result, bool hasKinds)
     {

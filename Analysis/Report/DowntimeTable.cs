@@ -8,6 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Each arm's expected downtime, weighted by condition probabilities, and the outages behind it.</summary>
 internal static class DowntimeTable
 {
+    /// <summary>Builds the table.</summary>
     /// <param name="isExplained">Whether a table follows whose notes explain outages and downtime.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained)
     {

@@ -36,8 +36,8 @@ public static class EstimateText
             + " 'flowsim sensitivity --estimate' ranks its inputs.";
 
     /// <summary>
-    /// Names the input that affects the estimate most, among those that can lower it. Adds an input with a wider range
-    /// that only raises it. Null if no input moves the estimate beyond its sampling error.
+    /// Names the most influential input that can lower the estimate, and the widest-ranging input if that only raises
+    /// it. Null if no input moves the estimate beyond its sampling error.
     /// </summary>
     internal static string? Deciding(ScheduleEstimate estimate)
     {

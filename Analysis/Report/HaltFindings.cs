@@ -12,7 +12,9 @@ internal static class HaltFindings
 
     private const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
 
-    /// <remarks>Prefers the divergence result's halts, which have more detail than the problem list.</remarks>
+    /// <summary>
+    /// Detects halts, preferring the divergence result's, which have more detail than the problem list.
+    /// </summary>
     public static IEnumerable<Occurrence> Halts(ScenarioResult result) =>
     [
         .. from problem in result.Problems

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What <c>flowsim sensitivity</c> says of an upgrade study's own inputs.</summary>
+/// <summary>Summarizes <c>flowsim sensitivity</c> for an upgrade study's inputs.</summary>
 internal static class InputStatement
 {
     /// <summary>

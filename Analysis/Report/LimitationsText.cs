@@ -91,7 +91,7 @@ internal static class LimitationsText
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 
-    /// <summary>Lists only one role's unsafe orderings, to fit a screen.</summary>
+    /// <summary>The table of orderings in which a node diverges; for one role only, to keep it short.</summary>
     private static SummaryTable Unsafe(MechanismResult mechanism)
     {
         OrderingResult[] all = mechanism.With(OrderingOutcome.Diverges);

@@ -3,7 +3,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a two-factor map: up to which factor level the outcome holds.</summary>
+/// <summary>
+/// The summary of a map (an outcome at each level of two factors): up to which level the outcome holds.
+/// </summary>
 internal static class MapText
 {
     /// <summary>The share of a cell's runs that must meet the outcome for it to hold there.</summary>

@@ -6,7 +6,10 @@ using static FlowSim.Analysis.Report.RareCauseText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The risks of a study that is stratified by unsafe orderings. The total always precedes its parts.</summary>
+/// <summary>
+/// Reports the risks of a study stratified by unsafe orderings (event sequences that make a node diverge). Totals
+/// precede their strata.
+/// </summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
     /// <summary>Above this many strategies, short output shows only the first one's strata, plus all totals.</summary>
@@ -14,7 +17,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     private readonly OrderingScreening screening = result.Screening!;
 
-    /// <summary>The strategies with a result, the screened one first.</summary>
+    /// <summary>The strategies with a result; first the one that defined the strata.</summary>
     public string[] Strategies { get; } = [.. result.Risks.Select(risk => risk.Strategy)
         .Distinct(StringComparer.Ordinal)
         .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];

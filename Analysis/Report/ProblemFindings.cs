@@ -26,7 +26,9 @@ internal static class ProblemFindings
         Detail = problem.Detail?.TrimEnd('.'),
     };
 
-    /// <remarks>A standalone divergence result has no problem list, so forks then come from its arms.</remarks>
+    /// <summary>
+    /// Detects forks in the problem list or, as a standalone divergence result has none, in the arms.
+    /// </summary>
     public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
         ? Where(result, ProblemKind.Fork).Select(Of)
         : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, one) =>

@@ -86,8 +86,10 @@ public static class Quote
         return char.IsAsciiDigit(text[1]);
     }
 
-    /// <remarks>Characters that are markup only in pairs or before a name are escaped only there, for readability.
-    /// </remarks>
+    /// <summary>
+    /// Whether a character needs Markdown escaping. For readability, those that are markup only in pairs or before a
+    /// name are escaped only there.
+    /// </summary>
     private static bool IsMarkup(string text, int i) => text[i] switch
     {
         '\\' or '`' or '*' or '_' or '[' or ']' or '<' or '>' or '|' or '#' => true,

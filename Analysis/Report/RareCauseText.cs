@@ -26,7 +26,9 @@ public static class RareCauseText
         _ => OneIn(probability),
     };
 
-    /// <summary>Describes how schedules were stratified, and for which strategies screening gains nothing.</summary>
+    /// <summary>
+    /// Describes how operator schedules were stratified, and which strategies gain no precision from that.
+    /// </summary>
     public static IEnumerable<string> Sentences(OrderingScreening screening)
     {
         if (screening.Strategy is { } strategy)
@@ -75,7 +77,10 @@ public static class RareCauseText
         $"{(role is Role.Execution or Role.Access ? "an" : "a")} {NameOf(role)} node "
         + (kind == CaseKind.Restore ? "is restored" : "restarts");
 
-    /// <remarks>Mentions divergence without the rare cause, so that a small risk does not read as safety.</remarks>
+    /// <summary>
+    /// States the risk per upgrade. Also mentions divergence without the rare event, so that a small risk does not read
+    /// as safety.
+    /// </summary>
     private static string Answer(RareCauseResult result, string[] strategies)
     {
         StratumRisk[] risks = [.. result.Risks.Where(risk =>

@@ -8,6 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The single source of a result's wording for terminal, Markdown, HTML and JSON.</summary>
 public static class ResultText
 {
+    /// <summary>Builds a result's summary.</summary>
     /// <param name="isShort">Whether to truncate long lists of failures and sets.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
@@ -63,7 +64,7 @@ public static class ResultText
         result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
             and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
 
-    /// <summary>An empty result, for running detectors on part of a real one.</summary>
+    /// <summary>An empty result, to which callers add the part that finding detectors should examine.</summary>
     internal static ScenarioResult Frame(IReadOnlyList<string> sets) => new()
     {
         Scenario = "",

@@ -42,7 +42,10 @@ public static partial class RobustnessTable
 /// <summary>The sentences of a robustness study.</summary>
 public static partial class RobustnessText
 {
-    /// <summary>Says in how many conditions and variants a set loses, and why in the first. Requires a loss.</summary>
+    /// <summary>
+    /// Says under how many conditions and model variants a set loses, and explains its first loss. The set must have
+    /// one.
+    /// </summary>
     public static string Losses(RobustnessResult result, string set) => RobustnessStatement.Losses(result, set);
 
     internal static RobustnessResult ResultOf(RobustnessStudy study, string? set) => set is null

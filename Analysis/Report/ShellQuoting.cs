@@ -12,7 +12,7 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>The environment variable that overrides shell detection.</summary>
     public const string Setting = "FLOWSIM_SHELL";
 
-    /// <summary>The end of a word. In .NET, <c>$</c> also matches before a final line break.</summary>
+    /// <summary>A pattern for the end of a word; <c>$</c> would also match before a final line break in .NET.</summary>
     private const string End = @"(?![\s\S])";
 
     /// <summary>A percent sign that cmd may take for the start of a variable.</summary>

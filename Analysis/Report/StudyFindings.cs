@@ -13,8 +13,8 @@ internal static class StudyFindings
     private const int FewestOutages = 5;
 
     /// <summary>
-    /// Reports each limit that a set breaks in some runs, or that a single set may break, under its worst condition.
-    /// The answer may omit it, as the median may meet the limit or the answer may concern something else.
+    /// Reports each limit that a set breaks in some runs, or that a scenario's only set may break, under its worst
+    /// condition. The answer may omit such a limit: the median may meet it, or the question is another.
     /// </summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Of(result, set))
@@ -55,9 +55,10 @@ internal static class StudyFindings
             Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result."))]
         : [];
 
-    /// <remarks>
-    /// This is an error because, without the scenario file, even halt times may be in compressed time.
-    /// </remarks>
+    /// <summary>
+    /// Detects stored runs without their scenario file. This is an error, as even halt times may then be in compressed
+    /// time.
+    /// </summary>
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
         Gaps(result, gap => gap <= Result.NotStored.TimeCompression);
 

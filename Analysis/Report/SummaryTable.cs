@@ -205,6 +205,7 @@ public sealed record SummaryTable(
 /// <summary>A comparison table: per metric, each set's estimate and its difference from the baseline.</summary>
 public static class CompareTable
 {
+    /// <summary>Builds the table.</summary>
     /// <param name="isShown">Selects the metrics; omitting one changes no verdict.</param>
     public static SummaryTable Of(JudgedStudy judged, Predicate<MetricDefinition> isShown)
     {

@@ -56,7 +56,10 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
         };
     }
 
-    /// <remarks>Gives run counts only for a single occurrence: pooled sets or screened seeds would mislead.</remarks>
+    /// <summary>
+    /// A finding's label. It has run counts only for a single occurrence, as pooled sets or stratified seeds would
+    /// mislead.
+    /// </summary>
     private static string Label(ScenarioResult result, Diagnostic diagnostic)
     {
         string[] sets = [.. diagnostic.Occurrences.Select(one => FindingText.NameOf(result, one)).OfType<string>()

@@ -93,7 +93,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         [
             .. from name in names
                from detail in (int[])[2, 1, 0]
-               // Drop the current values, which the table repeats, before dropping the effect size.
+               // To shorten, drop the current parameter values (the table has them) before the effect size.
                where detail == 2 || warning.Length > 0 || !Same(name, names[0])
                select (choice.Advice is TuneAdvice.Change ? "Recommended: " : "")
                    + Sentence(choice, name, detail) + warning,

@@ -74,9 +74,10 @@ internal static class UpgradeFindings
             Detail = Count(arm.SkippedActions, "action"),
         });
 
-    /// <remarks>
-    /// Names an affected run, because the replay command at the end of the output may show another problem.
-    /// </remarks>
+    /// <summary>
+    /// Reports skipped operator actions. Names an affected run, because the output's final replay command may show
+    /// another problem.
+    /// </summary>
     public static string SayPlanDeviations(FindingText text)
     {
         RunKey run = Arms(text.Result).First(arm => arm.Place.Scope == text.All[0].Scope).Arm.RunsWithSkippedAction[0];

@@ -66,10 +66,10 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal bool IsCost => Verdict is Claim.Worse || IsMixed;
 
-    /// <remarks>
-    /// Identical runs may just lack a rare event. For observation-window metrics, the CI must also be within the
-    /// margin.
-    /// </remarks>
+    /// <summary>
+    /// Whether the sets count as equal. Identical runs may just lack a rare event, so observation-window metrics also
+    /// need a CI within the margin.
+    /// </summary>
     internal bool IsEqual => Verdict is Claim.Equivalent
         || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
 

@@ -22,6 +22,7 @@ internal sealed class DecisionRule
 
     private readonly HashSet<(string Set, string Other)> beats = [];
 
+    /// <summary>Determines which sets beat which.</summary>
     /// <param name="worlds">The sets in each condition or model variant.</param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
     /// <param name="competes">Which sets take part; null for all. The verdicts on their pairs stay the same.</param>
@@ -143,8 +144,10 @@ internal sealed class DecisionRule
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);
 
-    /// <summary>Total seeds that would likely separate two sets; null if more seeds cannot help. Rare halts are
-    /// ignored, as they would take hundreds.</summary>
+    /// <summary>
+    /// Total seeds that would likely separate two sets; null if more seeds cannot help. Ignores rare halts, which would
+    /// need hundreds of seeds.
+    /// </summary>
     private int? SeedsToSeparate(string set, string first) => Aims(set, first)
         .Where(aim => aim.Verdict is Claim.Undecided
             && !(Same(aim.Metric, WindowMetrics.Halted.Name) && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))

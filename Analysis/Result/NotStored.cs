@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What a report on another build's runs lacks, because that build did not store it.</summary>
+/// <summary>Data missing from a report because the build that simulated the runs did not store it.</summary>
 public enum NotStored
 {
     /// <summary>No scenario file was found that plans these runs.</summary>

@@ -12,7 +12,7 @@ public sealed record NodeRange(int Min, int Max, int Of)
         : Invariant($"{Min} {(Max == Min + 1 ? "or" : "to")} {Max} of {Of}");
 }
 
-/// <summary>Why screening operator schedules by event ordering does not improve a strategy's estimates.</summary>
+/// <summary>Why stratifying operator schedules by event ordering does not improve a strategy's estimates.</summary>
 public enum NoGain
 {
     /// <summary>The strategy has no activation, so the outcome depends on the chunks that nodes process.</summary>
@@ -43,7 +43,10 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
         new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns ?? 0 };
 }
 
-/// <summary>Operator schedules, stratified by the number of execution nodes that they are predicted to lose.</summary>
+/// <summary>
+/// The result of screening: operator schedules, stratified without simulation by how many execution nodes are predicted
+/// to diverge or get stuck.
+/// </summary>
 /// <param name="Strategy">The strategy under which the prediction is made; null if it helps none.</param>
 /// <param name="Schedules">The number of schedules screened to estimate the weights.</param>
 /// <param name="Strata">In descending order of lost nodes.</param>

@@ -37,7 +37,9 @@ public enum RiskOutcome
     Halt,
 }
 
-/// <summary>The risk per upgrade from one rare cause, from seeds that are stratified on it.</summary>
+/// <summary>
+/// The risk per upgrade from a rare cause of divergence, such as a restore, from seeds stratified on that cause.
+/// </summary>
 /// <param name="Event">A restore or a restart. For unsafe orderings it is the upgrade, with probability 1.</param>
 /// <param name="Role">The role of the affected node.</param>
 /// <param name="Probability">The probability of at least one event in the period; calculated, not estimated.</param>
@@ -67,7 +69,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     internal IReadOnlyList<StratumSample> Samples { get; init; } = [];
 
     /// <summary>
-    /// The stratum with the rare event, or the one that loses most nodes; null if there are no such runs.
+    /// The stratum with the rare event, or the one with most diverged or stuck nodes; null without such runs.
     /// </summary>
     internal StratumSample? Leading =>
         Samples.FirstOrDefault(sample => sample.Stratum is Stratum.WithCause or Stratum.ByOrderings);
@@ -176,7 +178,7 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         .FirstOrDefault()?.Run;
 
     /// <summary>
-    /// Counts the seeds chosen for the rare event in which no strategy recorded a counted case of it.
+    /// Counts the seeds that were chosen for the rare event, but whose runs counted no such event under any strategy.
     /// </summary>
     internal int SeedsWithoutCase() => Samples.Where(sample => sample.Stratum == Stratum.WithCause).Sum(sample =>
         sample.Runs.Select(run => run.Seed).Except(sample.Result.Arms.SelectMany(arm => arm.Cases).Where(IsCause)
@@ -186,17 +188,18 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 
     internal double WeightOf(Stratum stratum) => stratum == Stratum.WithCause ? Probability : 1 - Probability;
 
-    /// <summary>The probability of a sample's stratum; zero for seeds that were not screened.</summary>
+    /// <summary>The probability of a sample's stratum; zero for unstratified seeds.</summary>
     internal double WeightOf(StratumSample sample) => sample.Stratum is not { } stratum ? 0
         : Screening?.Of(sample.LostNodes!).Weight ?? WeightOf(stratum);
 
     internal bool IsAttributed(WindowedCase one) =>
         Screening is null && one.DivergedInWindow && one.Case.Kind == Event && one.Case.Role == Role;
 
-    /// <remarks>
-    /// Runs are independent within a stratum. A rare event's probability is known, so the Clopper-Pearson interval
-    /// times that weight is exact. A forked run's outcome is unknown, so each end assumes its worst case.
-    /// </remarks>
+    /// <summary>
+    /// One stratum's weighted risk of an outcome. Runs are independent within a stratum. A rare event's probability is
+    /// known, so the Clopper-Pearson interval times that weight is exact. A forked run's outcome is unknown, so each
+    /// end assumes its worst case.
+    /// </summary>
     private StratumRisk RiskOf(StratumSample sample, DivergenceArm arm, RiskOutcome outcome)
     {
         (int events, int runs, double weight) = (EventsOf(arm, outcome), arm.Runs + arm.ForkedRuns, WeightOf(sample));

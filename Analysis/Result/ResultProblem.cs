@@ -58,13 +58,15 @@ public enum ProblemKind
 /// <param name="OfRuns">Runs that could be affected.</param>
 public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
 {
-    /// <summary>The parameter set or cell; null if it concerns all.</summary>
+    /// <summary>The parameter set, or cell of a map or grid; null for all.</summary>
     public string? Set { get; init; }
 
     /// <summary>The condition or model variant; null for the base case.</summary>
     public string? Condition { get; init; }
 
-    /// <summary>The stratum of the affected runs; null if seeds are not screened for a rare cause.</summary>
+    /// <summary>
+    /// The stratum of the affected runs; null unless seeds are stratified on a rare cause of divergence.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Stratum? Stratum { get; init; }
 

@@ -209,7 +209,9 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<JoinerShare>? Joiners { get; init; }
 
-    /// <summary>The risks per upgrade, if the study has a rare cause. Replaces <see cref="Divergence"/>.</summary>
+    /// <summary>
+    /// The risks per upgrade, if seeds are stratified on a rare cause of divergence. Replaces <see cref="Divergence"/>.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RareCauseResult? RareCause { get; init; }
 
@@ -221,7 +223,7 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeCompression? TimeCompression { get; init; }
 
-    /// <summary>What the result lacks because another build did not store it; null if it lacks nothing.</summary>
+    /// <summary>Data missing because the build that simulated the runs did not store it; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<NotStored>? NotStored { get; init; }
 

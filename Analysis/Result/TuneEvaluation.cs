@@ -47,7 +47,7 @@ public static class TuneEvaluation
         Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
             set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
         bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
-        // Ties go to the set with no limit-breaking run, then flags only, enough timeout headroom, fewest changes.
+        // Break ties by: no run that breaks a limit, flag changes only, enough timeout headroom, fewest changes.
         TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];
         if (decision.Unmeasured.Count > 0) return new TuneChoice(TuneAdvice.Inconclusive, null, decision);
         if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)

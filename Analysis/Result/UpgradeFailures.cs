@@ -20,7 +20,7 @@ internal sealed class UpgradeFailures
         if (first.Metrics.Take(first.Decisive).All(one => one.Metric != WindowMetrics.Downtime)) return;
         foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
         {
-            // Skip runs under a weighted condition: they enter as terms of the base-case run.
+            // Skip runs under a condition with a probability: TermsOf adds them to their base-case run.
             Measurement[] runs = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
             foreach (MetricDefinition kind in runs.Length == 0 ? [] : Kinds)
             {

@@ -80,9 +80,10 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <remarks>
-    /// To isolate the set's effect, compares each arm with the first of the same strategy and sweep levels.
-    /// </remarks>
+    /// <summary>
+    /// A set's key numbers. To isolate the set's effect, each arm is compared with the first of the same strategy and
+    /// sweep levels.
+    /// </summary>
     private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)
     {
         if (own is [{ Factors: [] } only])
@@ -155,6 +156,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
+    /// <summary>An arm's key number in one metric.</summary>
     /// <param name="change">The paired difference from another arm; null for none.</param>
     /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)

@@ -23,6 +23,7 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
     }
 }
 
+/// <summary>An arm's downtimes, which the sliders reweight.</summary>
 /// <param name="Seconds">The arm's mean downtime per condition.</param>
 /// <param name="IsCensored">Whether any mean is a lower bound.</param>
 internal sealed record WeightedArm(string Label, IReadOnlyList<double> Seconds, bool IsCensored);

@@ -75,6 +75,7 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
 
     public HaltMark? Halt { get; init; }
 
+    /// <summary>Builds a run's chart data.</summary>
     /// <param name="from">The first view that must be kept.</param>
     /// <param name="most">How many views may be kept.</param>
     /// <param name="leaders">Receives the leaders' names.</param>

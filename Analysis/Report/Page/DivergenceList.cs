@@ -102,9 +102,10 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
         { IsBad = isFallback };
     }
 
-    /// <remarks>
-    /// Merges simultaneous rollouts. A role with few nodes skips waves, so it may start at a later one.
-    /// </remarks>
+    /// <summary>
+    /// Each rollout's waves, with simultaneous rollouts merged. A role with few nodes skips waves, so it may start at a
+    /// later one.
+    /// </summary>
     private static IEnumerable<IReadOnlyList<Period>> RolloutsOf(DivergenceLog log, SimTime end)
     {
         List<Period[]> drawn = [];

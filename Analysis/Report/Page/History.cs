@@ -37,6 +37,7 @@ public sealed record HistoryNight(DateOnly Date, string? Change, IReadOnlyList<H
 public sealed record HistoryMark(
     int Set, double Value, IReadOnlyList<double>? Range, bool IsCensored, bool HasFinding, string Story)
 {
+    /// <summary>Builds a set's mark for one check.</summary>
     /// <param name="set">The index of the set.</param>
     /// <param name="centre">The median or mean.</param>
     /// <param name="runs">The values with new seeds; none for the file's seeds.</param>

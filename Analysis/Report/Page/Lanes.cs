@@ -237,7 +237,7 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
         }
     }
 
-    /// <remarks>Explains a failed or slow view. Votes go to the next leader, which can also make a view fail.</remarks>
+    /// <summary>Explains a failed or slow view. Votes go to the next leader, which can also make a view fail.</summary>
     private static string StoryOf(ViewRow row, ViewRow? next, bool isLost)
     {
         if (isLost)

@@ -56,6 +56,7 @@ public sealed record Map(string Outcome, string Measured, string XName, string Y
     /// <summary>The outcome in words.</summary>
     public string Title { get; init; } = Outcome;
 
+    /// <summary>Builds the heat map.</summary>
     /// <param name="sets">The cells' set names, for commands.</param>
     public static Map Of(MapStudy map, IReadOnlyList<string> sets) => new(
         map.Outcome.Text, map.Outcome.MeasuredText, map.XName, map.YName, map.Xs, map.Ys,
@@ -310,7 +311,7 @@ internal static class FigureText
             ? metric.Called
             : $"{metric.Called}, {metric.Unit}";
 
-    /// <remarks>Only seconds follow the value; other units are in the metric's label.</remarks>
+    /// <summary>The unit after a value: seconds only, as other units are in the metric's label.</summary>
     private static string UnitOf(MetricDefinition metric) => metric.Unit is "s" ? " s" : "";
 
     private static string Number(double value, int digits, MetricDefinition metric)

@@ -34,6 +34,7 @@ public static class ResultPage
     public static string Data(IEnumerable<PageBlock> blocks) =>
         JsonSerializer.Serialize([.. blocks], PageJson.Default.PageBlockArray);
 
+    /// <summary>Writes the HTML report.</summary>
     /// <param name="file">The name of the scenario file.</param>
     /// <param name="program">The program's name and build.</param>
     /// <param name="blocks">The scenarios, in the order of the file.</param>
@@ -90,7 +91,7 @@ public sealed record PageCommand(string File, string Options);
 /// <param name="Data">Deflated JSON in Base64, which cannot close a tag.</param>
 public sealed partial record PageBlock(string Scenario, string Key, string Data)
 {
-    /// <remarks>Scenario names and keys contain no characters that need HTML escaping.</remarks>
+    /// <summary>The block's HTML element. Scenario names and keys never need escaping.</summary>
     internal string Markup =>
         $"<script type=\"text/plain\" data-scenario=\"{Scenario}\" data-key=\"{Key}\">{Data}</script>";
 

@@ -6,13 +6,13 @@ using static FlowSim.Analysis.Report.RareCauseText;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>
-/// The key numbers and charts of a rare-cause study. They show only weighted risks, because screened runs
-/// over-represent the cause.
+/// The key numbers and charts of a study stratified on a rare event. They show only weighted risks, because the
+/// simulated seeds over-represent the event.
 /// </summary>
 internal static class RiskOverview
 {
     /// <summary>
-    /// The result of the stratum with the rare event, or of the one that loses most nodes; null for none.
+    /// The result of the stratum with the rare event, or of the one with most diverged or stuck nodes; null for none.
     /// </summary>
     public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 

@@ -74,6 +74,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
 
+    /// <summary>The overview of all sets.</summary>
     /// <param name="lanes">The view time series, shown first if the base case halts; null for none.</param>
     public Overview Whole(Lanes? lanes)
     {
@@ -129,9 +130,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         }
     }
 
-    /// <remarks>
-    /// Adds the median paired difference, which the verdict tests, if it differs from the printed one.
-    /// </remarks>
+    /// <summary>
+    /// Formats the reference value and verdict. Adds the median paired difference, which the verdict tests, if it
+    /// differs from the printed difference.
+    /// </summary>
     private static string Versus(Contrast contrast, Digits amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired

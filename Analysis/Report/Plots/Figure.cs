@@ -162,7 +162,7 @@ public static class PlotFrame
             panel.Padding.Top + more);
     }
 
-    /// <remarks>Estimates the legend's line count, because ScottPlot reserves room for one line only.</remarks>
+    /// <summary>Estimates the legend's line count, because ScottPlot reserves room for one line only.</summary>
     private static int LinesOf(Legend legend)
     {
         int names = legend.ManualItems.Count;

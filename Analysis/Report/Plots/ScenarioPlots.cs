@@ -59,9 +59,9 @@ public static class ScenarioPlots
         return points;
     }
 
-    /// <remarks>
-    /// The subtitle states the bin width, since averaging flattens peaks: one 100 s view in twenty shows as 5 s.
-    /// </remarks>
+    /// <summary>
+    /// States the bin width for the subtitle, since averaging flattens peaks: one 100 s view in twenty shows as 5 s.
+    /// </summary>
     private static string PointText(SetOfRuns[] sets)
     {
         ulong views = BinnedCurves.ViewsPerPoint(sets);

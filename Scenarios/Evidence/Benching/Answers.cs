@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>End-to-end benchmark: <c>run</c> on a template of <c>new</c>, from process start to report.</summary>
+/// <summary>
+/// End-to-end benchmark: times <c>flowsim run</c> on the templates of <c>flowsim new</c>, from process start to report.
+/// </summary>
 public sealed class Answers(BenchPlan plan, CancellationToken cancel)
 {
     /// <summary>Times each template in turn, each time in a new process.</summary>

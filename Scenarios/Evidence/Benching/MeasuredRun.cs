@@ -23,7 +23,7 @@ public static class MeasuredRun
             witness.Memory);
     }
 
-    /// <summary>Simulates without timing, for parallel measurements.</summary>
+    /// <summary>Simulates a run without measuring its cost; the parallel benchmark times it itself.</summary>
     public static RunResult Run(RunSpec spec, bool isWatched, IProbe? more, CancellationToken cancel)
     {
         var observer = new RunObserver(new RunKey("bench", "bench", spec.Seed), spec, 0);

@@ -140,6 +140,7 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
             : throw new RecordingException($"{directory}: has both test vectors and subfolders; use one or the other");
     }
 
+    /// <summary>Finds a folder's family and files.</summary>
     /// <exception cref="RecordingException">The folder is empty or of no known family.</exception>
     public static RecordedFolder Open(string path, RecordedRules rules)
     {

@@ -47,10 +47,10 @@ internal sealed class ConsensusRecordings : IRunRecordings
         else throw new RecordingException($"{ViewsName} is missing, and no table beside the case has its statistics");
     }
 
-    /// <remarks>
-    /// If disk writes take time, FlowSim's times may differ by up to one view's writes, a known difference. All other
-    /// values must agree.
-    /// </remarks>
+    /// <summary>
+    /// Simulates a run and compares each view with its recording. If disk writes take time, times may differ by up to
+    /// one view's writes, a known difference. All other values must agree.
+    /// </summary>
     private static void CompareViews(RunSpec spec, List<RecordedRow> rows, Comparison comparison)
     {
         var log = new ViewLog();

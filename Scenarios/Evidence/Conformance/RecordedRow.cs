@@ -3,6 +3,7 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 /// <summary>A row of a recorded CSV file, whose first line names the columns. No cell contains a comma.</summary>
 internal sealed class RecordedRow(string file, int line, string[] columns, string[] cells)
 {
+    /// <summary>Reads a file's rows.</summary>
     /// <exception cref="RecordingException">A row has more or fewer cells than there are columns.</exception>
     public static List<RecordedRow> Read(string path)
     {
@@ -22,6 +23,7 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
         return rows;
     }
 
+    /// <summary>A cell's text.</summary>
     /// <exception cref="RecordingException">There is no such column.</exception>
     public string Text(string column) => Array.IndexOf(columns, column) is var at and >= 0
         ? cells[at]
@@ -33,6 +35,7 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
         : decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) ? number
         : throw Wrong($"{column} is '{text}', not a number");
 
+    /// <summary>A cell's number.</summary>
     /// <exception cref="RecordingException">The cell holds no number.</exception>
     public decimal Required(string column) => Number(column) ?? throw Wrong($"{column} is empty");
 

@@ -183,7 +183,7 @@ internal sealed class ViewChanges : IRecordings
         var other => throw new RecordingException($"unknown kind {other}"),
     };
 
-    /// <remarks>The recording omits the field if it is zero.</remarks>
+    /// <summary>The newest QC's view, which the recording omits if it is zero.</summary>
     private static ulong NewestQcView(JsonElement step) =>
         step.TryGetProperty("newestQcView", out JsonElement view) ? view.GetUInt64() : 0;
 

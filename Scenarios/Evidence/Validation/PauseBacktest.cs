@@ -253,7 +253,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
         return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, reachByHand, reachAtOnce]));
     }
 
-    /// <summary>Minutes to reach a ledger service.</summary>
+    /// <summary>Minutes that a restarted node takes to connect to its ledger service.</summary>
     private const double Reach = 8 / SecondsPerMinute;
 
     private const string WhyLoadByHand =

@@ -101,8 +101,8 @@ public sealed class RecordBacktest : IPublishedFigures
     { IsShare = true };
 
     /// <summary>
-    /// The halt rate of all upgrades, with and without early nodes. Its CI is the weighted mean of both CIs, so it is
-    /// conservative.
+    /// The halt rate of all upgrades, with and without nodes that run the new software early. Its CI is the weighted
+    /// mean of both CIs, so it is conservative.
     /// </summary>
     private static Finding Overall(BacktestArm planned, BacktestArm early)
     {

@@ -106,7 +106,7 @@ public sealed partial class Workbench : IWork
     private sealed partial class FigureJson : JsonSerializerContext;
 }
 
-/// <summary>Runs written as a scenario, as a user would write them.</summary>
+/// <summary>Plans validation runs from scenario text, as a user would write it.</summary>
 internal static class WrittenRuns
 {
     /// <summary>The scenario key for GossipSub broadcast, which Flow's networks use.</summary>
