@@ -52,7 +52,10 @@ public static class Build
         return text.ReadToEnd().Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
     }
 
-    /// <remarks>Paths are dropped and hashes sorted, because path syntax and file order vary by platform.</remarks>
+    /// <summary>
+    /// Hashes the source files that a resource lists. Paths are dropped and hashes sorted, because path syntax and file
+    /// order vary by platform.
+    /// </summary>
     private static string Fingerprint(string resource)
     {
         string[] contents = Array.ConvertAll(Listed(resource), line => line.Split(' ')[0]);

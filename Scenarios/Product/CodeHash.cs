@@ -21,6 +21,7 @@ internal static class CodeHash
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
+    /// <summary>An assembly's file path.</summary>
     /// <exception cref="ScenarioException">The assembly is bundled or native.</exception>
     [UnconditionalSuppressMessage("SingleFile", "IL3000", Justification = "An empty location is refused")]
     public static string FileOf(Assembly assembly) => assembly.Location is { Length: > 0 } file

@@ -115,9 +115,10 @@ public sealed class BriefCommand(
         };
     }
 
-    /// <remarks>
-    /// Notes on the run plan are suppressed: they advise edits, and the user did not write this file.
-    /// </remarks>
+    /// <summary>
+    /// Writes and simulates scenarios of the procedure study. Notes on the run plan are suppressed: they advise edits,
+    /// and the user did not write this file.
+    /// </summary>
     private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
         Make(options with { File = file, TellsCost = false },
             BlockText.OfCommand(command, Rehearsal.Advice, scenarios, StudyFormat.Key.Key, "sets"), isContinued: true,

@@ -68,6 +68,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             ? new AfterHeight()
             : this;
 
+    /// <summary>The HCU's restart schedule.</summary>
     /// <remarks>Nothing stops an execution node that is too new for a block, so such nodes revert first. Where possible
     /// two stay online, because a seal needs two receipts. Verification nodes that are too new revert if there are
     /// enough of them to be a chunk's only verifiers.</remarks>
@@ -187,10 +188,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         PlannedChange change = ChangeOf(order, height, order.ChunkShare) with { Version = plan.Boundary!.ToString() };
         UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Scripts) with
         {
-            // The runbook is for today's flow-go, which lacks this strategy's options.
+            // Set no strategy options: the runbook is for today's flow-go, which lacks them.
             Options = Mapping(),
             Rollouts = RolloutsOf(order, height),
-            // A node ignores a release that is older than the last rollout that it followed.
+            // Release after the reverts: a node ignores a release that is older than the last rollout that it followed.
             ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
         };
         var planned = Rehearsal.AsPlanned(upgrade, height + Half(order) + plan.Overrun + Rest);

@@ -45,6 +45,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         return Everybody(change + soak, order.IsShort ? change + soak + order.Window : order.Window);
     }
 
+    /// <summary>The restart schedule of the outdated nodes.</summary>
     /// <remarks>Canaries are needed until every role has an upgraded node, and only if another node can wait for them.
     /// The main window is fixed either way, so times do not shift as the node list is updated.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
@@ -60,7 +61,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         Duty main = Duties(order)[0];
         return new FleetSchedule(inventory, inventory.Usual,
         [
-            // The canary gate covers a single rollout, which cannot have limits per operator.
+            // Canaries guard a single rollout, which cannot have limits per operator, so drop those.
             .. Restarts(order, older, main.From, main.Until)
                 .Select(step => needsCanaries ? step with { Soak = First(order).Soak, Limits = [] } : step),
         ]);

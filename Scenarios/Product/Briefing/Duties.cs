@@ -35,7 +35,9 @@ internal static class Duties
         select $"{chore.Nodes} ({(nodes.Length <= 3 ? Words.Nodes(nodes) : Words.Count(nodes.Length, "node"))}): "
             + $"{chore.What} {chore.When}.";
 
-    /// <remarks>Falls back to the task's roles, as a playbook from another assembly names no nodes.</remarks>
+    /// <summary>
+    /// A task's nodes. A playbook from another assembly names none, so the outdated nodes of the task's roles are used.
+    /// </summary>
     private static NodeSpec[] MembersOf(Chore chore, BriefOrder order) =>
         [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];
 

@@ -42,11 +42,11 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
         : 1 - Math.Pow(1 - probability, Math.Log(1 - asked / (double)StudyFormat.Everything)
             / Math.Log(1 - simulated / (double)StudyFormat.Everything));
 
-    /// <remarks>
-    /// Describes the halt rate, normally from the reduced network. The runs on the whole node list are used if they
-    /// halt significantly more often, since the reduced network then misses a cause. They are also used if the user's
-    /// share of chunks is larger, since scaling up turns any risk into certainty.
-    /// </remarks>
+    /// <summary>
+    /// Describes the halt rate, normally from the reduced network. It uses the whole node list's runs instead in two
+    /// cases. They halt significantly more often, so the reduced network misses a cause. Or the user's share of chunks
+    /// exceeds the simulated one, and scaling up would turn any risk into certainty.
+    /// </summary>
     private string Risk()
     {
         // If all runs halted, the upper confidence limit scales to 100% at any share, so use the lower limit.

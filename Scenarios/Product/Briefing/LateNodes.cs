@@ -27,8 +27,8 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     private readonly Spares spares = new(order.Inventory, clusters);
 
     /// <summary>
-    /// The runbook's section on how many nodes may be outdated. Under a deadline, it also says whether governance may
-    /// set the activation view.
+    /// The runbook's section on how many nodes may be outdated. If the strategy has a deadline, the section also says
+    /// whether governance may set the activation view.
     /// </summary>
     public SheetPart Part => new(order.Playbook.HasDeadline
         ? MaySet

@@ -17,7 +17,7 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
 
     /// <summary>
-    /// The halts that the pilot runs must reach. Procedures differ most if the worst halts in many runs, but not all.
+    /// How many pilot runs must halt. Procedures differ most if the worst one halts in many runs, but not all.
     /// </summary>
     private const int EnoughHalts = ProcedureStudy.PilotSeeds / 2;
 

@@ -25,10 +25,10 @@ internal static class StepText
     public static string Then(IncidentCause cause) =>
         Runbook.StepsFor(cause).Any(step => Of(step) is not null) ? $" Steps: {Names(cause)}." : "";
 
-    /// <returns>
-    /// The step's name and instructions. Null if they depend on the versions; the cause's remedy then describes the
-    /// step.
-    /// </returns>
+    /// <summary>
+    /// A recovery step's name and instructions. Null if they depend on the versions; the cause's remedy then describes
+    /// the step.
+    /// </summary>
     private static (string Name, string Text)? Of(RunbookStep step) => step switch
     {
         RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,

@@ -57,6 +57,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
         $"{Found(Cause is RefusingVerifiers ? order.Comparison?.Refusals : null)} {Tried(trial)}".Trim(),
     ];
 
+    /// <summary>Describes the runs in which this cause occurred.</summary>
     /// <param name="compared">What the comparison of procedures showed about this cause, if anything.</param>
     private string Found(string? compared)
     {

@@ -90,6 +90,7 @@ public static class BaselineText
         text.Write($"\n{MetricsMark}{string.Join(' ', baseline.Metrics)}\n");
     }
 
+    /// <summary>Parses a baseline file.</summary>
     /// <exception cref="ScenarioException">The file is damaged or not a baseline.</exception>
     public static Baseline Read(InputFile file)
     {
@@ -337,6 +338,7 @@ public static class FigureWord
 
     public static string Of(Bounded? figure) => figure is { } known ? Mark(known.Bound) + Digits(known.Value) : None;
 
+    /// <summary>Parses a metric value; null if it was not measured.</summary>
     /// <exception cref="FormatException">The text is not a metric value.</exception>
     public static Bounded? Parse(string word)
     {

@@ -18,6 +18,7 @@ internal sealed class ChangeTests
 
     private readonly MovedFigure[] judged;
 
+    /// <summary>Tests the metrics of all changed sets.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
     /// <param name="criteria">The comparison criteria, by scenario.</param>
     public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)

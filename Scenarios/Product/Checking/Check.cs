@@ -49,8 +49,10 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>A line for each scenario with a <c>tune</c> search, which a check does not repeat.</summary>
     internal IReadOnlyList<string> Searches { get; init; } = [];
 
-    /// <summary>Whether any run changed in a study whose seeds are screened for a rare cause. <see cref="Moved"/> omits
-    /// such studies.</summary>
+    /// <summary>
+    /// Whether any run changed in a <c>rare-cause</c> study, whose seeds are a stratified sample. <see cref="Moved"/>
+    /// omits such studies.
+    /// </summary>
     internal bool HasScreenedChanges { get; init; }
 
     /// <summary>The command-line options that make a suggested command select the same runs.</summary>
@@ -125,8 +127,8 @@ public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
     /// <summary>
-    /// Whether the change may stem from either an edit of the file or this release. The baseline's release may have
-    /// derived other runs from the same <c>upgrade-study</c>.
+    /// Whether it is unknown if a file edit or this release changed the run. The baseline's release may have derived
+    /// other runs from the same <c>upgrade-study</c>.
     /// </summary>
     internal bool IsCauseUnknown { get; init; }
 

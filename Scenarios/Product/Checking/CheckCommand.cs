@@ -31,6 +31,7 @@ public sealed class CheckCommand(
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
+    /// <summary>Runs the check.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">The input is invalid; nothing was written.</exception>
     public int Run(CancellationToken cancel)

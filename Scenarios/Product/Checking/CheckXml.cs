@@ -38,7 +38,9 @@ public static class CheckXml
     private static XElement Suite(string name, XElement[] cases) =>
         new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
 
-    /// <remarks>GitLab shows a failure's text but not its message attribute, so the text has every line.</remarks>
+    /// <summary>
+    /// A JUnit test case. GitLab shows a failure's text but not its message attribute, so the text has every line.
+    /// </summary>
     private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
         "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
         new XAttribute("time", 0),
@@ -68,7 +70,10 @@ public static class CheckXml
         return test;
     }
 
-    /// <remarks>Some JUnit parsers require a time. It is 0, because records store no wall-clock duration.</remarks>
+    /// <summary>
+    /// The totals of the given tests. Some JUnit parsers require a time; it is 0, because records store no wall-clock
+    /// duration.
+    /// </summary>
     private static XAttribute[] Counts(XElement[] within) =>
     [
         new("tests", within.Sum(one => one.DescendantsAndSelf("testcase").Count())),

@@ -24,7 +24,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     public string Line =>
         FormattableString.Invariant($"{Mark}{Period}; execution {Executors}, verification {Verifiers}");
 
-    /// <param name="window">The window in simulated time.</param>
+    /// <summary>Converts a window in simulated time to real time, and adds the scenario's node counts.</summary>
     public static CountedWindow Of(DivergenceWindow window, Scenario scenario)
     {
         return new CountedWindow(WindowFormat.Format(new Window(Real(window.From), Real(window.Until)))

@@ -68,6 +68,7 @@ public sealed record HistoryEntry(
 
         internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0 || set.Unfinished is [_, ..]);
 
+        /// <summary>Builds a scenario's history entry.</summary>
         /// <param name="planned">The runs of one scenario with the file's seeds.</param>
         /// <param name="results">The results of the planned runs; may include other scenarios.</param>
         /// <param name="check">Supplies the runs with new seeds of all scenarios.</param>

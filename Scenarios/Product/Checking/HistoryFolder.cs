@@ -86,6 +86,7 @@ internal sealed partial class HistoryFolder(string folder)
         return [.. all.Values];
     }
 
+    /// <summary>Reads one date's history file.</summary>
     /// <returns>The entry, or the format's name if that is newer than this build; neither if the file is damaged.
     /// </returns>
     private static (HistoryEntry? Entry, string? Newer) Read(string path, DateOnly night)
@@ -108,9 +109,10 @@ internal sealed partial class HistoryFolder(string folder)
         }
     }
 
-    /// <remarks>
-    /// An entry may have only the seeds derived from its date, each once per set, so that pooled seeds are distinct.
-    /// </remarks>
+    /// <summary>
+    /// Whether an entry is well formed. It may have only the seeds derived from its date, each once per set, so that
+    /// pooled seeds are distinct.
+    /// </summary>
     /// <exception cref="FormatException">A value is not a number.</exception>
     private static bool IsValid(HistoryEntry entry)
     {
@@ -128,7 +130,7 @@ internal sealed partial class HistoryFolder(string folder)
             word is not null && FigureWord.Parse(word) is { } number && double.IsFinite(number.Value));
     }
 
-    /// <returns>The new name of the damaged file.</returns>
+    /// <summary>Renames a damaged file and returns its new name.</summary>
     private static string SetAside(string path)
     {
         string aside = $"{path}.damaged";

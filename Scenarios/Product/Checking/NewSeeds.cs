@@ -52,6 +52,7 @@ internal sealed class NewSeeds(
     /// <summary>The smallest <c>--new-seeds</c> that includes the given seed.</summary>
     public static int CountFor(ulong seed) => (int)(seed % PerNight);
 
+    /// <summary>Simulates the date's new seeds.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Try(DateOnly night, int count, CancellationToken cancel)
     {
@@ -137,6 +138,7 @@ internal sealed record RunEvent(string Name, string Verb)
 /// <param name="Replay">The command that replays the run.</param>
 internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Finding, string Replay)
 {
+    /// <summary>Summarizes a finished run.</summary>
     /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
     /// <param name="replay">The command that replays the run.</param>
     public static NewRun Of(PlannedRun run, RunRecord record, string replay) => Of(run, [.. EventsOf(run, record)],
@@ -151,7 +153,10 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
             [.. events.Select(one => one.Event.Name).Distinct(StringComparer.Ordinal)], values),
         events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(one => one.Text))}", replay);
 
-    /// <remarks>A halt counts even if the scenario allows it, as studies, maps and grids do.</remarks>
+    /// <summary>
+    /// A run's adverse events. A halt counts even if the scenario allows it, as scenarios with <c>upgrade-study</c>,
+    /// <c>map</c> or <c>grid</c> do.
+    /// </summary>
     private static IEnumerable<(RunEvent Event, string Text)> EventsOf(PlannedRun run, RunRecord record)
     {
         Measurement measured = record.Measurement;

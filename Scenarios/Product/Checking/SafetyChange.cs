@@ -83,7 +83,9 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <summary>The paired test; null if the change is within the margin or was not tested.</summary>
     public MovedFigure? Test { get; init; }
 
-    /// <summary>Whether the seeds were screened for a rare cause, which invalidates the test.</summary>
+    /// <summary>
+    /// Whether the seeds are the stratified sample of a <c>rare-cause</c> study, which invalidates the test.
+    /// </summary>
     public bool IsScreened { get; init; }
 
     public bool IsRise => Now.Rate > Before.Rate;
@@ -121,9 +123,10 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         ];
     }
 
-    /// <remarks>
-    /// Uses whole-run metrics if the baseline has no divergence-window metrics, or if those miss a change.
-    /// </remarks>
+    /// <summary>
+    /// One set's safety changes. Uses whole-run metrics if the baseline has no divergence-window metrics, or if those
+    /// miss a change.
+    /// </summary>
     private static IEnumerable<SafetyChange> In(ComparedRun[] set)
     {
         // Without an upgrade, a halt that the scenario does not allow is reported as a failure of its run.

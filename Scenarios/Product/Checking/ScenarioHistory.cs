@@ -22,6 +22,7 @@ internal sealed class ScenarioHistory
     /// <summary>The checks since the scenario or simulator last changed, sorted by date.</summary>
     private readonly (DateOnly Night, HistoryEntry.Checked Check)[] pooled;
 
+    /// <summary>Collects a scenario's checks from the history.</summary>
     /// <param name="planned">The current runs of a scenario.</param>
     /// <param name="entries">The history by date; the current check must be the most recently added.</param>
     public ScenarioHistory(IEnumerable<PlannedRun> planned, IReadOnlyList<HistoryEntry> entries)
@@ -124,7 +125,10 @@ internal sealed class ScenarioHistory
             values.TryGetValue(metric.Name, out string? word) ? FigureWord.Parse(word) : null;
     }
 
-    /// <remarks>After a violation or a fork, it is unknown whether the run would have had other events.</remarks>
+    /// <summary>
+    /// A set's pooled event rates. After a violation or a fork, it is unknown whether the run would have had other
+    /// events.
+    /// </summary>
     private IEnumerable<PooledRate> RatesOf(PlannedRun set)
     {
         HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];

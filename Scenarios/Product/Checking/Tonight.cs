@@ -163,8 +163,10 @@ internal sealed class Tonight(
         return Build.ShortOf(Convert.ToHexStringLower(hash.GetHashAndReset()));
     }
 
-    /// <remarks>The hash distinguishes an edit of the scenario from a build that plans it differently. It ignores
-    /// comments and other scenarios.</remarks>
+    /// <summary>
+    /// A run's plan lines, with a hash of its scenario's YAML. The hash distinguishes an edit of the scenario from a
+    /// build that plans it differently. It ignores comments and other scenarios.
+    /// </summary>
     private IReadOnlyList<string> PlanOf(PlannedRun planned)
     {
         string name = planned.Scenario.NameInFile;
@@ -176,7 +178,10 @@ internal sealed class Tonight(
         return [.. PlanText.Of(planned.Scenario.In(planned.Set), planned.Set), RunLine.WrittenMark + hash];
     }
 
-    /// <remarks>Every run with an upgrade gets the window metrics, whether or not its scenario names one.</remarks>
+    /// <summary>
+    /// Adds a scenario's runs to the current results. Every run with an upgrade gets the divergence-window metrics,
+    /// whether or not its scenario names one.
+    /// </summary>
     private void Take(OnRecord on, IReadOnlyList<PlannedRun> all)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];

@@ -20,7 +20,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
 {
     private readonly ScenarioFile file = ScenarioFile.Load(options.File, options.Selection);
 
-    /// <remarks>With one seed, only that seed of a large study is planned.</remarks>
+    /// <summary>The planned runs. If a seed is selected, only that seed of a large study is planned.</summary>
     private IReadOnlyList<PlannedRun> Planned => field ??=
         options.Selection.Seed is { } seed ? Plan.Sample(file, seed) : Plan.Of(file);
 

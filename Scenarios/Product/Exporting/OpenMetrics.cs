@@ -47,8 +47,10 @@ public sealed class OpenMetrics(DateTime begin)
         return samples;
     }
 
-    /// <remarks>flow-go's dashboards select one <c>network</c> and aggregate over it, so each run is a network.
-    /// </remarks>
+    /// <summary>
+    /// The labels of a node's series. flow-go's dashboards select one <c>network</c> and aggregate over it, so each run
+    /// is a network.
+    /// </summary>
     private static string LabelsOf(RunKey run, ScrapedNode node) =>
         $"job=\"flowsim\",instance=\"{Escaped(node.Node)}\","
         + $"scenario=\"{Escaped(run.Scenario)}\",set=\"{Escaped(run.Set)}\",seed=\"{run.Seed}\","

@@ -43,7 +43,7 @@ public sealed class ParquetTable<TRow>(string name, IReadOnlyList<Column<TRow>> 
         : column.Figure is not null ? new DataField<double?>(NameOf(column))
         : new DataField(NameOf(column), typeof(string), isNullable: false);
 
-    /// <remarks>An unmeasured value is null.</remarks>
+    /// <summary>Writes one column; an unmeasured value is null.</summary>
     private static Task Write(ParquetRowGroupWriter group, DataField field, Column<TRow> column, TRow[] rows) =>
         column.Whole is { } whole ? group.WriteAsync<long>(field, Array.ConvertAll(rows, row => whole(row)))
         : column.Figure is { } figure ? group.WriteAsync<double>(field, Array.ConvertAll(rows, row =>

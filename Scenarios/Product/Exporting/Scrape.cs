@@ -130,8 +130,10 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
             chain.Set(HotStuff + metric, 0);
     }
 
-    /// <remarks>As in flow-go's module/metrics/hotstuff/consumer.go, every view change by a QC counts as a
-    /// skip.</remarks>
+    /// <summary>
+    /// Records a view change. As in flow-go's module/metrics/hotstuff/consumer.go, every view change by a QC counts as
+    /// a skip.
+    /// </summary>
     private static void Entered(MetricValues chain, Notice.EnteredView entered)
     {
         chain.Set(HotStuff + "cur_view", entered.View.Value);
@@ -140,7 +142,9 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
         chain.Add(entered.ByTc ? HotStuff + "timeouts_total" : HotStuff + "skips_total", 1);
     }
 
-    /// <remarks>The series of a past epoch's cluster keep their last values until the process ends.</remarks>
+    /// <summary>
+    /// Updates a cluster's metrics. The series of a past epoch's cluster keep their last values until the process ends.
+    /// </summary>
     private static void OfCluster(Target target, Notice.OfCluster said)
     {
         if (said.Inner is not (Notice.EnteredView or Notice.Finalized)) return;

@@ -29,6 +29,7 @@ internal sealed class Attendance
     /// </summary>
     private readonly int[] away;
 
+    /// <summary>Infers the outages.</summary>
     /// <param name="blocks">Blocks with views and leaders, by height. Some may be missing.</param>
     public Attendance(IReadOnlyList<Header> blocks)
     {

@@ -32,6 +32,7 @@ internal sealed class Dashboard
     private readonly Dictionary<string, ProgressGauge> nodes = new(StringComparer.Ordinal);
     private readonly HashSet<string> outliers = new(StringComparer.Ordinal);
 
+    /// <summary>Selects the main chain's series and estimates its view rate.</summary>
     /// <param name="metrics">All series.</param>
     /// <param name="chain">The chain that headers name; null if they name none.</param>
     /// <param name="use">Records what is used and ignored.</param>
@@ -267,7 +268,7 @@ internal sealed class Dashboard
                 continue;
             }
 
-            // Without the node's view, only a final run of equal values can be recognized as stale.
+            // Without the node's view gauge, only repeated values at the series' end can be recognized as stale.
             if (!nodes.ContainsKey(one.Node)) own = own[..(last + 1)];
             values.AddRange(own);
             changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());

@@ -19,6 +19,7 @@ internal sealed class DataFile : IDisposable
 
     private readonly Stream source;
 
+    /// <summary>Detects a stream's compression and encoding.</summary>
     /// <param name="name">The file's name in messages.</param>
     /// <param name="bytes">UTF-8, UTF-16 with a byte-order mark or a console's code page, optionally in gzip.</param>
     /// <exception cref="ScenarioException">It is not text.</exception>

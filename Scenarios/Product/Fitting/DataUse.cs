@@ -56,6 +56,7 @@ internal sealed class DataUse
 
     public void Use(FormattableString text) => used.Add(FormattableString.Invariant(text));
 
+    /// <summary>Records an ignored part of the input.</summary>
     /// <param name="source">A file or a metric. Each has one entry per reason, however large the input is.</param>
     /// <param name="text">What is ignored, why, and what to do.</param>
     public void Ignore(IgnoredAs reason, string source, string text)

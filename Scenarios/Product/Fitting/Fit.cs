@@ -26,6 +26,7 @@ internal sealed class Fit
     private readonly double[] data;
     private readonly Nearby nearest;
 
+    /// <summary>Fits the models to the measurements.</summary>
     /// <param name="witnesses">The measurements.</param>
     /// <param name="doubts">The assumptions to test; their held choices are all the same model.</param>
     public Fit(IReadOnlyList<IWitness> witnesses, IReadOnlyList<Doubt> doubts)
@@ -72,8 +73,8 @@ internal sealed class Fit
     public IReadOnlyList<(string Name, double Measured, double Simulated)> Figures { get; }
 
     /// <summary>
-    /// Returns the best of several fitting rounds. It rejects a choice only if all rounds that fit equally well reject
-    /// it.
+    /// Returns the best of several fitting rounds. A candidate model is rejected only if all rounds that fit equally
+    /// well reject it.
     /// </summary>
     public static Fit Of(IReadOnlyList<Fit> rounds)
     {

@@ -55,6 +55,7 @@ internal sealed class HeaderList
         Number(height), Moment.Seconds(time), view is { Text.Length: > 0 } ? Number(view) : null,
         proposer is { Text.Length: > 0 } ? ProposerOf(proposer.Text) : null, height.At);
 
+    /// <summary>Adds a header of the current file.</summary>
     /// <exception cref="ScenarioException">It belongs to a second chain, or there are too many.</exception>
     public void Add(Header header, string? chain)
     {

@@ -33,6 +33,7 @@ internal sealed class LeaderClocks
     private readonly HashSet<Header> misdated = new(ReferenceEqualityComparer.Instance);
     private readonly List<WrongClock> wrong = [];
 
+    /// <summary>Searches block intervals for clock skew.</summary>
     /// <param name="steps">Pairs of consecutive blocks, by height.</param>
     public LeaderClocks(IReadOnlyList<(Header From, Header To, double Seconds)> steps)
     {

@@ -80,7 +80,7 @@ internal sealed class MetricSamples(DataUse use)
     public static bool IsRead(SortedDictionary<string, string> labels) =>
         IsRead(labels.GetValueOrDefault(NameLabel, ""));
 
-    /// <inheritdoc cref="IsRead(SortedDictionary{string, string})"/>
+    /// <summary>Whether <c>fit</c> uses the named metric.</summary>
     public static bool IsRead(string name) => name is View or Height or Timeouts or Target or Delay;
 
     /// <summary>Records a <c># TYPE</c> line.</summary>

@@ -82,6 +82,7 @@ internal sealed class NodeParameters
     private readonly bool knowsTimeout;
     private readonly double margin;
 
+    /// <summary>Combines the profile's parameters with the given ones.</summary>
     /// <exception cref="ScenarioException">A node would not start with the given parameters.</exception>
     public NodeParameters(Profile profile, GivenParameters given, double viewSeconds)
     {

@@ -29,6 +29,7 @@ public static class BlockText
         + string.Concat(Lines(Yaml.Mapping(("format", 2), ("scenarios", scenarios)), "", "",
             ["scenarios", "scenarios[]", .. blocks]));
 
+    /// <summary>Formats a mapping as lines of YAML.</summary>
     /// <param name="first">The prefix of its first key.</param>
     /// <param name="indent">The prefix of the other keys.</param>
     /// <param name="blocks">The keys to write in block style; null selects those whose line would be too long.</param>

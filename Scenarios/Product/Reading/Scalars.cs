@@ -135,8 +135,8 @@ public static class Scalars
         () => new JsonObject { ["type"] = "string", ["pattern"] = SetPattern });
 
     /// <summary>
-    /// The name of a strategy in a grid scenario. It follows the rules for set names but forbids '+', which separates
-    /// the parts of a cell's name.
+    /// The name of a strategy under a scenario's <c>grid</c> key. It follows the rules for set names but forbids '+',
+    /// which separates the parts of a grid cell's name.
     /// </summary>
     internal static readonly ScalarShape<string> ColumnName = new(
         Name.Expected, text => Regex.IsMatch(text.Trim(), ColumnPattern)

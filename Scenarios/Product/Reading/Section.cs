@@ -95,7 +95,10 @@ public sealed class Section<T>(
 
     internal override bool IsReadLater => fields.Any(one => one.Shape is { IsReadLater: true, Fields.Count: 0 });
 
-    /// <remarks>A missing key is not reported if an unknown key may be its misspelling.</remarks>
+    /// <summary>
+    /// The errors of a section's keys and values. A missing key is not reported if an unknown key may be its
+    /// misspelling.
+    /// </summary>
     internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete)
     {
         if (node is not YamlMapping mapping) yield break;

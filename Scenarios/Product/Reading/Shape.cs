@@ -190,7 +190,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         return values;
     }
 
-    /// <remarks>An invalid item is reported before a too-short list.</remarks>
+    /// <summary>Validates a list. An invalid item is reported before a too-short list.</summary>
     public override void Check(YamlNode node)
     {
         if (node.Each.Count <= most && node is YamlList)
@@ -201,7 +201,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         Items(node);
     }
 
-    /// <remarks>Configuration layers replace whole lists, so an item is always complete.</remarks>
+    /// <summary>The items' errors. Configuration layers replace whole lists, so an item is always complete.</summary>
     internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
         node is YamlList list && list.Items.Count <= most
             ? list.Items.SelectMany(inner => item.Mistakes(inner, isComplete: true))
@@ -227,7 +227,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
     private static YamlMapping Named(YamlEntry entry) => new(entry.Key.At,
         [new YamlEntry(entry.Key with { Text = "name" }, entry.Key), .. (entry.Value as YamlMapping)?.Entries ?? []]);
 
-    /// <remarks>Brackets are optional around one item, or around comma-separated words.</remarks>
+    /// <summary>A list's items. Brackets are optional around one item, or around comma-separated words.</summary>
     private IReadOnlyList<YamlNode> Items(YamlNode node)
     {
         IReadOnlyList<YamlNode> items = node.Each;

@@ -22,6 +22,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>The cells that ended in a comment, as they are written.</summary>
     internal IReadOnlyList<YamlScalar> Commented { get; private init; } = [];
 
+    /// <summary>Parses a table.</summary>
     /// <exception cref="ScenarioException">It is empty, or a quote is missing.</exception>
     public static TableText Read(InputFile file) => Read(file, hasComments: true);
 

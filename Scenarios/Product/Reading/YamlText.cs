@@ -110,7 +110,10 @@ public sealed class YamlText
         return items;
     }
 
-    /// <remarks>The parser gives no position for a pair without braces in a list, as in <c>[a: 1]</c>.</remarks>
+    /// <summary>
+    /// Reads a mapping. A pair without braces, as in <c>[a: 1]</c>, takes its key's position because the parser gives
+    /// it none.
+    /// </summary>
     private YamlMapping Mapping(Place at, bool isBare)
     {
         List<YamlEntry> entries = Entries();

@@ -13,6 +13,7 @@ internal sealed class Outlook
     private readonly IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds;
     private readonly double planned;
 
+    /// <summary>Computes the forecasts and deadlines.</summary>
     /// <param name="config">The controllers' settings.</param>
     /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
     /// offline.</param>
@@ -174,7 +175,10 @@ internal sealed record Forecast(
         };
     }
 
-    /// <remarks>For the current epoch only the view time matters, which extensions do not change.</remarks>
+    /// <summary>
+    /// An epoch's timing from its end and length. For the current epoch only the view time matters, which extensions do
+    /// not change.
+    /// </summary>
     private static EpochTiming Ending(ulong final, ulong views, long seconds, long end) =>
         new(new View(final + 1 - views), new View(final), (ulong)seconds, unchecked((ulong)end));
 }

@@ -178,7 +178,10 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         };
     }
 
-    /// <remarks>recover_epoch.cdc calls recoverNewEpoch or recoverCurrentEpoch by the contract's counter.</remarks>
+    /// <summary>
+    /// The runbook's section on a rejected recovery. recover_epoch.cdc calls recoverNewEpoch or recoverCurrentEpoch,
+    /// depending on the contract's counter.
+    /// </summary>
     private SheetPart Rejected() => new("What if the recovery is rejected?",
         "The network stays in EFM and you can retry. The contract and the nodes decide separately.")
     {

@@ -26,6 +26,7 @@ internal static class RecoveryRules
             : "targetEndTime must be the current epoch's target end time plus a positive targetDuration";
     }
 
+    /// <summary>Validates the recovery epoch.</summary>
     /// <exception cref="ScenarioException">The views or times break a rule.</exception>
     public static void Enforce(FallbackState at, RecoveryEpoch epoch)
     {

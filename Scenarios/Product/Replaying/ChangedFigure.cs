@@ -30,6 +30,7 @@ public sealed record ChangedFigure(string Name, string? Older, string? Newer)
     public override string ToString() =>
         $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
 
+    /// <summary>Compares two JSON records.</summary>
     /// <param name="countsIfNew">Whether a member that only the newer record has is a difference.</param>
     private static ChangedFigure[] Between(string olderText, byte[] newerText, Func<string, bool> countsIfNew)
     {

@@ -100,11 +100,11 @@ public sealed record OlderProgram(string Name, string Path)
             "--seed", seed, .. view is null ? [] : (string[])["--view", $"{view}"]]);
     }
 
-    /// <remarks>A checkout has a script named flowsim, which builds FlowSim first.</remarks>
+    /// <summary>Whether a path is a checkout's flowsim script, which builds FlowSim first.</summary>
     private static bool IsScript(string path) => Directory.Exists(
         System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, "Scenarios"));
 
-    /// <remarks>A library is runnable only beside its runtimeconfig.json.</remarks>
+    /// <summary>Finds flowsim.dll in a folder. It is runnable only beside its runtimeconfig.json.</summary>
     private static string? In(string folder, SearchOption depth) => Directory.EnumerateFiles(folder, Library, depth)
         .Where(path => File.Exists(System.IO.Path.ChangeExtension(path, "runtimeconfig.json")))
         .Order(StringComparer.Ordinal).FirstOrDefault();
@@ -117,6 +117,7 @@ public sealed class OlderAnswer : IDisposable
     private readonly Process process;
     private readonly Task<string> said;
 
+    /// <summary>Starts the older build.</summary>
     /// <exception cref="WorkFailedException">It cannot be started.</exception>
     public OlderAnswer(OlderProgram program, IReadOnlyList<string> words)
     {
@@ -218,10 +219,10 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         : IsByRecords ? "these values differ (the builds' trace digests are not comparable)"
         : "the traces are identical, but these values differ";
 
-    /// <remarks>
-    /// Compares only the run records. Message and event counts changed along with the digests, so they are ignored, as
-    /// are values that the older build does not measure.
-    /// </remarks>
+    /// <summary>
+    /// Compares only the run records, for a build with old digests. Message and event counts changed along with the
+    /// digests, so they are ignored, as are values that the older build does not measure.
+    /// </summary>
     private static Parting? ByRecords(PlannedRun run, OlderAnswer answer, CancellationToken cancel)
     {
         Task<IReadOnlyList<string>> told = Task.Run(answer.Rest, cancel);
@@ -238,7 +239,7 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         static string Outcome(object? record) => record is null ? "invariant violated" : "finished";
     }
 
-    /// <summary>The lines of a detailed report.</summary>
+    /// <summary>The lines of a detailed report on the difference.</summary>
     /// <inheritdoc cref="Of"/>
     public IEnumerable<string> Story(string file, OlderProgram older, CancellationToken cancel)
     {

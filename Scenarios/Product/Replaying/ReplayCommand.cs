@@ -265,7 +265,7 @@ public sealed class HeaderLog(NodeDirectory directory) : IProbe
         text.Write("\n]\n");
     }
 
-    /// <remarks>Flow's headers have whole milliseconds.</remarks>
+    /// <summary>Formats a timestamp in whole milliseconds, as Flow's headers have.</summary>
     private static string Date(SimTime at) => Beginning.AddMilliseconds(at.Nanoseconds / 1_000_000)
         .ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
 }

@@ -37,8 +37,10 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
         : "\n# Note: Slurm's MaxArraySize usually ends an array at index 1000; "
             + "check 'scontrol show config', or lower --parts.";
 
-    /// <remarks>The commands are parallel's input, not its template: in a template it replaces <c>{}</c> and
-    /// <c>{#}</c>, also in paths and in <c>--workdir</c>.</remarks>
+    /// <summary>
+    /// The script for GNU parallel. The commands are its input, not its template: in a template it replaces <c>{}</c>
+    /// and <c>{#}</c>, also in paths and in <c>--workdir</c>.
+    /// </summary>
     private static string Parallel(ShardedStudy study) => $$"""
         #!/bin/bash
         # {{study.Title}}
@@ -54,8 +56,10 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
 
         """;
 
-    /// <remarks>Kubernetes expands <c>$(NAME)</c> and <c>$$</c> in arguments. A user's dollar sign is inside single
-    /// quotes, where appending two quotes prevents the expansion without affecting the shell.</remarks>
+    /// <summary>
+    /// A shard's command, escaped because Kubernetes expands <c>$(NAME)</c> and <c>$$</c> in arguments. A user's dollar
+    /// sign is inside single quotes, where appending two quotes prevents the expansion without affecting the shell.
+    /// </summary>
     private static string KubernetesCommand(ShardedStudy study) => FormattableString.Invariant(
         $"{study.Program} run {study.Words} ").Replace("$", "$''", StringComparison.Ordinal)
         + FormattableString.Invariant($"--shard \"$((JOB_COMPLETION_INDEX + 1))/{study.Parts}\" --workers 1");

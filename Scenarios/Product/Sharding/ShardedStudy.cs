@@ -22,6 +22,7 @@ public sealed class ShardedStudy
 
     private readonly RunOptions options;
 
+    /// <summary>Loads and plans the study.</summary>
     /// <param name="parts">The number of shards; null to use the cached count, or else one that suits a
     /// scheduler.</param>
     /// <exception cref="ScenarioException">The cache has this study with several shard counts.</exception>
@@ -106,7 +107,7 @@ public sealed class ShardedStudy
         return Plan.All.Any(one => ids.Contains(RunId.Short(one.Run.Id)));
     }
 
-    /// <remarks>A run cannot be split, so more shards than runs would be empty.</remarks>
+    /// <summary>The default shard count. A run cannot be split, so there are never more shards than runs.</summary>
     private int Usual() => (int)Math.Clamp(Math.Ceiling(Math.Max(Seconds / SecondsOfPart, Plan.Total / RunsOfPart)), 1,
         Math.Clamp(Plan.Total, 1, UsualMost));
 }

@@ -70,7 +70,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     }
 
     /// <summary>
-    /// The scripted restore or crash that began a divergence case (a node start), to the second; null if neither did.
+    /// The restore or crash behind a diverged node's start, as a scripted action timed in whole seconds; null if there
+    /// was neither.
     /// </summary>
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {

@@ -247,8 +247,8 @@ internal sealed class Likeness(Attempt first)
             : 0;
 
     /// <summary>
-    /// The faulty or Byzantine nodes and the total, per role. With a larger share, a small scenario could fail merely
-    /// for lack of nodes.
+    /// Each role's number of faulty or Byzantine nodes, and its total. If their share grew, a small scenario could fail
+    /// merely for lack of nodes.
     /// </summary>
     private static IEnumerable<(long Nodes, long Of)> InTrouble(Attempt attempt)
     {

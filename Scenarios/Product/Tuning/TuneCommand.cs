@@ -21,6 +21,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
     /// <summary>The path of the HTML report; null if none was written.</summary>
     public string? PageFile { get; private set; }
 
+    /// <summary>Runs the search.</summary>
     /// <param name="scenario">A scenario of the file with a <c>tune</c> section.</param>
     /// <param name="cancel">Cancels the search; finished runs stay cached.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>

@@ -19,6 +19,7 @@ public sealed partial class TunedScenario
     private readonly IReadOnlyList<(TunedRange Range, IReadOnlyList<string> Values)> parameters;
     private ScenarioException? refusal;
 
+    /// <summary>Builds the search space.</summary>
     /// <param name="scenario">A scenario of the file with a <c>tune</c> section.</param>
     /// <exception cref="ScenarioException">Nodes reject every set in the ranges.</exception>
     public TunedScenario(ScenarioFile file, Scenario scenario)
@@ -149,7 +150,7 @@ public sealed partial class TunedScenario
         return made;
     }
 
-    /// <remarks>Only the reference set may have values outside the ranges.</remarks>
+    /// <summary>Whether the search may try a set. Only the reference set may have values outside the ranges.</summary>
     private bool IsAllowed(Point set) => IsAllowed(set, Enumerable.Range(0, parameters.Count));
 
     /// <summary>Whether the parameters that vary are within their ranges, and a node starts with the set.</summary>

@@ -71,8 +71,8 @@ internal sealed class OlderNames
         .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal));
 
     /// <summary>
-    /// Whether the runs' seeds were screened for a rare cause, judging by the scenario file, its reports or the seeds'
-    /// form.
+    /// Whether the runs are the stratified sample of a <c>rare-cause</c> study, judging by the scenario file, its
+    /// reports or the seeds' form.
     /// </summary>
     public bool IsScreened(string scenario, IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
         || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))

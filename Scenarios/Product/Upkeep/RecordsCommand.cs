@@ -124,7 +124,7 @@ public sealed class RecordsCommand(
     private static string Count(IReadOnlyList<StoredFile> files, Stored kind) =>
         Runs(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
 
-    /// <remarks>A repeated shard stores the same runs again.</remarks>
+    /// <summary>Counts distinct runs, as a repeated shard stores the same runs again.</summary>
     private static int Runs(IReadOnlyList<StoredFile> files, Stored kind, Func<StoredFile, IEnumerable<UInt128>> ids) =>
         kind == Stored.Damaged
             ? files.Count(file => file.Kind == kind)

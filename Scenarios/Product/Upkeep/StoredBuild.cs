@@ -10,6 +10,7 @@ internal sealed class StoredBuild
     private readonly Dictionary<UInt128, RunRecord> records = [];
     private readonly Dictionary<UInt128, Violation> violations = [];
 
+    /// <summary>Loads a build's records.</summary>
     /// <param name="hash">The fingerprint of the build.</param>
     /// <param name="files">Its stored files.</param>
     /// <param name="error">Receives warnings about unreadable files.</param>

@@ -123,8 +123,8 @@ internal sealed class StoredReports(
         ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
         if (scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null)
         {
-            // Skip medians and verdicts: the seeds were screened for a rare cause, so they do not represent all
-            // upgrades.
+            // Skip medians and verdicts: a rare-cause study's seeds are a stratified sample, so they do not represent
+            // all upgrades.
             reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
             if (isShown)
                 output.Write($"\n{name}: {Count(runs.Length, "run")} not compared, as their seeds were screened for a "
@@ -175,7 +175,10 @@ internal sealed class StoredReports(
     private static string Lines(IEnumerable<NotStored> gaps) =>
         string.Concat(NotStoredText.Lines(gaps).Select(line => line + "\n"));
 
-    /// <remarks><see cref="Records.StoredFile.Read"/> stores a prefix of the record's id as the set name.</remarks>
+    /// <summary>
+    /// Columns for unnamed runs: no set or seed, but a prefix of the record's id, which
+    /// <see cref="Records.StoredFile.Read"/> stores as the set name.
+    /// </summary>
     private static Column<TRow>[] Anonymous<TRow>(IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
     [
         .. columns.Select(column =>

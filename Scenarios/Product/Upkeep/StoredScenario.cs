@@ -133,7 +133,7 @@ internal sealed class StoredScenario
         return new StoredScenario(build, file.Name, variants);
     }
 
-    /// <remarks>The base case comes first.</remarks>
+    /// <summary>The named scenario's base case, then its variants.</summary>
     private static Scenario[] VariantsIn(ScenarioFile file, string name) =>
         [.. file.Scenarios.Where(one => one.NameInFile.Equals(name, StringComparison.Ordinal))];
 }

@@ -9,6 +9,7 @@ internal sealed class StoredScenarioFiles
     private readonly bool isOfRelease020;
     private readonly Lazy<ScenarioFile?>[] files;
 
+    /// <summary>Finds the candidate files.</summary>
     /// <param name="results">The results folder.</param>
     /// <param name="build">The build.</param>
     /// <param name="given">The scenario file that the user named; null to look beside the results folder too.</param>
@@ -48,7 +49,9 @@ internal sealed class StoredScenarioFiles
     public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
         OrNothing(() => Read(file.Files, others));
 
-    /// <remarks>A scenario file may be gone or broken by now; the runs are shown without it.</remarks>
+    /// <summary>
+    /// Returns null if reading fails. A scenario file may be gone or broken by now; the runs are shown without it.
+    /// </summary>
     public static T? OrNothing<T>(Func<T> read)
         where T : class
     {

@@ -43,7 +43,7 @@ internal sealed class FileReports(
         }
     }
 
-    /// <returns>False if interrupted.</returns>
+    /// <summary>Writes the report for the first seeds; false if interrupted.</summary>
     private bool Write(int seeds, int all, Action<string?> warn, CancellationToken cancel)
     {
         using StringWriter said = new();

@@ -8,6 +8,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>The state of a session as live.js reads it; its JSDoc types describe the fields.</summary>
 internal static class LiveJson
 {
+    /// <summary>Serializes the state.</summary>
     /// <param name="drawn">The result revision that the browser already has, which is not resent.</param>
     public static string Of(LiveState state, long drawn) => new JsonObject
     {

@@ -58,8 +58,9 @@ internal sealed class LiveScenario
     private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
     /// <summary>
-    /// Whether the controls add a candidate set for comparison. False for grids and for maps without a sets axis, which
-    /// have only one set. Also false for a rare cause, whose screened seeds allow no paired verdict.
+    /// Whether the controls add a candidate set for comparison. False for a <c>grid</c>, and for a <c>map</c> without a
+    /// sets axis, which have only one set. Also false with <c>rare-cause</c>, whose stratified seeds allow no paired
+    /// verdict.
     /// </summary>
     public bool AddsSets { get; }
 
@@ -250,7 +251,7 @@ internal sealed class LiveScenario
             : $"{sets[0].Name}+{scenario.Arms.First(arm => arm.Set.Equals(set, StringComparison.Ordinal)).Label}";
     }
 
-    /// <remarks>Renames swept sets whose names are invalid in a <c>sets</c> list.</remarks>
+    /// <summary>The sets as a <c>sets</c> list. Swept sets whose names are invalid there are renamed.</summary>
     private static YamlList WrittenOut(IReadOnlyList<NamedSet> all) => Yaml.List([.. all.Select((set, i) =>
         (Scalars.SetName.Takes(Yaml.Word(set.Name)) ? set
             : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).Written)]);
@@ -259,7 +260,8 @@ internal sealed class LiveScenario
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
 
     /// <summary>
-    /// Finds a set by name. Returns its first cell in a map or grid, and the first arm in an upgrade study.
+    /// Finds a set by name. With <c>map</c> or <c>grid</c>, returns its first cell (combination of factors); in an
+    /// upgrade study, the first arm (compared alternative).
     /// </summary>
     private static ParameterSet? Find(Scenario scenario, string set)
     {

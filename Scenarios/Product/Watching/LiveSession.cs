@@ -209,6 +209,7 @@ internal sealed class LiveSession : IDisposable
         Change(before => Drafted(before with { Edits = edit(before) }),
             now => now.Scenario is null ? "the scenario file is not loaded" : refusal(now));
 
+    /// <summary>Applies a change and cancels the outdated work.</summary>
     /// <exception cref="ScenarioException">The request does not apply to the present state; nothing changed.
     /// </exception>
     private void Change(Func<LiveState, LiveState> change, Func<LiveState, string?>? refusal = null)

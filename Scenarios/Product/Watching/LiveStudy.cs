@@ -98,6 +98,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         }
     }
 
+    /// <summary>Simulates the given runs.</summary>
     /// <remarks>Edited drafts run on threads, which share JIT-compiled code, start at once and survive cancellation.
     /// The file's own runs use worker processes, which scale better.</remarks>
     private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
@@ -117,7 +118,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         }, cancel);
     }
 
-    /// <returns>Whether the run has finished.</returns>
+    /// <summary>Loads a run's result; false if the run has not finished.</summary>
     private bool Load(PlannedRun run, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();

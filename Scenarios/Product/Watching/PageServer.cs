@@ -47,6 +47,7 @@ public sealed class PageServer : IDisposable
     private string line = "";
     private bool isWrong;
 
+    /// <summary>Starts the server.</summary>
     /// <param name="port">The port; null for any free port.</param>
     /// <exception cref="ScenarioException">The port is taken.</exception>
     public PageServer(int? port) : this(port, null, TextWriter.Null)

@@ -136,9 +136,10 @@ internal static class ParameterControls
         at.Scenario.Outages is not null || Mentions(at.Written.Find("conditions"), Crash)
         || Entries(at.Written.Find(Faults)).Count(fault => Mentions(fault, Crash)) > (OfflineIn(at) > 0 ? 1 : 0);
 
-    /// <remarks>
-    /// The fault keeps its list index, which seeds its choice of nodes, so a larger count selects a superset.
-    /// </remarks>
+    /// <summary>
+    /// Sets how many consensus nodes are offline. The fault keeps its list index, which seeds its choice of nodes, so a
+    /// larger count selects a superset.
+    /// </summary>
     private static YamlMapping WithOffline(YamlMapping scenario, string value)
     {
         List<YamlNode> faults = [.. Entries(scenario.Find(Faults))];

@@ -125,7 +125,9 @@ internal static class StudyControls
     private static string CanaryOf(WrittenStudy study) => study.Rollout.Canary is not { } canary ? None
         : canary.Share > 0 ? Percent(canary.Share) : canary.Count.ToString(CultureInfo.InvariantCulture);
 
-    /// <remarks>Writes a number under <c>count</c> or <c>share</c>, to preserve the file's soak time.</remarks>
+    /// <summary>
+    /// Sets the canaries. A number goes under <c>count</c> or <c>share</c>, to preserve the file's soak time.
+    /// </summary>
     private static YamlMapping WithCanary(YamlMapping study, string value)
     {
         if (NumberOf(value) is null) return Put(study, Yaml.Word(value), "rollout", "canary");
