@@ -14,7 +14,7 @@ public sealed record Acceptance(DateOnly Night, string Why);
 /// <summary>The last accepted results of a scenario file.</summary>
 /// <param name="Accepted">The acceptances, oldest first.</param>
 /// <param name="Files">Hash of the scenario file and the files that it references.</param>
-/// <param name="Turned">A line for each verdict that a model variant reverses.</param>
+/// <param name="Turned">A line for each verdict that a model variant reverses or may reverse.</param>
 /// <param name="Runs">A line per run, in the order of the plan.</param>
 /// <param name="Metrics">All metrics that the build knew, so that a metric added later is not a change.</param>
 public sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files, IReadOnlyList<string> Turned,

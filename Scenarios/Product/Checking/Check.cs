@@ -19,7 +19,10 @@ namespace FlowSim.Scenarios.Checking;
 public sealed record Check(string File, DateOnly Night, Baseline Baseline, IReadOnlyList<ComparedRun> Runs,
     IReadOnlyList<MovedFigure> Moved, IReadOnlyList<RunNote> Missed)
 {
-    /// <summary>A line for each run with a new seed that halted, forked or violated an invariant.</summary>
+    /// <summary>
+    /// A line for each run with a new seed that fails the check by a halt, fork or invariant violation. Allowed halts
+    /// do not count, nor do failures that occur with all of the file's seeds.
+    /// </summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
     /// <summary>The finished runs with new seeds. Only those in <see cref="Found"/> fail the check.</summary>
@@ -31,7 +34,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>Each scenario's history, including this check; empty if this check could not be added.</summary>
     internal IReadOnlyList<ScenarioHistory> History { get; init; } = [];
 
-    /// <summary>A note for each skipped history file, and for each scenario with unfinished pooled runs.</summary>
+    /// <summary>Notes on skipped or replaced history files, on a new history, and on unfinished pooled runs.</summary>
     internal IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     /// <summary>A line for each run that has no result.</summary>
@@ -61,7 +64,10 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>The edits to the scenario file since the last passing check, if a copy was saved then.</summary>
     public IReadOnlyList<string> Edits { get; init; } = [];
 
-    /// <summary>A line for each verdict that a model variant reverses, unless the baseline accepts that.</summary>
+    /// <summary>
+    /// A line for each verdict that a model variant reverses or may reverse, unless the baseline accepts that or the
+    /// line is in <c>Rejudged</c>.
+    /// </summary>
     public IReadOnlyList<string> Turned { get; init; } = [];
 
     /// <summary>
@@ -245,15 +251,18 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
 
     internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
 
-    /// <summary>Whether the metric has no verdict, but worsened with a confidence interval that excludes 0. The
-    /// multiple-testing adjustment guards against false gains and must not hide a loss.</summary>
+    /// <summary>
+    /// Whether a primary, headline or failure metric is not judged better, worse or equivalent, but worsened with a
+    /// confidence interval that excludes 0. The multiple-testing adjustment guards against false gains and must not
+    /// hide a loss.
+    /// </summary>
     internal bool IsLikelyLoss => Claim is Claim.Undecided or Claim.Incomplete or Claim.Differs
         && Metric.Criterion.IsHigherGood is { } isHigherGood && (IsPrimary || Metric.IsHeadline || Metric.IsTrouble)
         && Difference is { HasInterval: true } && (isHigherGood ? Difference.High < 0 : Difference.Low > 0);
 
     /// <summary>
-    /// All changed metrics, the primary ones first. Within each group, significantly worse metrics come first, then the
-    /// rest in catalogue order.
+    /// All changed metrics, the primary ones first. Within each group, significantly worse metrics come first, then
+    /// likely losses. Ties go by verdict, then window and headline metrics first, then by catalogue order.
     /// </summary>
     /// <param name="criteria">The comparison criteria, by scenario.</param>
     public static IReadOnlyList<MovedFigure> Of(

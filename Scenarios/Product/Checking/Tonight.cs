@@ -35,7 +35,7 @@ internal sealed class Tonight(
     /// <summary>Runs that have no result.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
-    /// <summary>The selected runs, excluding those of conditions and model variants.</summary>
+    /// <summary>The selected runs, without their counterparts under conditions and model variants.</summary>
     public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
 
     /// <summary>The current results in baseline form.</summary>
@@ -233,7 +233,7 @@ public sealed class Nights(string folder)
             if (open.Count == 0) break;
             foreach (RunLine then in RunsOf(path))
             {
-                // Skip snapshots that lack the run.
+                // A snapshot that lacks a run does not end the search for that run.
                 if (!open.TryGetValue(then.Key, out RunLine? now)) continue;
                 if (string.Equals(then.Digest, now.Digest, StringComparison.Ordinal)) since[then.Key] = night;
                 else open.Remove(then.Key);

@@ -17,7 +17,7 @@ internal static class DivergenceJson
     private const string Waves = "waves";
     private const string Heights = "heights";
 
-    /// <summary>The row length for a divergence case (one node start) without exposure or divergence.</summary>
+    /// <summary>The row length for a divergence case without exposure or divergence.</summary>
     private const int Plain = 8;
 
     /// <summary>The length of a row in <c>states</c> if the node was never idle.</summary>

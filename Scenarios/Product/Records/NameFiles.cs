@@ -18,8 +18,9 @@ internal sealed class NameFiles(string results)
     private readonly string folder = Path.Combine(results, Ending);
 
     /// <summary>
-    /// Stores the names of a scenario's runs. Keeps the stored names of other seeds and sets unless the scenario was
-    /// edited, since runs of two versions must not be compared.
+    /// Stores the names of a scenario's runs. Keeps the stored names of other seeds and sets only if some given runs
+    /// are already stored, all with unchanged ids. Otherwise the scenario may have been edited, and runs of two
+    /// versions must not be compared.
     /// </summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public void Write(string scenario, IEnumerable<PlannedRun> runs)

@@ -101,7 +101,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
             head is [Format, { Length: 64 } build, ..] ? build : "");
     }
 
-    /// <summary>Reads complete lines with their offsets, even while another process writes.</summary>
+    /// <summary>Reads lines with their offsets, even while another process writes. The last may be partial.</summary>
     private static IEnumerable<(string Text, long Offset)> LinesOf(string path, long offset = 0)
     {
         using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);

@@ -90,7 +90,7 @@ public sealed partial class Batch(
     /// </summary>
     public IReadOnlyList<FinishedRun> Broken => [.. finished.Where(done => done.Failure is { IsResult: true })];
 
-    /// <summary>Runs without a result because of a lost worker or an internal error.</summary>
+    /// <summary>Runs without a result because of a lost worker, lack of memory or an internal error.</summary>
     public IReadOnlyList<FinishedRun> Failed => [.. finished.Where(done => done.Failure is { IsResult: false })];
 
     /// <summary>Whether an earlier batch already printed the notes on the plan and the cache.</summary>

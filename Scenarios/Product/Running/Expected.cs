@@ -11,7 +11,8 @@ public static partial class Expected
 {
     /// <summary>One message per run and missed expectation.</summary>
     /// <remarks>If the scenario allows halts, an event count is checked as of the halt, since no more events follow.
-    /// Any other censored value must meet the expectation over its whole possible range.</remarks>
+    /// Any other censored value must meet the expectation over its whole possible range. Format 1 instead checks every
+    /// censored value as measured.</remarks>
     public static IReadOnlyList<string> Missed(Scenario scenario, IReadOnlyList<Measurement> runs) =>
     [
         .. from expectation in scenario.Expectations

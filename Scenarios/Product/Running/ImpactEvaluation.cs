@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Measures how a release's processing times affect finality and sealing.</summary>
+/// <summary>Measures how a release's own processing or start-up times affect finality and sealing.</summary>
 internal static class ImpactEvaluation
 {
     /// <summary>Adds that impact to a divergence result.</summary>

@@ -151,7 +151,8 @@ public sealed record OnRecord(
     }
 
     /// <summary>
-    /// How often nodes diverged in the scenario's cached runs; null without an upgrade, or with <c>rare-cause</c>.
+    /// How often nodes diverged in the scenario's cached runs; null without an upgrade, and with <c>rare-cause</c> or
+    /// <c>orderings</c>.
     /// </summary>
     public DivergenceResult? Divergence { get; private init; }
 

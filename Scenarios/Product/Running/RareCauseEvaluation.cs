@@ -46,7 +46,8 @@ internal static class RareCauseEvaluation
 
     /// <summary>
     /// Whether the rare event's risk period extends beyond the divergence window. The period lasts from the first image
-    /// change until activation. For a restore, it lasts until no backup predates activation.
+    /// change until activation. If nodes are restored and the event is not a restart, it lasts until no backup predates
+    /// activation.
     /// </summary>
     private static bool ExceedsWindow(WrittenRareCause cause, PlannedRun run)
     {

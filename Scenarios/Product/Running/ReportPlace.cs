@@ -172,7 +172,7 @@ public sealed record ReportPlace(string Newest, string Own)
     }
 
     /// <summary>
-    /// The marker file's content. Its timestamp makes it the only file that differs between identical commands.
+    /// The marker file's content. Its timestamp makes it differ between identical commands, unlike the reports.
     /// </summary>
     private static byte[] TextOf(string owner) => Encoding.UTF8.GetBytes(FormattableString.Invariant(
         $"{owner}\n{DateTime.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, {Build.Name}\n"));

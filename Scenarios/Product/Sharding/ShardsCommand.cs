@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Sharding;
 
-/// <summary>The verb <c>shards</c>: splits a study into shards for cluster schedulers.</summary>
+/// <summary>The <c>missing</c> and <c>verify</c> actions of the <c>shards</c> command.</summary>
 /// <param name="output">Receives the output for the scheduler.</param>
 /// <param name="error">Receives messages and errors.</param>
 public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWriter output, TextWriter error)

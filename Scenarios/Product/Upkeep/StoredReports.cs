@@ -46,7 +46,7 @@ internal sealed class StoredReports(
         ScenarioOutcome? own = scenario is { Runs: var on } && on.Runs.Count + on.Failures.Count > 0
             ? Evaluation.Of(on)
             : null;
-        // Prefer the runs evaluated with their scenario, as they have its observation-window metrics.
+        // Prefer the runs evaluated with their scenario, as they have its divergence-window metrics.
         Dictionary<RunKey, Measurement> evaluated = (own?.On!.Others.Prepend(own.On) ?? [])
             .SelectMany(there => there.Measured).ToDictionary(run => run.Key);
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)

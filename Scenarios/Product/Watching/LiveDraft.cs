@@ -62,7 +62,7 @@ internal sealed record LiveDraft(
     /// <summary>The set that the controls add; null if they add none.</summary>
     public NamedSet? Candidate { get; init; }
 
-    /// <summary>Whether the draft has the same runs as the user's file.</summary>
+    /// <summary>Whether the draft is the user's file itself: unedited, and without <c>tune</c>.</summary>
     public bool IsOriginal { get; init; }
 
     /// <summary>The files that the text references, as relative paths.</summary>

@@ -59,8 +59,8 @@ internal sealed class LiveScenario
 
     /// <summary>
     /// Whether the controls add a candidate set for comparison. False for a <c>grid</c>, and for a <c>map</c> without a
-    /// sets axis, which have only one set. Also false with <c>rare-cause</c>, whose stratified seeds allow no paired
-    /// verdict.
+    /// sets axis, which have only one set. Also false with <c>orderings</c>, and with <c>rare-cause</c>, whose
+    /// stratified seeds allow no paired verdict.
     /// </summary>
     public bool AddsSets { get; }
 

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Workers;
 /// <param name="Line">The one-line message.</param>
 /// <param name="Digest">The trace digest up to the failure, if the simulation detected it.</param>
 /// <param name="Details">The stack trace.</param>
-/// <param name="IsLost">Whether the worker was lost, so that the run can be retried.</param>
+/// <param name="IsLost">Whether the worker was lost or memory ran out, so that the run can be retried.</param>
 /// <param name="IsResult">Whether this is a legitimate outcome: more nodes were faulty than the protocol
 /// tolerates.</param>
 public sealed record Failure(
