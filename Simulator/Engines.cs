@@ -197,7 +197,7 @@ internal static class Genesis
             FreezePeriod = protocol.FreezePeriod,
         });
 
-    /// <summary>Builds the root block, as if every member of the first epoch had voted and received a key.</summary>
+    /// <summary>Builds the root block, as if the first epoch's cluster votes and DKG were complete.</summary>
     public static Block Root(RunSpec run, ProtocolSpec protocol, EpochPlanner planner)
     {
         EpochTiming first = run.Epochs[0];

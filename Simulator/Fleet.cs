@@ -129,7 +129,7 @@ internal sealed class Fleet
 /// <remarks>It excludes the image, which operators install separately (<see cref="Installations"/>).</remarks>
 internal sealed class NodeDisk
 {
-    /// <summary>The protocol state that the node has persisted; null until it has a root block.</summary>
+    /// <summary>What the node's core has persisted; null until it has a root block.</summary>
     public Disk? Written { get; set; }
 
     /// <summary>The finalized chain; null as long as the node has no root.</summary>

@@ -37,7 +37,8 @@ internal sealed class Patience
     /// <summary>When the run ends unless there is progress.</summary>
     public SimTime End { get; private set; }
 
-    /// <summary>Extends the stall deadline when a new view is entered, or a consensus node exits or restarts.</summary>
+    /// <summary>Recomputes the stall deadline at a new highest view, when a consensus node stops other than by a fault,
+    /// and when that node restarts or refuses to.</summary>
     public void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;

@@ -44,7 +44,7 @@ internal sealed class TimeoutInbox
         Earliest = SimTime.Min(Earliest, arrival.At);
     }
 
-    /// <summary>Adds a pending validation completion.</summary>
+    /// <summary>Adds a pending validation completion, or the node's own timeout object.</summary>
     public void Add(in Event check)
     {
         Checks.Add(check);

@@ -37,7 +37,7 @@ public sealed record BeaconKeys
 
     private BeaconKeys(IReadOnlyList<BeaconKey> keys) => this.keys = keys;
 
-    /// <summary>The keys of a node that starts from the root: the first epoch's, if it holds a share.</summary>
+    /// <summary>The keys of a node that starts from a root: the root epoch's, if it holds a share.</summary>
     public static BeaconKeys AtRoot(NodeId self, KeyValueSnapshot root) => IsHolder(root.Epochs.Current.Commit, self)
         ? None.With(new BeaconKey(root.EpochCounter, DkgProgress.Committed, root.Epochs.Current.Commit!.GroupKey, true))
         : None;

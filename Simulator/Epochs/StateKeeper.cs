@@ -213,8 +213,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         }
     }
 
-    /// <summary>Checks that the node supports a block's execution version, and exits if not. Nodes that do not execute
-    /// always pass.</summary>
+    /// <summary>Checks that the node supports a block's execution version, and exits if not. Only execution and
+    /// verification nodes with an image are checked.</summary>
     private bool CanExecute(KeyValueSnapshot state, View view, Effects into)
     {
         if (execution?.Reads(state.Execution.Version) != false) return true;
@@ -297,7 +297,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 public sealed record KeeperSpec(VersionSupport Support, EjectionRule Ejection, BeaconKnowledge Knowledge,
     IReadOnlyList<Parameters> Parameters)
 {
-    /// <summary>The execution versions that the software supports; null if the node does not execute.</summary>
+    /// <summary>The execution versions that the software supports; null if they are not checked.</summary>
     public VersionSupport? Execution { get; init; }
 }
 

@@ -202,7 +202,7 @@ public enum ParticipationStatus : byte
     /// <summary>In the previous epoch only: it still receives messages.</summary>
     Leaving,
 
-    /// <summary>Excluded from all communication.</summary>
+    /// <summary>Ejected: it may no longer participate.</summary>
     Ejected,
 }
 

@@ -1,6 +1,6 @@
 namespace FlowSim.Sealing;
 
-/// <summary>A block in the tree of unsealed blocks, with the execution results that it incorporates.</summary>
+/// <summary>A block in the block tree, with the execution results that it incorporates.</summary>
 internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 {
     /// <summary>Up to this many receipts, a scan is faster than a set.</summary>

@@ -91,7 +91,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         into.Send(executor, new Message.Pipeline.ReceiptRequest(due, nonce));
     }
 
-    /// <summary>Handles a response: the blocks still missing are due again.</summary>
+    /// <summary>Handles a response: the blocks still missing are due again, unless the request has expired.</summary>
     public void Answered(SimTime now, Message.Pipeline.ReceiptResponse response)
     {
         IReadOnlyList<BlockId> asked = requests.Close(now, response.Nonce);

@@ -141,7 +141,7 @@ internal sealed class KnownResult(ExecutionResult result)
 
     public void AddIncorporation(IncorporatedResult incorporation) => incorporations.Add(incorporation);
 
-    /// <summary>Records a block that includes receipts for the result; false if already recorded.</summary>
+    /// <summary>Records a block that includes receipts for the result; false if it was the last one recorded.</summary>
     public bool Include(TreeBlock block)
     {
         if (includedIn.Count > 0 && includedIn.Items[^1] == block) return false;

@@ -74,7 +74,7 @@ public sealed record SealingSpec
     /// (engine/consensus/sealing/core.go).</summary>
     public SimDuration ShortestBlackout { get; init; } = SimDuration.FromSeconds(10);
 
-    /// <summary>The longest time between two approval requests for a chunk
+    /// <summary>The longest blackout period before a chunk's next approval request
     /// (engine/consensus/sealing/core.go).</summary>
     public SimDuration LongestBlackout { get; init; } = SimDuration.FromSeconds(30);
 

@@ -136,7 +136,7 @@ public sealed record StopCondition(View View, SimTime Time)
 
 /// <summary>The blocks that a fixed-duration run waits for.</summary>
 /// <param name="Last">The height of the last one.</param>
-/// <param name="FollowUp">How long the run continues after one of them is first executed by any node.</param>
+/// <param name="FollowUp">How long the run continues after each node's first execution of one of them.</param>
 public sealed record AwaitedBlocks(Height Last, SimDuration FollowUp);
 
 /// <summary>The configuration of a run's transaction pipeline.</summary>

@@ -4,8 +4,9 @@ namespace FlowSim.Upgrades;
 /// <remarks>
 /// Releases apply in version order; among images with equal versions, only the first counts. A release adds its new
 /// forks. It moves or withdraws an earlier release's fork only if it reaches a node before both the old and the new
-/// activation, because it cannot change the rules of blocks already executed. A position is a height, or a timestamp in
-/// nanoseconds. Only observers and plans read this; nodes follow their own image.
+/// activation, because it cannot change the rules of blocks already executed. An old activation that reached no node in
+/// time, nor before this release, is revised too. A position is a height, or a timestamp in nanoseconds. Only observers
+/// and plans read this; nodes follow their own image.
 /// </remarks>
 public sealed class ForkSchedule
 {

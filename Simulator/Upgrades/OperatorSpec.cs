@@ -106,7 +106,7 @@ public abstract record OperatorAct(NodeSet Nodes, SimTime At)
     /// <summary>Crashes the nodes, which restart with the installed image.</summary>
     public sealed record Crash(NodeSet Nodes, SimTime At) : OperatorAct(Nodes, At);
 
-    /// <summary>Makes the nodes skip the database migration from then on.</summary>
+    /// <summary>Makes the nodes skip the database migration for one version from then on.</summary>
     /// <param name="Image">Models a node on an unmigrated database: it runs instead of the image of the same
     /// version.</param>
     public sealed record ForgetMigration(NodeSet Nodes, SimTime At, int Image) : OperatorAct(Nodes, At)
@@ -196,7 +196,7 @@ internal abstract record Order(ulong Number, int Image = 0)
     /// <summary>Replaces the disk with a copy of another node's.</summary>
     public sealed record CopyDisk(int From) : Order(7);
 
-    /// <summary>Makes the node skip the database migration from now on.</summary>
+    /// <summary>Makes the node skip the database migration for the image's version from now on.</summary>
     public sealed record ForgetMigration(int Image) : Order(9, Image);
 
     /// <summary>Repairs the disk of a stopped node.</summary>

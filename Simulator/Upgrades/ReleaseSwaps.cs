@@ -94,7 +94,8 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     {
         if (swap.Open is null) return;
         Close(swap);
-        // Newer announcements never supersede a swap that a version range requires, or one under a runbook.
+        // A swap that a version range requires, or one under a runbook, ignores newer announcements. It is skipped only
+        // if its start does not take place.
         if (starts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
         {
             installing[swap.Node] = swap.Image;

@@ -61,13 +61,13 @@ public abstract record Wave(SimDuration Soak)
     /// <summary>The wave's end index (exclusive) in a role's ordered list of nodes or operators.</summary>
     public abstract int Until(Standing at);
 
-    /// <summary>A fixed number of nodes per role.</summary>
+    /// <summary>A fixed number of nodes, or operators, per role.</summary>
     public sealed record Canaries(int PerRole, SimDuration Soak) : Wave(Soak)
     {
         public override int Until(Standing at) => int.Min(at.Next + PerRole, at.Count);
     }
 
-    /// <summary>A share of each role's nodes, in addition to earlier waves.</summary>
+    /// <summary>A share of each role's nodes, or operators, in addition to earlier waves.</summary>
     public sealed record Share(long PerMillion, SimDuration Soak) : Wave(Soak)
     {
         private const long Million = 1_000_000;

@@ -26,7 +26,7 @@ internal sealed class RolloutRun
     /// <summary>When the wave's last node is expected back.</summary>
     private SimTime waveEnd;
 
-    /// <summary>Whether the wave's final health check is waiting for queued restarts.</summary>
+    /// <summary>Whether the wave's final review is waiting for queued restarts.</summary>
     private bool isReviewDue;
 
     private bool isClosed;

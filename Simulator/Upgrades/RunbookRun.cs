@@ -4,8 +4,8 @@ namespace FlowSim.Upgrades;
 /// recovered.</summary>
 internal sealed class RunbookRun
 {
-    /// <summary>How long a run continues after the last problem: one interval of the execution nodes' state check, plus
-    /// one operator poll.</summary>
+    /// <summary>How long a run continues after the last problem: enough for one state check of the execution nodes
+    /// at its default interval, and one operator poll.</summary>
     private static readonly SimDuration FollowUp = SimDuration.FromSeconds(80);
 
     /// <summary>How long after an incident operators wait for nodes to catch up and for the upgrade to activate.
@@ -103,8 +103,9 @@ internal sealed class RunbookRun
         repairs.Watch(now);
         if (cause is not null) GoOn(now);
         else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now);
-        // An incident pauses rollouts. Under a height-coordinated upgrade, only a network outage does: delaying the
-        // verification nodes' restarts because of one failed node would itself halt sealing.
+        // An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade or a
+        // spork, only a network outage does: delaying the verification nodes' restarts because of one failed node would
+        // itself halt sealing.
         if (IsOpen && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
         else if (!IsOpen && !isStalled) Resume(now);
 

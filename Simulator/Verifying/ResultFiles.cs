@@ -69,7 +69,8 @@ internal sealed class ResultFiles
         }
     }
 
-    /// <summary>Whether the previous result, on which a result builds, is known to be correct.</summary>
+    /// <summary>Whether the node trusts the result that a result builds on: it is the last sealed one, or approved, and
+    /// the node found no chunk fault in it.</summary>
     /// <param name="byApproval">Whether this node's approval of one of its chunks suffices.</param>
     public bool IsPreviousGood(ExecutionResult result, bool byApproval)
     {
@@ -114,7 +115,7 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
     /// <summary>The node's own approvals of the result's chunks.</summary>
     public List<ResultApproval> Approvals => field ??= [];
 
-    /// <summary>Approvals withheld until the previous result is known to be correct.</summary>
+    /// <summary>Approvals withheld until the node trusts the previous result.</summary>
     public List<ResultApproval> Withheld => field ??= [];
 
     /// <summary>Whether the node found a chunk fault in the result.</summary>

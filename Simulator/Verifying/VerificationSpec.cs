@@ -29,7 +29,7 @@ public sealed record VerificationSpec
     /// <summary>Whether a chunk is approved regardless of the previous result.</summary>
     /// <remarks>
     /// flow-go verifies each chunk independently, from its claimed start state (module/chunks/chunkVerifier.go). If
-    /// false, an approval waits until the previous result is known to be correct, and is never sent if the node found a
+    /// false, an approval waits until the node trusts the previous result, and is never sent if the node found a
     /// chunk fault there.
     /// </remarks>
     public bool DescendantApproval { get; init; } = true;
