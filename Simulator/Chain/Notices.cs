@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>A trace event that a node reports. Notices feed all metrics and checks; no node reads them.</summary>
+/// <summary>A trace event that a node reports. Notices feed metrics and checks, not the protocol.</summary>
 public abstract partial record Notice
 {
     private Notice()
@@ -153,9 +153,9 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(172, Mix64.OfText(Topic), 0, 0);
     }
 
-    /// <summary>The node ignored a peer's message that violates the protocol.</summary>
+    /// <summary>The node ignored a peer's message that failed a check.</summary>
     /// <param name="View">The view concerned.</param>
-    /// <param name="Reason">The violated rule.</param>
+    /// <param name="Reason">The failed check.</param>
     public sealed record Rejected(NodeId From, View View, RejectReason Reason) : Notice
     {
         public override void Into(TraceDigest digest) =>

@@ -85,8 +85,8 @@ public abstract partial record Notice
     }
 
     /// <summary>
-    /// A consensus node holds two conflicting seals for one block: it exits, and will not seal again
-    /// (exec_fork_suppressor.go).
+    /// A consensus node holds two conflicting seals for one block: it exits, and does not seal again while it keeps
+    /// that evidence (exec_fork_suppressor.go).
     /// </summary>
     public sealed record ExecutionFork(Seal Seal, Seal Other) : Notice
     {

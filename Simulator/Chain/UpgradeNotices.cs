@@ -9,7 +9,7 @@ public enum StopCause : byte
     /// <summary>The node's operator stopped the process.</summary>
     Plan,
 
-    /// <summary>The process crashed.</summary>
+    /// <summary>The process crashed by accident.</summary>
     Crash,
 
     /// <summary>The process exited on an unrecoverable error.</summary>

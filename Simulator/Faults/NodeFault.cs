@@ -79,7 +79,8 @@ public enum DiskLoss : byte
 /// Random, independent node outages, as in every real network. They are background noise, not planned faults.
 /// </summary>
 /// <remarks>
-/// Unlike a <see cref="NodeFault"/>, they do not postpone the liveness checks, and nothing waits for them to end.
+/// Unlike a <see cref="NodeFault"/>, they do not postpone the time from which the network counts as stable, and nothing
+/// waits for them to end.
 /// </remarks>
 /// <param name="Nodes">The affected nodes.</param>
 /// <param name="Every">A node's mean uptime between outages.</param>

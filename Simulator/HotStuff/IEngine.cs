@@ -3,7 +3,7 @@ namespace FlowSim.HotStuff;
 /// <summary>Notified of changes to its node's block tree, within the step that causes them.</summary>
 public interface IChainListener
 {
-    /// <summary>A block joined the tree: once validated at a consensus node, once certified at a follower.</summary>
+    /// <summary>A block joined the tree: when validated at a replica, when certified at a follower.</summary>
     void Incorporated(SimTime now, Block block, Effects into);
 
     /// <summary>A block became final; ancestors come first.</summary>

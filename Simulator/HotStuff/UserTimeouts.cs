@@ -5,7 +5,7 @@ namespace FlowSim.HotStuff;
 /// </summary>
 /// <param name="rule">An <see cref="ITimeoutRule"/>.</param>
 /// <param name="node">The node's name, for errors.</param>
-/// <param name="enteredAt">When the process started.</param>
+/// <param name="enteredAt">When the process adopted the rule.</param>
 internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt)
 {
     private readonly GuardedRule<ITimeoutRule> guarded = new("timeout", rule, node);

@@ -2,11 +2,11 @@ namespace FlowSim.HotStuff;
 
 /// <summary>All votes a node holds, by view (flow-go voteaggregator/vote_aggregator.go).</summary>
 /// <remarks>
-/// Votes go to the next leader only; other nodes have only the proposer's vote. So a view's collector is created when
-/// its first vote arrives, or with the block if the proposer alone is a quorum. Votes in an epoch's last view count
-/// against that epoch's committee, whoever collects them. A vote for an unknown epoch is dropped, whereas flow-go
-/// caches it until its block arrives. This matters only at a leader that has not finalized the block that commits the
-/// epoch.
+/// Under flow-go's rules, votes go to the next leader only; other nodes have only the proposer's vote. So a view's
+/// collector is created when its first vote arrives, or with the block if the proposer alone is a quorum. Votes in an
+/// epoch's last view count against that epoch's committee, whoever collects them. A vote for an unknown epoch is
+/// dropped, whereas flow-go caches it until its block arrives. This matters only at a leader that has not finalized the
+/// block that commits the epoch.
 /// </remarks>
 public sealed class VoteAggregator
 {

@@ -60,7 +60,7 @@ public sealed class KnownBlocks(Cast cast) : Watcher(cast)
 /// <summary>A sliding window with one value per view, so that memory stays bounded.</summary>
 public sealed class ByView<T>
 {
-    /// <summary>The number of views retained below the newest one.</summary>
+    /// <summary>The number of views retained below the one passed to <c>Prune</c>.</summary>
     private const ulong Remembered = 100;
 
     private readonly Dictionary<ulong, T> values = [];

@@ -87,7 +87,7 @@ public sealed class Calm
         Lost,
     }
 
-    /// <summary>When the network becomes stable; never, if a fault does not end.</summary>
+    /// <summary>When the network becomes stable; never, if a fault other than a crash does not end.</summary>
     public SimTime From { get; private set; }
 
     /// <summary>When lagging nodes must have caught up; never, if not required.</summary>

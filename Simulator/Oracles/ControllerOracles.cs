@@ -206,8 +206,8 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 
 /// <summary>
 /// Checks when leaders publish. If the parent is the controller's newest observed block, the target publication time
-/// counts from that observation; otherwise it is the build time. A node that is ever paused or has a clock offset is
-/// exempt, as its local time differs.
+/// counts from that observation; otherwise it is the build time. A disabled controller uses the build time plus its
+/// fallback delay. A node that is ever paused or has a clock offset is exempt, as its local time differs.
 /// </summary>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)

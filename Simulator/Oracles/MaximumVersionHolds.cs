@@ -3,9 +3,9 @@ using FlowSim.Upgrades;
 namespace FlowSim.Oracles;
 
 /// <summary>
-/// Checks that no node uses an image above the maximum version. A boundary may be refused, replaced or not yet known to
-/// a node. So an image counts as too new for a height only if it exceeds both the initial maximum and every maximum
-/// that governance requests at or below that height.
+/// Checks that no node executes a block, or reports a chunk fault, with an image above the maximum version. A boundary
+/// may be refused, replaced or not yet known to a node. So an image counts as too new for a height only if it exceeds
+/// both the initial maximum and every maximum that governance requests at or below that height.
 /// </summary>
 internal sealed class MaximumVersionHolds(Cast cast) : Oracle(
     "Under a maximum version, no node executes a block, or reports a chunk fault in it, with an image that is too new.",

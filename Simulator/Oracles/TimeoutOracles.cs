@@ -3,11 +3,12 @@ using FlowSim.HotStuff;
 namespace FlowSim.Oracles;
 
 /// <summary>
-/// Checks that nodes time out neither early nor late, so a failed view lasts at least the timeout of the first node
-/// that times out. A successful view's duration (between its processing time and the controller's maximum) is not
-/// checked per node, as a node may enter late and leave at once; <c>PublicationTimes</c> checks the leaders instead. A
-/// paused node may be late. A node does not time out if it is outside the view's committee or does not know its epoch.
-/// If it learns the epoch after the timer expired, it times out within one rebroadcast interval.
+/// Checks that nodes time out when their timer expires, or earlier on a partial TC. So a failed view lasts at least the
+/// timeout of the first node that times out. A successful view's duration (between its processing time and the
+/// controller's maximum) is not checked per node, as a node may enter late and leave at once; <c>PublicationTimes</c>
+/// checks the leaders instead. A node that is ever paused or has a clock offset may be late. A node does not time out
+/// if it is outside the view's committee or does not know its epoch. If it learns the epoch after the timer expired, it
+/// times out within one rebroadcast interval.
 /// </summary>
 internal sealed class TimeoutsAreDue : Oracle
 {

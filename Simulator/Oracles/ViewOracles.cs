@@ -86,10 +86,10 @@ internal sealed class ViewsOnlyRise : Oracle
 
 /// <summary>
 /// Checks that messages justify their view v: by the QC of v − 1 and no TC, or by the TC of v − 1 with an earlier QC at
-/// least as new as the TC's newest. A vote carries no certificate, but must be for an incorporated block. An honest
-/// node must not reject an honest message, except messages of an unknown epoch, and blocks whose protocol state their
-/// software does not support (the node exits). A leader rule adds two exceptions: two forks may have two honest leaders
-/// in one view, and images with different rules reject each other's leaders.
+/// least as new as the TC's newest. A vote carries no certificate, but must be for a block that some node built or
+/// incorporated. An honest node must not reject an honest message, except messages of an unknown epoch, and blocks
+/// whose protocol state its software does not support (the node exits). A leader rule adds two exceptions: two forks
+/// may have two honest leaders in one view, and images with different rules reject each other's leaders.
 /// </summary>
 internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
     "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)

@@ -286,7 +286,7 @@ public sealed class PeerTable
 /// <param name="self">The requesting node.</param>
 public sealed class Peers(Luck.Purpose purpose, Func<PeerTable> current, NodeId self)
 {
-    /// <summary>Samples distinct peers; the same request key (occasion) always gives the same peers.</summary>
+    /// <summary>Samples distinct peers; the same request key (occasion) and candidates give the same peers.</summary>
     public void Choose(ulong occasion, int wanted, List<NodeId> into)
     {
         into.Clear();
