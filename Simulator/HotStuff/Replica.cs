@@ -204,8 +204,8 @@ public sealed class Replica : ICore
 
     /// <summary>
     /// Votes for a proposal if the safety rules allow it. The next leader is unknown in an epoch's last view if no next
-    /// epoch is committed. flow-go's node then stops, while this one continues without voting. With fixed epochs, the run
-    /// fails instead.
+    /// epoch is committed. flow-go's node then stops, while this one continues without voting. With fixed epochs, the
+    /// run fails instead.
     /// </summary>
     private void VoteFor(Message.Proposal proposal, Effects into)
     {
