@@ -60,8 +60,8 @@ public sealed class DivergenceObserver : IMeter
     public DivergenceLog Log => cases.Log() with { Performance = performance?.Bins };
 
     /// <summary>
-    /// Called when a node diverges. If the network's own results are the reference, the call is delayed until they are
-    /// decided.
+    /// Called at each case's first divergence. If the network's own results are the reference, the call is delayed
+    /// until they are decided.
     /// </summary>
     public Action<DivergenceCase>? Diverged { get; init; }
 

@@ -184,7 +184,7 @@ internal sealed class IdleRecorder
     {
         public SimTime? Until { get; set; }
 
-        /// <summary>When the node got stuck with its current image.</summary>
+        /// <summary>When the node first failed to resume with its current image.</summary>
         public SimTime? StuckAt { get; set; }
     }
 }

@@ -117,7 +117,7 @@ public sealed class Availability
     /// <summary>Scripts that no node could answer.</summary>
     public long Refused { get; private set; }
 
-    /// <summary>Scripts answered from a diverged state.</summary>
+    /// <summary>Scripts with an incorrect answer.</summary>
     public long Wrong { get; private set; }
 
     /// <summary>Whether the run simulates execution and sealing. If not, their absence is not a stall.</summary>

@@ -33,7 +33,7 @@ public interface IOutcome
     {
     }
 
-    /// <summary>Called when a node executes a block and computes this result for the first time.</summary>
+    /// <summary>Called whenever a node executes a block, including re-executions.</summary>
     void Executed(Scene scene, in ExecutedBlock execution)
     {
     }

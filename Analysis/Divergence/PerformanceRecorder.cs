@@ -17,7 +17,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
 
-    /// <summary>Creates a recorder if images have their own processing times; otherwise null.</summary>
+    /// <summary>Creates a recorder if any image has its own processing or start-up times; otherwise null.</summary>
     public static PerformanceRecorder? Of(RunSpec run) => run.HasImageCosts ? new(run) : null;
 
     public void On(in TraceEvent entry)

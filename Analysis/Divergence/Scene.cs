@@ -5,8 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
-/// <summary>The observed run state that divergence recorders share; each notice updates it before they receive the
-/// notice.</summary>
+/// <summary>
+/// The observed run state that divergence recorders share. Each notice updates it before they receive the notice; a
+/// node's new image is recorded afterwards.
+/// </summary>
 public sealed class Scene
 {
     private static readonly SimDuration Grace = SimDuration.FromSeconds(60);
@@ -265,7 +267,8 @@ public static class Rejoins
     }
 
     /// <summary>
-    /// Classifies a new node by the first activation after its snapshot or, without one, the last before it.
+    /// Classifies a new node by the first activation after its snapshot or, without one, the last before it. For an
+    /// outdated image, the later activation counts only if the snapshot contains its announcement.
     /// </summary>
     private static RejoinClass OfNewNode(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)

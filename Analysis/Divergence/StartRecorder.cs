@@ -31,7 +31,8 @@ public sealed class StartRecorder(Scene scene)
     public IReadOnlyList<ProcessStart> Closed() => all.ConvertAll(start => start.Closed());
 
     /// <summary>Whether an execution node is operational: it is online, has executed a block since its last start, and
-    /// has no diverged state that its own checker crashed on. A restarted node must also have caught up.</summary>
+    /// has no diverged state that its own checker crashed on. After a restart or join, it must have caught
+    /// up.</summary>
     /// <remarks>A late joiner is assessed only from its first start.</remarks>
     internal bool IsAtWork(int node)
     {

@@ -175,8 +175,9 @@ public sealed class FollowerStopped : IOutcome
     }
 }
 
-/// <summary>Counts blocks that cannot be sealed: every execution result is incorrect, and verification nodes reject
-/// it.</summary>
+/// <summary>
+/// Counts blocks that cannot be sealed: every result is incorrect, and verification nodes reject at least one.
+/// </summary>
 /// <remarks>Requires at least two executors, an incorrect chunk with a fault and no approval, and no seal by the
 /// end.</remarks>
 public sealed class AllExecutorsWrong : IOutcome

@@ -22,7 +22,9 @@ internal sealed class GossipWatch : IMeter
     {
     }
 
-    /// <summary>Marks a halt as permanent if a proposal was too large to publish, as no timeout can end it.</summary>
+    /// <summary>
+    /// Marks a halt as permanent if the first oversized message was a proposal, as no timeout can end it.
+    /// </summary>
     public Halt? Explain(Halt? halt) =>
         halt is { } known && Oversized?.Kind == MessageKind.Proposal ? known with { Timeout = null } : halt;
 }

@@ -99,13 +99,13 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
             case Notice.Started:
                 if (isAwaited[node]) backAt = at;
                 isDown[node] = isAwaited[node] = false;
-                // Clear the node's execution fork. An unrepaired node will report it again.
+                // Clear an execution fork that precedes the last finalization. An unrepaired node reports it again.
                 if (forkedAt[node] < finalizedAt) forkedAt[node] = null;
                 break;
         }
     }
 
-    /// <summary>The halt or stall, dated from the last finalization; null if the chain is live.</summary>
+    /// <summary>The halt or stall, dated from the last finalization; null if there is neither.</summary>
     public Halt? At(SimTime end)
     {
         var stopped = new Halt(finalizedAt, null);
@@ -128,7 +128,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         if (end - from <= patience) return null;
         double inView = (end - SimTime.Max(from, enteredAt)).TotalSeconds;
         bool isInVain = Entered.Value > finalized.Value + MostViews(present);
-        // The last finalization itself required a QC two views later, so only later QCs show progress.
+        // Finalizing view v needs a block that carries the QC of v + 1. Only a QC above v + 2 counts as progress.
         if (present * epoch.Committee.TotalWeight < epoch.Committee.WeightToCertify
             || inView > Timeouts * timeout.TotalSeconds || (isInVain && certified.Value <= finalized.Value + 3))
             return stopped;

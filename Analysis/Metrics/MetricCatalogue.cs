@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Every metric, in the order of reports.</summary>
 public static class MetricCatalogue
 {
-    /// <summary>All meters. To add a metric, write its meter in a new file and list it here.</summary>
+    /// <summary>All meters with metrics. To add a metric, write its meter in a new file and list it here.</summary>
     public static readonly IReadOnlyList<MeterKind> Meters =
     [
         ArrivalObserver.Kind,

@@ -144,7 +144,7 @@ public sealed class PipelineObserver : IMeter
 /// <summary>Detects whether sealing was stalled when the run ended.</summary>
 /// <remarks>The chain can stay live without execution or verification. Users then get no sealed results, and no
 /// consensus metric shows it. So it is reported like a finalization stall: if nothing was sealed for three minutes, or
-/// for the last 10 % of a shorter run.</remarks>
+/// for the last 10 % of a shorter run, but at least 30 s.</remarks>
 public sealed class SealingWatch
 {
     private const double LongestSeconds = 180;

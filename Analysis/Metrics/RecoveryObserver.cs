@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Metrics.RecoveryMetrics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures the runbook steps that operators needed, and the downtime of those outages.</summary>
+/// <summary>Measures the outages that needed the runbook, and the repairs, sporks and called-off upgrades.</summary>
 /// <param name="alert">How long sealing stalls before operators are alerted.</param>
 internal sealed class RecoveryObserver(SimDuration alert) : IMeter
 {

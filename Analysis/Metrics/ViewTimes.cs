@@ -212,7 +212,7 @@ public struct ViewSlot
     private static double Mean(int count, long nanoseconds) =>
         count == 0 ? double.NaN : nanoseconds / (double)count / SimDuration.NanosecondsPerSecond;
 
-    /// <summary>Mean time in the view; NaN until every node has left, as early leavers would bias it.</summary>
+    /// <summary>Mean time in the view; NaN until all that entered have left, as early leavers would bias it.</summary>
     private readonly double MeanStay => Stays == Entries ? Mean(Stays, StaySum) : double.NaN;
 }
 

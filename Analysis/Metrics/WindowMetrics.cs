@@ -4,7 +4,9 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>The decision metrics of an upgrade study, counted within its divergence window.</summary>
+/// <summary>
+/// The decision metrics of an upgrade study, counted within its divergence window, except <c>Downtime</c>.
+/// </summary>
 public static class WindowMetrics
 {
     /// <summary>The default equivalence margin of metrics that are shares.</summary>
@@ -42,10 +44,12 @@ public static class WindowMetrics
     public static readonly IReadOnlyList<MetricDefinition> All =
         [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime];
 
-    /// <summary>The primary metrics of a study without <c>decides</c> or a runbook.</summary>
+    /// <summary>
+    /// The default primary metrics without a runbook, unless <c>PrimaryOfRules</c> applies.
+    /// </summary>
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
-    /// <summary>The default primary metrics of a study whose release changes only consensus rules.</summary>
+    /// <summary>The default primary metrics without a runbook, if the release changes only consensus rules.</summary>
     public static IReadOnlyList<string> PrimaryOfRules => [Divergence.LeaderDispute.Kind.Name, Halted.Name];
 
     private static MetricDefinition Share(string name, string label, string meaning) =>

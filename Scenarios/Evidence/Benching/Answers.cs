@@ -7,7 +7,8 @@ using FlowSim.Scenarios.Workers;
 namespace FlowSim.Scenarios.Evidence.Benching;
 
 /// <summary>
-/// End-to-end benchmark: times <c>flowsim run</c> on the templates of <c>flowsim new</c>, from process start to report.
+/// End-to-end benchmark: the CPU time of <c>flowsim run</c> on the templates of <c>flowsim new</c>, from process start
+/// to report.
 /// </summary>
 public sealed class Answers(BenchPlan plan, CancellationToken cancel)
 {
@@ -51,7 +52,7 @@ public sealed class Answers(BenchPlan plan, CancellationToken cancel)
 
 /// <summary>Worker task for end-to-end runs: each item is a scenario file in a folder that the caller
 /// deletes.</summary>
-/// <param name="order">The number of seeds per set; empty for all.</param>
+/// <param name="order">Holds the seed count per set; empty for all.</param>
 public sealed class AnswerWork(WorkOrder order) : IWork
 {
     public const string Kind = "answers";

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Evidence.Benching;
 /// <param name="Json">The JSON report's path, or null.</param>
 public sealed record BenchOptions(bool IsQuick, bool WithWeek, bool WithParallel, string? Json)
 {
-    /// <summary>Use long runs and repeat every measurement.</summary>
+    /// <summary>Use longer runs and more repeats.</summary>
     public bool IsFull { get; init; }
 }
 
@@ -156,11 +156,11 @@ public sealed record BenchPlan(
 }
 
 /// <summary>One section of a benchmark's report.</summary>
-/// <param name="Name">The section's key in the JSON report.</param>
+/// <param name="Name">The section's identifier: its <c>name</c> value in the JSON report.</param>
 /// <param name="Title">What was measured.</param>
 /// <param name="Columns">Headings with units.</param>
 /// <param name="Rows">Texts, whole numbers and <see cref="Spread"/>s, one per column.</param>
-/// <param name="Notes">Conclusions printed below the rows.</param>
+/// <param name="Notes">Remarks on the rows, printed unless <c>TerminalNotes</c> replaces them.</param>
 public sealed record BenchTable(
     string Name, string Title, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<object>> Rows,
     IReadOnlyList<string> Notes)

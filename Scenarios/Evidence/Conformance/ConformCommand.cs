@@ -26,7 +26,7 @@ public static class ConformCommand
     /// <summary>Replays a folder of test families, one family's folder, or one recorded network.</summary>
     /// <param name="directory">The folder; or a ZIP archive of families, or a folder of such archives.</param>
     /// <param name="output">Receives mismatches, a line per test family, and the total.</param>
-    /// <param name="error">Receives a line for each recording that cannot be replayed.</param>
+    /// <param name="error">Receives the first 20 replay errors, a line each.</param>
     /// <param name="rules">flow-go's by default; a test passes others to check that mismatches are detected.</param>
     /// <returns>0 when all agrees, 1 when something differs, 2 when something cannot be replayed.</returns>
     public static int Run(string directory, TextWriter output, TextWriter error,

@@ -14,7 +14,7 @@ internal static class RecordedProtocol
     /// <summary>A fault, as the recording names it.</summary>
     public static string Spelled(ProtocolStateFault fault) => Lower(fault.ToString());
 
-    /// <summary>A state machine's telemetry for an event: its receipt and its outcome.</summary>
+    /// <summary>A state machine's telemetry for an event: its arrival and its outcome.</summary>
     public static string Spelled(EventOutcome outcome)
     {
         string verdict = outcome.Verdict == EventVerdict.Processed

@@ -106,8 +106,8 @@ internal sealed class SealingRecordings : IRunRecordings
         Behaviour OfKind(Behaviour behaviour) => behaviour with { Difference = difference };
     }
 
-    /// <summary>Records a run's final heights, its seal at the affected height, and the nodes that exited on an
-    /// execution fork.</summary>
+    /// <summary>Records a run's finalized and sealed heights, its seal at the affected height, and the nodes that
+    /// exited on an execution fork.</summary>
     private sealed class SealLog(RunSpec spec) : IProbe
     {
         /// <summary>

@@ -188,7 +188,7 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
     private static string Count(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>One run.</summary>
-    /// <param name="Error">Seconds late; infinite if the epoch did not end.</param>
+    /// <param name="Error">Seconds late, censored if the epoch is overdue; infinite if not measured.</param>
     /// <param name="ViewTime">Mean view time, seconds.</param>
     /// <param name="Timeouts">Views left by TC, per 1000.</param>
     public sealed record Cell(double Error, double ViewTime, double Timeouts)

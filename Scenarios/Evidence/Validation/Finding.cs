@@ -8,10 +8,10 @@ public enum FigureVerdict
     /// <summary>Within the margin (two one-sided tests at 5 %; by value if deterministic).</summary>
     Agrees,
 
-    /// <summary>The 95 % CI lies outside the margin.</summary>
+    /// <summary>The 95 % CI or deterministic value lies outside the margin, or a small-sample test rejects.</summary>
     Differs,
 
-    /// <summary>Inconclusive: needs more runs.</summary>
+    /// <summary>Inconclusive: needs more runs or more reference data.</summary>
     Undecided,
 
     /// <summary>The model was calibrated on this value or on the same data: no evidence.</summary>
@@ -32,7 +32,7 @@ public sealed record Target(string Id, string What, string Source, double Expect
 /// <summary>A validation result: a reference value compared with FlowSim's.</summary>
 /// <param name="Target">The reference value.</param>
 /// <param name="Simulated">The mean over runs; n is 1 if deterministic.</param>
-/// <param name="Explanation">Why there is a gap, or empty.</param>
+/// <param name="Explanation">Explains a gap, or why this is no evidence; may be empty.</param>
 public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Verdict, string Explanation)
 {
     /// <summary>Compares the mean of independent runs.</summary>

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>
-/// Compares consensus latency with Jolteon's testbed, both without processing time and with the fitted one.
+/// Compares consensus latency with Jolteon's testbed and, without processing time, with round-trip times.
 /// </summary>
 internal sealed class JolteonLatency : IPublishedFigures
 {

@@ -11,7 +11,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     private const string WorkingGroup = "working group, 2024";
 
     /// <summary>
-    /// The equivalence margin, s. Like every margin here, it is roughly the spread of the monthly medians.
+    /// The equivalence margin, s. Like every latency margin here, it is roughly the spread of the monthly medians.
     /// </summary>
     private const double LargeMargin = 0.3;
 

@@ -11,7 +11,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Job queue for a validation family's runs, which execute in parallel under the oracles.</summary>
+/// <summary>Job queue for a validation family's runs, which execute in parallel. <c>Run</c> adds the oracles.</summary>
 /// <remarks>
 /// Jobs are delegates and cannot be serialized, so each worker process rebuilds the queue from the family.
 /// </remarks>
@@ -109,7 +109,7 @@ public sealed partial class Workbench : IWork
 /// <summary>Plans validation runs from scenario text, as a user would write it.</summary>
 internal static class WrittenRuns
 {
-    /// <summary>The scenario key for GossipSub broadcast, which Flow's networks use.</summary>
+    /// <summary>The scenario line for GossipSub broadcast, which Flow's networks use.</summary>
     public const string Gossip = "network: { broadcast: gossip }";
 
     /// <summary>One run per seed of the scenario's only set.</summary>
