@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Warns about unitless numbers that were probably meant in another unit.</summary>
+/// <summary>Warns about unitless numbers that may have been meant in another unit.</summary>
 internal static class AmbiguousNumbers
 {
     /// <summary>A latency bound of at least this many seconds was probably meant in milliseconds.</summary>

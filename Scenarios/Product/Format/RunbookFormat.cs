@@ -55,7 +55,8 @@ internal static class RunbookFormat
                 shape, (runbook, _) => (null, runbook));
     }
 
-    /// <summary>Attaches the runbook to an upgrade. A buggy release also gets a bug-free image as its fix.</summary>
+    /// <summary>Attaches the runbook to an upgrade. Except under <c>rolling</c>, a buggy release also gets a bug-free
+    /// image as its fix.</summary>
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
     public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
     {

@@ -283,7 +283,7 @@ public sealed record ParameterSet(
     /// <summary>This set's upgrade; null for the scenario's.</summary>
     public WrittenUpgrade? Upgrade { get; init; }
 
-    /// <summary>This set's nodes if it overrides the committee size; otherwise null.</summary>
+    /// <summary>This set's nodes if any set overrides the committee size; otherwise null.</summary>
     internal SetPopulation? Population { get; init; }
 
     /// <summary>This set's value of each swept parameter; empty outside a sweep.</summary>

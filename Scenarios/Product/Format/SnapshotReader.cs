@@ -130,9 +130,8 @@ internal static class SnapshotReader
     }
 
     /// <summary>The header of the newest block, and the protocol state entry that it commits to.</summary>
-    /// <remarks>
-    /// Accepts flow-go's layouts from 2025: blocks wrapped in proposals, and blocks without a nested header.
-    /// </remarks>
+    /// <remarks>Also accepts flow-go's layouts from 2025: blocks wrapped in proposals, and blocks without a nested
+    /// header.</remarks>
     private static (SnapshotJson Header, SnapshotJson State) Head(SnapshotJson root)
     {
         SnapshotJson segment = root["SealingSegment"];

@@ -55,7 +55,7 @@ internal static class StudyConflicts
 
     private static readonly string[] OtherQuestions = ["map", "tune"];
 
-    /// <summary>The keys that compare sets seed by seed, which <c>rare-cause</c> does not support.</summary>
+    /// <summary>The keys that need paired verdicts, which <c>rare-cause</c> does not support.</summary>
     private static readonly string[] Paired = ["decides", "limits", "sweep", "conditions", "challenge"];
 
     private static readonly string[] DerivedProtocol =

@@ -43,7 +43,7 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
 /// <remarks>A range is discretized into round numbers. A result must be robust to a change of one step.</remarks>
 public static class TuneFormat
 {
-    /// <summary>Maximum steps per range.</summary>
+    /// <summary>An evenly spaced range is at most this many steps wide.</summary>
     private const int MostSteps = 20;
 
     /// <summary>Ranges whose ends differ by at least this factor use roughly logarithmic steps.</summary>
@@ -190,7 +190,7 @@ public static class TuneFormat
             _ => throw Unexpected(node),
         };
 
-        /// <summary>Splits a range; the result has two parts only if the range is valid.</summary>
+        /// <summary>Splits a range into its two ends; any other number of parts means that it is no range.</summary>
         public static string[] Ends(YamlScalar range) =>
             Regex.Split(Keyboard.Typed(range.Text), @"\s*(?:\.{2,}|\bto\b)\s*");
     }

@@ -66,9 +66,8 @@ internal static class PlannedWindow
         ];
     }
 
-    /// <summary>
-    /// How long the observation window stays open after activation, to include restores of older backups.
-    /// </summary>
+    /// <summary>How long the observation window stays open after activation, to include restores of backups from before
+    /// it.</summary>
     public static SimDuration RestoreTail(RestoreRate rate) => SimDuration.Min(rate.OldestBackup, LongestRestoreTail);
 
     public static SimDuration LongestRestoreTail => SimDuration.FromSeconds(600);

@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The candidate nodes for one entry of an upgrade plan.</summary>
+/// <summary>The candidate nodes of one node selector.</summary>
 /// <param name="Ranked">The candidates, in the order of their draws.</param>
 /// <param name="Count">The number of nodes to select.</param>
 internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)

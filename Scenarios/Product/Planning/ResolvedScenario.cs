@@ -7,7 +7,8 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>A scenario with its node selectors resolved: faults, Byzantine nodes, twins and upgrades.</summary>
-/// <remarks>Parameters do not affect the resolution, so all sets see the same faults for one seed.</remarks>
+/// <remarks>Parameters do not affect the resolution, so sets that differ only in them see the same faults for one
+/// seed.</remarks>
 public sealed class ResolvedScenario
 {
     private readonly List<LinkFault> linkFaults = [];

@@ -341,7 +341,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 .. profile.Calibrations.Select(c => c.Layer), .. Own(WorldFormat.Processing), .. over]);
 
         /// <summary>The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's
-        /// pipeline.</summary>
+        /// pipeline, unless one is needed or the scenario has that key.</summary>
         public WrittenPipeline? PipelineFor(IReadOnlyList<NodeSpec> nodes, bool isNeeded) =>
             !isNeeded && nodes.All(node => node.Role == Role.Consensus)
             && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))

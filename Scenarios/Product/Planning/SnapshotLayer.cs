@@ -124,9 +124,8 @@ internal sealed class SnapshotLayer
             : "regular epochs are like the current one");
     }
 
-    /// <summary>
-    /// Copies only the snapshot's node count per role, so that generated names such as consensus-001 stay valid.
-    /// </summary>
+    /// <summary>Copies the snapshot's node and cluster counts, but no node IDs, so that generated names such as
+    /// consensus-001 stay valid.</summary>
     private void TakeMembers()
     {
         if (snapshot.Active(Role.Consensus) == 0)

@@ -14,7 +14,8 @@ internal static class OrderingExpansion
     private static readonly string[] StudyKeys =
         ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
 
-    /// <summary>The grid cases simulated for every strategy: one per event ordering, and the two baselines.</summary>
+    /// <summary>The grid cases simulated for every strategy: those of the event orderings, and the two
+    /// baselines.</summary>
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
         .. OrderingGrid.OtherCases(),

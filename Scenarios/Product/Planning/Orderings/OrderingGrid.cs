@@ -94,7 +94,7 @@ internal static class OrderingGrid
             Old = arm.StopsLate ? Mapping() : plan.Old,
             Rollouts = [.. later.Select(one => new PlannedRollout(New, one.Of, Seconds(one.At), Seconds(0)))],
         };
-        // Roles that would be upgraded before the activation start the run with the new image.
+        // Roles that neither stop at the activation nor have a rollout above start the run with the new image.
         plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
             .Except(later.Select(one => one.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
         YamlNode[] images =
@@ -143,10 +143,9 @@ internal static class OrderingGrid
                 ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
     }
 
-    /// <summary>
-    /// The second from which the tested node's outcome counts: shortly before an event that follows the activation, as
-    /// other orderings cover the time before; 0 for earlier events and late upgrades.
-    /// </summary>
+    /// <summary>The second from which the tested node's outcome counts: shortly before an event that follows the
+    /// activation, as other orderings cover the time before. It is 0 for earlier events and late upgrades, where no
+    /// rollout has reached the node.</summary>
     public static int BeginOf(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
             ? 0

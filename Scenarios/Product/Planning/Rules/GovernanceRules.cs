@@ -79,7 +79,8 @@ internal static class GovernanceRules
         plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
-    /// <summary>Rejects a version boundary whose height does not exceed the freeze period.</summary>
+    /// <summary>Rejects a version boundary whose height does not exceed the freeze period, unless the upgrade has
+    /// <c>specified</c>.</summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;

@@ -135,7 +135,8 @@ internal static class OperatorRules
             throw entry.From!.At.Error($"{from.Name} joins later and may have no disk; name a node of the first epoch");
     }
 
-    /// <summary>Rejects operator actions on nodes that are not members at the planned time.</summary>
+    /// <summary>Rejects operator actions on nodes that have left, or not yet bootstrapped, at the planned
+    /// time.</summary>
     /// <remarks>
     /// A node that has left only follows the chain. A node that has not joined has no state to lose, but may be given
     /// an image.
@@ -151,10 +152,8 @@ internal static class OperatorRules
         }
     }
 
-    /// <summary>
-    /// Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must all be
-    /// members; of other selections, one member suffices.
-    /// </summary>
+    /// <summary>Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must
+    /// all be present; of other selections, one node suffices.</summary>
     public static string? Absence(
         Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenChoice of, OperatorAct act, IReadOnlyList<int> chosen)
     {

@@ -144,10 +144,8 @@ internal static class SettingParameters
             ? [.. upgrade.ImageTexts.Select(image => Over(ofSet, image.Parameters))]
             : [];
 
-    /// <summary>
-    /// The consensus parameters after each governance action, listed in file order. Changes accumulate in order of
-    /// activation view.
-    /// </summary>
+    /// <summary>The consensus parameters after each governance action that changes them, listed in file order. Changes
+    /// accumulate in order of activation view.</summary>
     public static IReadOnlyList<Parameters> OfGovernance(WrittenProtocol? protocol, Parameters ofSet)
     {
         WrittenGovernance[] acts = [.. (protocol?.Governance ?? []).Where(act => act.Parameters is not null)];

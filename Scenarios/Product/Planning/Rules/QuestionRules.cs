@@ -7,7 +7,7 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that a scenario's runs can measure the metrics that it asks for.</summary>
+/// <summary>Checks that a scenario's runs can answer its question.</summary>
 internal static class QuestionRules
 {
     private const string OtherMetric = "name another metric";

@@ -187,7 +187,7 @@ internal static class RolloutRules
         foreach ((_, Action<int?[]> happen) in Events(plan).OrderBy(entry => entry.At)) happen(has);
     }
 
-    /// <summary>The events that set a node's image or make it unknown, in file order.</summary>
+    /// <summary>The events that set a node's image or make it unknown, not sorted by time.</summary>
     private static List<(SimTime At, Action<int?[]> Happen)> Events(PlannedUpgrade plan)
     {
         List<(SimTime, Action<int?[]>)> events = [];

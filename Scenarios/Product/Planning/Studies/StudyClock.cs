@@ -81,7 +81,7 @@ internal sealed class StudyClock
     public bool IsOfRelease020 { get; }
 
     /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
-    /// then uses fractions of this length, so its real times are independent of the factor.</summary>
+    /// then uses fractions of this length, so its real times are the same at every allowed factor.</summary>
     public SimDuration? CompressibleRollout =>
         !IsOfRelease020 && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
@@ -129,9 +129,8 @@ internal sealed class StudyClock
         }
     }
 
-    /// <summary>
-    /// How long the observation window stays open after activation to include restores of older backups, in real time.
-    /// </summary>
+    /// <summary>How long the observation window stays open after activation to include restores of backups from before
+    /// it, in real time.</summary>
     public SimDuration RestoreTail { get; }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>

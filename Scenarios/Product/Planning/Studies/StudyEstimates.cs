@@ -28,7 +28,7 @@ internal sealed class StudyEstimates
             .OfType<ScheduleEstimate>()];
     }
 
-    /// <summary>The divergence estimate of each study arm that supports one.</summary>
+    /// <summary>The divergence estimate of each study arm that supports one, up to <c>MostArms</c> arms.</summary>
     public IReadOnlyList<ScheduleEstimate> All { get; }
 
     public static StudyEstimates Of(Scenario scenario) => Known.GetValue(scenario, one => new StudyEstimates(one));

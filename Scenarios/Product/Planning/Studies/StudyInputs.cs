@@ -177,9 +177,8 @@ internal sealed class StudyInputs
         where (before, after) != study.Procedure.Restarts
         select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
-    /// <summary>
-    /// Two alternative shares of joining nodes: none, and twice the base case's share of execution nodes.
-    /// </summary>
+    /// <summary>Two alternative shares of joining nodes: none, and twice the base case's share of execution nodes, up
+    /// to 50%.</summary>
     private IEnumerable<Level> Joiners()
     {
         if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;

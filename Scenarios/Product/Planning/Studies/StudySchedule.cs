@@ -102,8 +102,8 @@ internal sealed class StudySchedule
             : SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp + seal + seal + extension;
         if (SimDuration.Max(secondSetup + transition + swap, WindowUntil) > clock.Simulated(Longest) + extension)
             throw variants[0].Study.At.Error("this study would last longer than a year; write shorter times");
-        // Leave time to upgrade late joiners with the old image. Under hcu, a verification node stops only once it is
-        // assigned a chunk.
+        // Leave time to upgrade late joiners that have the old image. Under hcu, a verification node stops only once it
+        // is assigned a chunk.
         if (hasLateJoiners && rollout is null)
             last = SimDuration.Max(last, seal + detour + SimDuration.Max(settled + swap, variants.Max(one =>
                 TimeOf(TimesOf(one).FirstEpochViews + TimesOf(one).EpochViews) + one.World.SwapDelay)));
@@ -130,9 +130,8 @@ internal sealed class StudySchedule
 
     public SimDuration WindowUntil { get; }
 
-    /// <summary>
-    /// The earliest end of a run. A run continues until all blocks in the observation window are executed.
-    /// </summary>
+    /// <summary>The earliest end of a run. A run continues while blocks of the observation window are being
+    /// executed.</summary>
     public SimDuration End { get; }
 
     public StudyTimes TimesOf(StudyVariant variant)
