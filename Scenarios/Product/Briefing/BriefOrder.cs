@@ -104,7 +104,7 @@ public sealed partial record BriefOrder(
 
     /// <summary>
     /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if no epoch event falls within
-    /// the run, or if the run would begin after the staking phase.
+    /// the run, if the run would begin after the staking phase or in its last minute, or if the DKG is not simulated.
     /// </summary>
     internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
         ? epoch.FirstState(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)

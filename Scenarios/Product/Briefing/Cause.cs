@@ -3,8 +3,10 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>A cause of a finalization or sealing halt, with its symptom and remedy. To add one, derive a class and list
-/// it in <see cref="All"/>.</summary>
+/// <summary>
+/// A cause of a halt or of a diverged node, with its symptom and remedy. To add one, derive a class and list it in
+/// <see cref="All"/>.
+/// </summary>
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 public abstract partial class Cause(string name)
 {
@@ -17,7 +19,7 @@ public abstract partial class Cause(string name)
 
     public string Name => name;
 
-    /// <summary>The cause of a halted run; null if none matches.</summary>
+    /// <summary>The first cause that matches a run; null if none matches.</summary>
     public static Cause? Of(Measurement run) => All.FirstOrDefault(cause => cause.Guilty(run).Count > 0);
 
     /// <summary>Whether this cause can occur under the given strategy.</summary>

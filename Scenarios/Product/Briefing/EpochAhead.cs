@@ -24,7 +24,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
 
     /// <summary>
     /// The scenario's <c>state</c> section for a run. Null if no DKG start or epoch extension falls within the run, or
-    /// if the run would begin after the staking phase.
+    /// if the run would begin after the staking phase or in its last minute.
     /// </summary>
     internal YamlMapping? FirstState(DateTime begin, SimDuration length, EpochLengths lengths)
     {

@@ -258,7 +258,8 @@ internal sealed class Spares(Inventory inventory, int clusters)
 {
     /// <summary>
     /// How many nodes of a role may be offline, whichever they are. For collection nodes the limit is per cluster; for
-    /// execution and access nodes it is null.
+    /// execution and access nodes it is null. For verification nodes it is a third, which may still include all
+    /// verifiers of a chunk.
     /// </summary>
     public int? Of(Role role) => role switch
     {

@@ -53,7 +53,8 @@ internal sealed record ProcedureComparison(
     public HaltRisk Risk(Outcome planned) =>
         new(Asked, Simulated, BestArm.RunsHalted, planned.Halts) { Outage = BestArm.MeanOutage };
 
-    /// <summary>A sentence on the best procedure's halts, if verification nodes caused all of them; otherwise null.
+    /// <summary>
+    /// A sentence on the best procedure's halts; null if it has none, or if an execution node diverged.
     /// </summary>
     public string? Refusals => BestArm.RunsHalted.Events == 0 || BestArm.Of(Role.Execution)!.Nodes.Events > 0 ? null
         : $"The likeliest halt with this plan: in {HaltRisk.Runs(BestArm.RunsHalted)} that compare procedures, at "

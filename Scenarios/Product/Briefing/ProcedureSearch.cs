@@ -37,7 +37,7 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
 
     /// <summary>
     /// The share of changed chunks to simulate: the user's, clamped, then doubled until the baseline procedure halts
-    /// often enough.
+    /// often enough, but not beyond <c>Highest</c>.
     /// </summary>
     private long? Share(VerifierTiming baseline)
     {

@@ -12,13 +12,13 @@ namespace FlowSim.Scenarios.Briefing;
 internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
 {
     /// <summary>
-    /// The diagnosis time when recovery is simulated. It is long enough for a diverged node to cause its halt first.
+    /// The diagnosis time when recovery is simulated. It is long enough for a diverged node to halt the network first,
+    /// if it does.
     /// </summary>
     private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
 
     /// <summary>
-    /// The halt causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair
-    /// first.
+    /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
     /// </summary>
     public static IReadOnlyList<Trouble> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
     {

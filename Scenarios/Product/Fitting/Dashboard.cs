@@ -53,8 +53,8 @@ internal sealed class Dashboard
     public ChainSpeed? Speed { get; }
 
     /// <summary>
-    /// The view rates before and after a change that all nodes show; otherwise null. If set, <see cref="Speed"/> is
-    /// null.
+    /// The view rates before and after a change on all nodes that cover the period; otherwise null. If set,
+    /// <see cref="Speed"/> is null.
     /// </summary>
     public RateChange? Change { get; private set; }
 

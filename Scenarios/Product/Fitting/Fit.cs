@@ -90,7 +90,7 @@ internal sealed class Fit
 
     /// <summary>
     /// Withdraws all verdicts, leaving the assumptions open. Effects of flags and gains are only roughly additive, so
-    /// verdicts stand only if simulating the fitted profile reproduces the data.
+    /// verdicts that vary them stand only if simulating the fitted profile reproduces the data.
     /// </summary>
     public void Withdraw()
     {
@@ -177,15 +177,15 @@ internal sealed record Indication(Doubt Doubt, IReadOnlyList<double> Against, IR
     public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Best;
 
     /// <summary>
-    /// The choice for the fitted profile: the original assumption or, if that is rejected, the best alternative.
+    /// The choice for the fitted profile: the original assumption or, if that is rejected, the best-fitting choice.
     /// </summary>
     public int InProfile => Against[0] <= 1 ? 0 : Best;
 
     private int Best => Against.Index().MinBy(one => one.Item).Index;
 
     /// <summary>
-    /// The confidence interval of the uncertain processing time; null if there is no such time, or the data do not
-    /// constrain it.
+    /// The confidence interval of the uncertain processing time; null if there is no such time, the model fits poorly,
+    /// or the data do not constrain it.
     /// </summary>
     public CostRange? Range { get; init; }
 }

@@ -129,8 +129,10 @@ internal sealed class NodeParameters
     /// <param name="values">A value for each unknown parameter.</param>
     public YamlMapping OfCandidate(IReadOnlyList<double> values) => With(values, longest => 3 * longest);
 
-    /// <summary>The parameters of the fitted profile. An unknown timeout keeps its margin over the maximum view
-    /// duration.</summary>
+    /// <summary>
+    /// The parameters of the fitted profile. An unknown timeout keeps at least its margin over the maximum view
+    /// duration.
+    /// </summary>
     /// <param name="values">A value for each unknown parameter.</param>
     public YamlMapping OfProfile(IReadOnlyList<double> values) => With(values, longest => longest + margin);
 

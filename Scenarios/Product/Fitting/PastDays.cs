@@ -16,7 +16,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     public const string OtherFlags = "other-flags";
 
     /// <summary>
-    /// The simulated length of an outage that is not attributed to a node: a minute, as in the Flow profiles.
+    /// The length of the random outages that simulate unexplained missed turns: a minute, as in the Flow profiles.
     /// </summary>
     private const double OutageSeconds = 60;
 

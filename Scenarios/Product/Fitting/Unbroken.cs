@@ -10,7 +10,7 @@ internal sealed record Unbroken(IReadOnlyList<Header> Blocks, double OfSeconds, 
 {
     /// <param name="all">Blocks by height.</param>
     /// <param name="fewest">The minimum length.</param>
-    /// <exception cref="ScenarioException">No run is long enough.</exception>
+    /// <exception cref="ScenarioException">No sequence is long enough.</exception>
     public static Unbroken Of(IReadOnlyList<Header> all, int fewest)
     {
         if (all.Count < fewest)

@@ -63,8 +63,8 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
     ];
 
     /// <summary>
-    /// Block intervals per sample window: the longest length that divides a simulated run and discards little measured
-    /// data.
+    /// Block intervals per sample window: all measured ones, if they fit into a simulated run. Otherwise the longest
+    /// length that divides a run and discards little data.
     /// </summary>
     private static int LengthFor(int times)
     {

@@ -25,8 +25,9 @@ public static class Nearest
     internal static string All(string written, IReadOnlyList<string> allowed) =>
         $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
 
-    /// <summary>Whether two words differ only in case, hyphens and underscores, as <c>minTimeout</c> and
-    /// <c>min-timeout</c> do.</summary>
+    /// <summary>
+    /// Whether two words differ only in case and punctuation, as <c>minTimeout</c> and <c>min-timeout</c> do.
+    /// </summary>
     public static bool IsSame(string a, string b) =>
         a.Length <= LongestName && b.Length <= LongestName
         && string.Equals(Letters(a), Letters(b), StringComparison.Ordinal);

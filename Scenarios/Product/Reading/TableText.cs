@@ -116,7 +116,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             string words = separator is " " ? @"\S+" : separator is "|" ? @"[^|]+|(?<=\|)(?=\|)" : @"\S+(?: \S+)*";
             foreach (Match match in Regex.Matches(text[at..end], words))
                 row.Add(Cell(at + match.Index, match.Value));
-            // Whitespace before a Markdown row's first bar is not a cell.
+            // A blank line has no cell. Whitespace before a Markdown row's first bar stays an empty cell.
             if (separator is "|" && row is [{ Text: "" }, ..] && !text.AsSpan(at, end - at).TrimStart().StartsWith('|'))
                 row.RemoveAt(0);
             at = end;

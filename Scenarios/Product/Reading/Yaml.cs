@@ -34,7 +34,9 @@ internal static class Yaml
     public static YamlMapping With(this YamlMapping mapping, YamlMapping more) =>
         more.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
 
-    /// <summary>A copy of a mapping with a key set to a value; an empty value removes the key.</summary>
+    /// <summary>
+    /// A copy of a mapping with a key set to a value; null, false or an empty sequence removes the key.
+    /// </summary>
     public static YamlMapping With(this YamlMapping mapping, string key, object? value)
     {
         bool IsIt(YamlEntry entry) => string.Equals(entry.Key.Text, key, StringComparison.Ordinal);
@@ -59,7 +61,8 @@ internal static class Yaml
     };
 
     /// <summary>Replaces every scalar value, recursively.</summary>
-    /// <param name="other">Returns the new text, given the old text and its path: <c>/faults[]/crash/count</c>.</param>
+    /// <param name="other">Returns the new text, given a path such as <c>/faults[]/crash/count</c> and the old
+    /// text.</param>
     public static YamlMapping Reworded(this YamlMapping mapping, Func<string, string, string> other) =>
         (YamlMapping)Reworded("", mapping, other);
 

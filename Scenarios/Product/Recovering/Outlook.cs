@@ -56,7 +56,7 @@ internal sealed class Outlook
 
     /// <summary>
     /// The minimum view durations to apply in turn: one that prevents a block-rate surge, then shorter ones down to the
-    /// configured one. Empty if none prevents a surge.
+    /// configured one. Empty if none both prevents a surge and keeps the schedule.
     /// </summary>
     public IReadOnlyList<SimDuration> Steps { get; }
 

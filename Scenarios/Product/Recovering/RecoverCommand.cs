@@ -150,6 +150,8 @@ public sealed record RecoverOrder(
 internal sealed record RecoverSources(IReadOnlyList<string> Read, IReadOnlyList<string> Given,
     IReadOnlyList<string> Assumed, IReadOnlyList<string> Conflicts)
 {
-    /// <summary>A note if the options give only one of the current view and its time; otherwise null.</summary>
+    /// <summary>
+    /// A note if only one of --view and --at is given, and it is later than the snapshot; otherwise null.
+    /// </summary>
     public string? Note { get; init; }
 }

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <summary>The shrinker's starting point: one run as a standalone scenario with explicit sizes.</summary>
 public static class Beginning
 {
-    /// <summary>Keys that only configure reports across several runs.</summary>
+    /// <summary>Keys that add or compare runs, which a single run does not need.</summary>
     private static readonly string[] OfReports =
         ["decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep"];
 

@@ -26,8 +26,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     public static DivergenceCause Of(DivergenceCase one) => new(one.Role, one.Kind, one.Group);
 
     /// <summary>
-    /// The node starts in a run that led to a divergence: execution nodes first, then by time. A later divergence often
-    /// follows from the first.
+    /// A run's cases (occasions to diverge) that led to a divergence: execution nodes first, then by time. A later
+    /// divergence often follows from the first.
     /// </summary>
     public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
         (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
@@ -70,8 +70,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     }
 
     /// <summary>
-    /// The restore or crash behind a diverged node's start, as a scripted action timed in whole seconds; null if there
-    /// was neither.
+    /// The restore or crash that opened a case, as a scripted action timed in whole seconds; null if there was neither.
     /// </summary>
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {

@@ -15,8 +15,8 @@ internal static class Reductions
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
     /// <summary>
-    /// Matches YAML paths that are never removed: node counts, limits on a node selection, and the parameter set, whose
-    /// name identifies the run.
+    /// Matches YAML paths that <c>Fewer</c> never removes: node counts, limits on a node selection, and the parameter
+    /// set, whose name identifies the run.
     /// </summary>
     private static readonly Regex Bound = new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
@@ -55,7 +55,7 @@ internal static class Reductions
         return scenario;
     }
 
-    /// <summary>Removes any one element.</summary>
+    /// <summary>Removes any one element, except those that <c>Bound</c> matches.</summary>
     private static IEnumerable<YamlMapping> Fewer(YamlMapping scenario) =>
         Edits.Without(scenario, path => !Bound.IsMatch(path));
 
@@ -77,7 +77,7 @@ internal static class Reductions
     private static IEnumerable<YamlMapping> FewerNodes(YamlMapping scenario) =>
         Scaled(scenario, (path, _) => OfPeople.IsMatch(path));
 
-    /// <summary>Scales down all times.</summary>
+    /// <summary>Scales down times, views and heights, except those that <c>NoSize</c> matches.</summary>
     private static IEnumerable<YamlMapping> Sooner(YamlMapping scenario) =>
         Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (OfTime.IsMatch(path) || Amounts.IsTime(text)));
 

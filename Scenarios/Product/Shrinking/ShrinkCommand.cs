@@ -127,12 +127,12 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
 public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attempt> progressed)
 {
     /// <summary>
-    /// A candidate's event budget, as a multiple of the original run's events: a live chain costs more than a halted
-    /// one.
+    /// The event budget for testing causes, as a multiple of the original run's events: a live chain costs more than a
+    /// halted one.
     /// </summary>
     private const long MostTimesDearer = 4;
 
-    /// <summary>The minimum event budget; smaller runs take negligible time.</summary>
+    /// <summary>The minimum event budget for size reductions; smaller runs take negligible time.</summary>
     private const long Moment = 20_000;
 
     private Likeness likeness = new(first);

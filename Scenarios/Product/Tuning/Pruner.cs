@@ -58,8 +58,10 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
         return kept;
     }
 
-    /// <summary>Whether a set meets the limits more often than another, or is better by more than the margin in some
-    /// metric under some condition.</summary>
+    /// <summary>
+    /// Whether a set meets the limits much more often than another, or is better by more than the margin in some metric
+    /// under some condition.
+    /// </summary>
     /// <param name="noise">Gains within two standard errors are ignored, up to this many margins.</param>
     private bool Gains(Point set, Point other, double noise = 1)
     {

@@ -30,7 +30,7 @@ public sealed record Trial(bool IsOut, IReadOnlyList<double> Aims)
     /// <summary>The objectives under each condition in turn; <see cref="Aims"/> has their means.</summary>
     internal IReadOnlyList<double> ByCondition { get; init; } = Aims;
 
-    /// <summary>Whether every objective is a measured value rather than the penalty of a halted run.</summary>
+    /// <summary>Whether every objective is a measured value rather than the penalty of a failed run.</summary>
     internal bool IsMeasured { get; init; } = true;
 }
 

@@ -14,7 +14,9 @@ namespace FlowSim.Scenarios.Tuning;
 /// <remarks>Cached runs are reused, so an interrupted search resumes.</remarks>
 public sealed partial class TrialRuns
 {
-    /// <summary>The penalty, in equivalence margins, for a run that halted or forked.</summary>
+    /// <summary>
+    /// The penalty, in equivalence margins, for a run that halted, forked or lacks an objective's metric.
+    /// </summary>
     private const double Broken = 1_000;
 
     private readonly TunedScenario tuned;

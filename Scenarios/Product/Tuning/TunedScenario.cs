@@ -21,7 +21,6 @@ public sealed partial class TunedScenario
 
     /// <summary>Builds the search space.</summary>
     /// <param name="scenario">A scenario of the file with a <c>tune</c> section.</param>
-    /// <exception cref="ScenarioException">Nodes reject every set in the ranges.</exception>
     public TunedScenario(ScenarioFile file, Scenario scenario)
     {
         Scenario = scenario;
@@ -78,7 +77,9 @@ public sealed partial class TunedScenario
     /// <summary>The scenario with the proposals after its own sets.</summary>
     internal ScenarioFile WithProposals(IReadOnlyList<(string Name, Point Set)> sets) => FileOf(Extended(sets));
 
-    /// <summary>Whether a set differs from the reference set in its epoch, protocol or processing times.</summary>
+    /// <summary>
+    /// Whether a set differs from the reference set in a section besides its parameters, such as its epoch.
+    /// </summary>
     internal bool ChangesMoreThanParameters(string set)
     {
         int at = Scenario.Sets.Select(one => one.Name).ToList().IndexOf(set);
