@@ -80,7 +80,9 @@ public sealed record Measurement(
     /// </summary>
     internal (double Seconds, int Nodes)? Extent { get; init; }
 
-    /// <summary>The planned execution pause in seconds, if nodes wait for their operators; null if unknown.</summary>
+    /// <summary>
+    /// The execution pause in seconds that the plan would imply if nodes waited for their operators; null if unknown.
+    /// </summary>
     internal double? PlannedPause { get; init; }
 
     /// <summary>The mean outage length in seconds that the plan implies; null if unknown.</summary>

@@ -4,10 +4,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>A latency distribution with right-censored samples: waits still open when the run ended.</summary>
-/// <remarks>
-/// An open wait counts only once it exceeds the requested statistic; until then it could end on either side of that
-/// statistic. So waits cut off in a healthy run cause no bias, and a final stall still shows.
-/// </remarks>
+/// <remarks>An open wait counts only once it exceeds the requested statistic; until then it could end on either side of
+/// that statistic. So waits cut off in a healthy run change nothing, and a final stall still shows.</remarks>
 /// <param name="over">The completed waits.</param>
 public sealed class Waits(DurationHistogram over)
 {

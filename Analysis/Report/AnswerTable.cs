@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The table that accompanies a comparison's answer.</summary>
 public static partial class AnswerTable
 {
-    /// <summary>The metrics in the two-set table: the primary ones, then those with the largest differences.</summary>
+    /// <summary>The metrics in the two-set table: primary, then named, then headline metrics.</summary>
     public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
         [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];
 }

@@ -132,7 +132,7 @@ internal static class ArmTable
     }
 
     /// <summary>
-    /// Formats one end of a CI with its sign. Shares are in percentage points, with a decimal below 1.
+    /// Formats a signed difference or CI end. Shares are in percentage points, with a decimal below 1.
     /// </summary>
     private static string Signed(string metric, double value) => MetricCatalogue.Named(metric).Unit is "share"
         ? (100 * value).ToString(Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0",

@@ -214,7 +214,8 @@ internal sealed class ArmText(ScenarioResult result)
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
     /// <summary>
-    /// Names the sets that the leader does not beat, as in <c>20 seeds do not separate a from b</c>; null for none.
+    /// Names the eligible sets that the leader does not beat, as in <c>20 seeds do not separate a from b</c>; null for
+    /// none, or for a trade-off.
     /// </summary>
     private string? Tied(Decision decision) => decision.Ranking.Skip(1)
         .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set))

@@ -22,7 +22,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     private string Limits => committees[0].Limits is { Count: 1 or 2 } few ? Joined(few, "and") : "the limits";
 
     /// <summary>
-    /// The metrics to show, at least two: the primary ones (default: finality latency), then broken limits' metrics.
+    /// The metrics to show, at least two: the primary ones (default: finality latency), then those of broken or
+    /// unconfirmed limits.
     /// </summary>
     private string[] Metrics
     {

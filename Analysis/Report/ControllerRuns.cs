@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The runs shown in the cruise control chart, both in HTML and as a plot.</summary>
 public sealed class ControllerRuns
 {
-    /// <summary>The number of views that the chart shows initially; a few hundred pixels can resolve them.</summary>
+    /// <summary>
+    /// The number of sampled views that the chart shows initially; a few hundred pixels can resolve them.
+    /// </summary>
     internal const int ViewsAtFirst = 300;
 
     /// <summary>The quantities of the chart: view time, schedule error, and the P, I and D terms.</summary>

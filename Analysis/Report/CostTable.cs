@@ -75,7 +75,7 @@ public static class CostTable
         row => new Estimated(row.Set.Figure.Set, row.Condition, row.Set.Figure.Estimate?.Bound, row.Study.Metric),
         row => row.Set.Cost?.Bound);
 
-    /// <summary>Sorts the best set first, and sets that break a limit last.</summary>
+    /// <summary>Sorts the best set first, and sets that break a limit last. Without limits, keeps the order.</summary>
     internal static IEnumerable<SetCosts> InOrder(CostStudy study, Shortlist? shortlist)
     {
         if (shortlist is null) return study.Sets;
@@ -87,7 +87,7 @@ public static class CostTable
     internal static SetStanding StandingOf(Shortlist shortlist, SetCosts set) =>
         shortlist.Sets.Single(one => string.Equals(one.Set, set.Calm.Set, StringComparison.Ordinal));
 
-    /// <summary>Whether the difference's confidence interval includes 0.</summary>
+    /// <summary>Whether a nonzero difference's confidence interval includes 0.</summary>
     internal static bool MayBeChance(Estimate? cost) =>
         cost is { Value: not 0, HasInterval: true, Low: <= 0, High: >= 0 };
 }

@@ -38,7 +38,7 @@ internal static class DecisionText
             .Distinct(StringComparer.Ordinal),
     ];
 
-    /// <summary>The decision in at most 25 words, always relating it to the baseline.</summary>
+    /// <summary>The decision in at most 25 words. Where possible, it compares with the baseline.</summary>
     public static string Answer(ScenarioResult result, Decision decision) =>
         OutageText.LeavingRoom(result, VersusBaseline(result, decision) ?? WithBaseline(result, decision));
 
@@ -65,7 +65,7 @@ internal static class DecisionText
                 + $"'flowsim compare --until-decided N' adds seeds until they are separated from {first}.");
     }
 
-    /// <summary>The largest gain of the best eligible set that beats the baseline; null if none beats it.</summary>
+    /// <summary>The largest gain over the baseline of the best eligible set that beats it; null if none does.</summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
             ? result.Contrasts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One occurrence of a finding, in the runs of one set and condition.</summary>
+/// <summary>One occurrence of a finding, in one scope: a set and condition, or the whole study.</summary>
 internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 {
     /// <summary>The set's display name; null to use the name in <c>Scope</c>.</summary>

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>
 /// Formats values of one metric with a common number of decimals: enough for three significant digits of the values and
-/// two of their difference.
+/// two of their difference, but at most the metric's own decimals.
 /// </summary>
 internal sealed class Digits
 {

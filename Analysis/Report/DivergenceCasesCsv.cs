@@ -6,7 +6,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>
-/// <c>divergence-cases.csv</c>: a row per case (such as one node's restart), from which every rate follows.
+/// <c>divergence-cases.csv</c>: a row per case (such as one node's restart), from which the case rates follow.
 /// </summary>
 public static class DivergenceCasesCsv
 {

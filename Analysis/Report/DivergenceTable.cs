@@ -157,7 +157,7 @@ public static class DivergenceTable
             : Cell(result, role.Exposed);
 
     /// <summary>
-    /// Formats a rate and its stuck nodes. If per-group rows follow, they show the stuck count instead.
+    /// Formats a rate and its stuck cases. If per-group rows follow, they show the stuck count instead.
     /// </summary>
     private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
     {

@@ -25,7 +25,7 @@ public static class DivergenceText
             + CompressionText.Size(result);
     }
 
-    /// <summary>The errors and warnings that precede the rates, halts first.</summary>
+    /// <summary>The findings that the answer does not report, most severe first.</summary>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
         [.. DivergenceAnswer.DiagnosticsOf(result, isShort).Select(one => one.Line)];
@@ -194,7 +194,8 @@ public static class DivergenceText
     }
 
     /// <summary>
-    /// Whether all restores came before the activation, too early to re-execute old blocks under new rules.
+    /// Whether the main role has counted restores, and all came before the activation, too early to re-execute old
+    /// blocks under new rules.
     /// </summary>
     internal static bool LacksLateRestores(DivergenceResult result)
     {
@@ -230,7 +231,7 @@ public static class DivergenceText
     internal static string Seconds(SimTime at) => Invariant($"{at.TotalSeconds:0}");
 
     /// <summary>
-    /// Lists the uncounted cases, as in <c>61 upgrades and 17 restores under rolling</c>; null for none.
+    /// Lists the main role's uncounted cases, as in <c>61 upgrades and 17 restores under rolling</c>; null for none.
     /// </summary>
     private static string? Uncounted(DivergenceResult result, DivergenceArm arm) =>
         arm.Of(result.MainRole)?.Kinds.Where(kind => kind.Uncounted > 0).ToArray() is [_, ..] kinds

@@ -68,9 +68,7 @@ public static class EstimateText
                    : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
         ], []);
 
-    /// <summary>
-    /// Formats a share with at most two digits. The smallest schedule sample cannot resolve less than 0.01%.
-    /// </summary>
+    /// <summary>Formats a share with at most two significant digits, down to 0.01%.</summary>
     internal static string Percent(double share) => (100 * share) switch
     {
         < 0.01 => "below 0.01%",

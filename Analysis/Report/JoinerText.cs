@@ -6,7 +6,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Reports where the simulated share of joining nodes differs from the configured one.</summary>
 public static class JoinerText
 {
-    /// <summary>A sentence for each share that is off by half a percentage point or more.</summary>
+    /// <summary>
+    /// A sentence for each share that is off by at least half a percentage point, or by more than a factor of two.
+    /// </summary>
     public static IEnumerable<string> Lines(IEnumerable<JoinerShare> shares) =>
         from share in shares
         where Math.Abs(share.Simulated - share.Written) >= 0.005 || IsFarOff(share)

@@ -38,7 +38,9 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>One line naming the sets that break a limit (unless all do), and those not yet ruled out.</summary>
+    /// <summary>
+    /// One line naming the sets that break a limit (unless all do) and, optionally, a leader's remaining rivals.
+    /// </summary>
     public static IEnumerable<string> OthersOf(ScenarioResult result, bool namesRivals)
     {
         string?[] parts = result.Decision is not { } decision ? [] :

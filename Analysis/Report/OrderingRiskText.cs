@@ -7,8 +7,8 @@ using static FlowSim.Analysis.Report.RareCauseText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>
-/// Reports the risks of a study stratified by unsafe orderings (event sequences that make a node diverge). Totals
-/// precede their strata.
+/// Reports the risks of a study stratified by unsafe orderings (event sequences that make a node diverge). The answer
+/// gives the total before any stratum.
 /// </summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {

@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Detectors of the findings that are also listed under <see cref="ScenarioResult.Problems"/>.</summary>
 internal static class ProblemFindings
 {
-    /// <summary>Returns a detector that reports each problem of one kind as a finding.</summary>
+    /// <summary>
+    /// The detector for a kind of problem whose detail needs no rewording. Each problem becomes one occurrence.
+    /// </summary>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Of(ProblemKind kind) =>
         result => Where(result, kind).Select(Of);
 

@@ -9,7 +9,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a study that is stratified on a rare event. Every count names its stratum.</summary>
 public static class RareCauseText
 {
-    /// <summary>The number of events that puts the ends of a 95% CI within about a factor of two.</summary>
+    /// <summary>
+    /// The number of events that puts the ends of a 95% CI within about a factor of two of each other.
+    /// </summary>
     private const int PreciseEvents = 35;
 
     /// <summary>

@@ -43,8 +43,8 @@ public static partial class RobustnessTable
 public static partial class RobustnessText
 {
     /// <summary>
-    /// Says under how many conditions and model variants a set loses, and explains its first loss. The set must have
-    /// one.
+    /// Says in how many combinations of condition and model variant a set loses, and explains its first loss. The set
+    /// must have one.
     /// </summary>
     public static string Losses(RobustnessResult result, string set) => RobustnessStatement.Losses(result, set);
 

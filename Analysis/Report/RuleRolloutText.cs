@@ -14,7 +14,7 @@ internal static class RuleRolloutText
 
     /// <summary>
     /// Adds the verdict on a consensus-rule rollout to a summary. It becomes the answer, unless the scenario asks about
-    /// a metric or compares several rollouts.
+    /// a metric or has several rollouts of one kind (node by node, or by protocol version).
     /// </summary>
     public static Statement WithRules(this Statement statement, ScenarioResult result)
     {

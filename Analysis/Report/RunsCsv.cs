@@ -7,7 +7,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A file with a line per run and a column per metric, in the order of the catalogue.</summary>
+/// <summary>
+/// A file with a line per run and a column per metric, in catalogue order except for appended metrics.
+/// </summary>
 public static class RunsCsv
 {
     /// <summary>The columns before those of the metrics.</summary>

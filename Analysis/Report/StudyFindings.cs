@@ -13,8 +13,9 @@ internal static class StudyFindings
     private const int FewestOutages = 5;
 
     /// <summary>
-    /// Reports each limit that a set breaks in some runs, or that a scenario's only set may break, under its worst
-    /// condition. The answer may omit such a limit: the median may meet it, or the question is another.
+    /// Reports each limit that an endorsed or remaining set breaks in some runs, or that a scenario's only set may
+    /// break, under its worst condition. The answer may omit such a limit: the median may meet it, or the question is
+    /// another.
     /// </summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Of(result, set))

@@ -7,10 +7,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A table of formatted text for a terminal or report. Every estimate carries its confidence interval and n.
-/// </summary>
-/// <param name="Title">Scenario and number of seeds; empty if already printed.</param>
-/// <param name="Rows">A row per metric.</param>
+/// <summary>A table of formatted text for a terminal or report.</summary>
+/// <param name="Title">The heading; empty for none.</param>
+/// <param name="Rows">The cells, row by row.</param>
 /// <param name="Notes">Notes on how to read the values.</param>
 public sealed record SummaryTable(
     string Title, IReadOnlyList<string> Header, IReadOnlyList<IReadOnlyList<string>> Rows,

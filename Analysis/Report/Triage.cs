@@ -34,7 +34,10 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
     /// <summary>The ascending sort key for scenarios: by most severe concern, then by the next.</summary>
     public int Rank => -Findings.Sum(finding => 1 << (Concern.Other - finding));
 
-    /// <summary>Whether a check failed, or nodes diverged in a scenario that does not study divergence.</summary>
+    /// <summary>
+    /// Whether a check failed, or nodes diverged in an upgrade scenario that asks about something else. Any other
+    /// finding is part of the answer.
+    /// </summary>
     public bool IsUnexpected { get; init; }
 
     public static Triage Of(ScenarioResult result) =>

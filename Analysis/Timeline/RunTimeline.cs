@@ -203,7 +203,7 @@ public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewR
         return paths.Remove(key, out GossipPath? path) ? path : null;
     }
 
-    /// <summary>A message's view; sync messages belong to the run's current view.</summary>
+    /// <summary>A consensus message's view; all other messages belong to the run's current view.</summary>
     private View ViewOf(Message message) => message switch
     {
         Message.Proposal proposal => proposal.Block.View,

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets)
     : Panel
 {
-    /// <summary>Whether to draw the marks as percentage bars, with the facets side by side.</summary>
+    /// <summary>Whether to draw the marks as percentage bars, with facets of the same rows side by side.</summary>
     public bool IsRates { get; init; }
 }
 

@@ -6,10 +6,11 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The chart data of cruise control in single runs, view by view.</summary>
 public sealed record Controller : Panel
 {
-    /// <summary>Further seeds are added to the chart until their views total this many.</summary>
+    /// <summary>Further seeds are added to the chart while all seeds together have at most this many views.</summary>
     private const int ViewsOfAllSeeds = 48_000;
 
-    /// <summary>The most views per seed, over all sets: 2 to 4 MB. Longer runs are truncated, never downsampled.
+    /// <summary>
+    /// The most views per seed, over all sets: 2 to 4 MB. Longer series are truncated, not downsampled further.
     /// </summary>
     private const int ViewsOfOneSeed = 150_000;
 

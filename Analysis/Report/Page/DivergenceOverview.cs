@@ -112,7 +112,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 .Select(one => row(one.Item, one.Index))]);
     }
 
-    /// <summary>The impact chart for a release that changes processing times; otherwise null.</summary>
+    /// <summary>The impact chart for a release with its own processing times; otherwise null.</summary>
     public Intervals? Impact()
     {
         Facet[] facets =
@@ -175,7 +175,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             rate is { Censored: > 0, ByConstruction: null }, rate?.ByConstruction), row.IsSplit ? 0 : rate?.Stuck ?? 0);
     }
 
-    /// <summary>Replaces a row's badge with the number of stuck nodes, if any.</summary>
+    /// <summary>Replaces a row's badge with the number of stuck cases or nodes, if any.</summary>
     private static ChartRow WithStuck(ChartRow row, int stuck)
     {
         string count = Invariant($"{stuck} stuck");

@@ -14,7 +14,8 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private const int FewestInColumn = 10;
 
     /// <summary>
-    /// The total number of time bins over all lanes, which bounds the report's size. More sets get fewer zoom levels.
+    /// The most time bins at the finest zoom level, over all lanes. This bounds the report's size. More sets get fewer
+    /// zoom levels.
     /// </summary>
     private const int MostColumns = 6_000;
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A scenario's data in the HTML report.</summary>
 /// <param name="Answer">The answer's sentences, the main one first.</param>
-/// <param name="Against">The drawbacks; null for none.</param>
+/// <param name="Against">The first two drawbacks; null for none.</param>
 /// <param name="Sets">The compared sets, baseline first; empty for a map or grid.</param>
 /// <param name="Repeat">The arguments shared by all replay commands.</param>
 /// <param name="Pictures">The selectable charts.</param>
@@ -16,7 +16,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
-    /// <summary>A line per error and warning; empty unless a caller sets them.</summary>
+    /// <summary>A line per error and warning. The page draws them only if <c>Warnings</c> is null.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
     /// <summary>The errors and warnings of the first screen.</summary>

@@ -175,7 +175,7 @@ public sealed record MarginRow(
 /// <param name="Verdict">Empty for a single set.</param>
 /// <param name="Text">The difference, or a single set's value.</param>
 /// <param name="Place">The difference's lower limit, value and upper limit in equivalence margins, with null for an
-/// open end; null without a difference.</param>
+/// open end; null without a margin or an uncensored difference.</param>
 public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
 {
     /// <summary>The set's own value.</summary>
@@ -255,7 +255,7 @@ public sealed record CostsOfSet(string Set, string? Limits, IReadOnlyList<CostPl
 /// <param name="MayBeChance">Whether the difference's confidence interval includes 0.</param>
 public sealed record CostPlace(string Text, double? Value, string Cost, double Share, bool MayBeChance)
 {
-    /// <summary>The minimum and maximum over model variants; null if none was run.</summary>
+    /// <summary>The minimum and maximum over model variants; null if none measured this metric.</summary>
     public IReadOnlyList<double>? Range { get; init; }
 
     internal static CostPlace Of(SetFigure? there, Estimate? cost, MetricDefinition metric, double most) => new(

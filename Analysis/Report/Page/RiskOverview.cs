@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal static class RiskOverview
 {
     /// <summary>
-    /// The result of the stratum with the rare event, or of the one with most diverged or stuck nodes; null for none.
+    /// The result of the stratum with the rare event, or of the one predicted to lose the most nodes; null for none.
     /// </summary>
     public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 

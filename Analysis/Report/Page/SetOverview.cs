@@ -20,14 +20,14 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private const int MostDots = 200;
 
     /// <summary>
-    /// Above this many sets, rows are ordered by rank, since the first screen may drop the last ones.
+    /// Above this many sets, even a sweep is ordered by rank, since the first screen may drop the last ones.
     /// </summary>
     private const int MostUnranked = 9;
 
     /// <summary>The sweep that generated the sets; null for none.</summary>
     public Sliders? Sweep { get; init; }
 
-    /// <summary>The set that the answer describes. With two sets, it is the non-baseline one.</summary>
+    /// <summary>The set that the answer describes. With two paired sets, it is the non-baseline one.</summary>
     public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
@@ -131,8 +131,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     }
 
     /// <summary>
-    /// Formats the reference value and verdict. Adds the median paired difference, which the verdict tests, if it
-    /// differs from the printed difference.
+    /// Formats the reference value and verdict. The verdict is about the paired differences, so their median is added
+    /// if it differs from the printed difference.
     /// </summary>
     private static string Versus(Contrast contrast, Digits amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
@@ -281,7 +281,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     ]) is [var band] ? band : null;
 
     /// <summary>
-    /// The metrics that fit in a chart when each takes <paramref name="rows"/> rows, primary ones first.
+    /// The metrics that fit in a chart when each takes <paramref name="rows"/> rows, in display order.
     /// </summary>
     private string[] Fitting(int rows) => [.. Metrics.Take(Math.Max(
         Math.Clamp(result.PrimaryMetrics.Count, 1, Overview.MostNumbers),

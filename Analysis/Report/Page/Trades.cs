@@ -49,9 +49,9 @@ public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList
 }
 
 /// <summary>One set in the trade-off plot.</summary>
-/// <param name="Told">The set's parameter values, as text.</param>
+/// <param name="Told">The set's parameter changes, as text.</param>
 /// <param name="IsTaken">Whether the set is recommended.</param>
-/// <param name="IsBeaten">Whether the set is Pareto-dominated or breaks a limit.</param>
+/// <param name="IsBeaten">Whether the set is Pareto-dominated, breaks a limit or halts.</param>
 /// <param name="There">By condition and metric, the value and its confidence limits; null if not measured.</param>
 public sealed record TradePoint(
     string Set, string Told, bool IsTaken, bool IsBeaten, IReadOnlyList<IReadOnlyList<double[]?>> There)

@@ -17,7 +17,9 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
     private const int Gap = 30;
     private const float SmallText = 20;
 
-    /// <summary>The plot's panels: title, indices of quantities, and top and bottom in pixels.</summary>
+    /// <summary>
+    /// The plot's panels: title, indices of quantities, and top and bottom in pixels within a set's block.
+    /// </summary>
     private static readonly (string Title, int[] Quantities, int Top, int Bottom)[] Rows =
     [
         ("View time (s)", [0], 115, 395), ("Schedule error (s), late is positive", [1], 440, 615),

@@ -8,7 +8,7 @@ using ScottPlot.TickGenerators;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A bar chart of the primary metric by set, in the base case and under each condition.</summary>
+/// <summary>A bar chart of the first primary metric by set, in the base case and under each condition.</summary>
 /// <param name="Sets">The set labels.</param>
 public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets) : Picture
 {

@@ -172,7 +172,7 @@ public static class PlotFrame
     }
 }
 
-/// <summary>A set's colour, line pattern and marker, each sufficient to distinguish it.</summary>
+/// <summary>A set's colour, line pattern and marker, each of which alone distinguishes up to five sets.</summary>
 /// <remarks>Uses the colour-blind-safe Okabe-Ito palette.</remarks>
 public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Marker)
 {
