@@ -25,7 +25,7 @@ public sealed record FalseClaims(int Studies, string? Example);
 /// <param name="Runs">Runs of each set.</param>
 /// <param name="Studies">Subsamples drawn.</param>
 /// <param name="MostSeeds">The final size of each subsample.</param>
-/// <param name="Coverages">The coverage at each of <see cref="Sizes"/>.</param>
+/// <param name="Coverages">The coverage at each of <see cref="Sizes"/> up to the full sample.</param>
 /// <param name="FalseDifferences">Verdicts of better, worse or different where the full sample differs by less than the
 /// margin in that direction; or claims about most runs that hold in less than half of all runs.</param>
 /// <param name="FalseEquivalences">Verdicts of equivalence where the full sample differs by more than the margin.

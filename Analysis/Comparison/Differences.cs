@@ -70,7 +70,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     }
 
     /// <summary>
-    /// The typical paired difference: the median. Window metrics and failure counts use the mean, as their median is
+    /// The typical paired difference: the median. Window metrics use the mean, as do failure counts, whose median is
     /// mostly 0.
     /// </summary>
     public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)

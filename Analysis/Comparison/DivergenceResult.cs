@@ -134,7 +134,7 @@ public sealed record DivergenceArm
     /// <summary>Whether nodes used wrong rules that could have changed a result.</summary>
     public required bool HasHarmfulExposure { get; init; }
 
-    /// <summary>Runs without a halt in which a planned change of the rules never took effect.</summary>
+    /// <summary>Runs in which a planned rule change never took effect, without a halt or call-off.</summary>
     public required int RunsNotActivated { get; init; }
 
     /// <summary>Runs in which a change of the rules was planned, and every planned one took effect.</summary>
@@ -144,7 +144,7 @@ public sealed record DivergenceArm
     public required int Switchovers { get; init; }
 
     /// <summary>
-    /// The earliest end of a run that stopped before the observation window closed; null if none did.
+    /// The earliest end of a run that stopped, without a halt, before the observation window closed; null if none did.
     /// </summary>
     public required SimTime? EndedEarlyAt { get; init; }
 
@@ -159,8 +159,8 @@ public sealed record DivergenceArm
     internal IReadOnlyList<RunKey> RunsWithSkippedAction { get; init; } = [];
 
     /// <summary>
-    /// The release's performance impact. Null unless an image has its own processing times and the rollout ends within
-    /// the observation window.
+    /// The release's performance impact. Null unless an image has its own processing or start-up times, and the rollout
+    /// ends before the last observed minute.
     /// </summary>
     public RolloutImpact? Impact { get; init; }
 

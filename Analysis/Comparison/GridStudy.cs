@@ -6,7 +6,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A row of a <c>GridStudy</c>: an event to test, and which process starts are counted.</summary>
-/// <param name="Class">The class of process starts to count; null for all except first starts.</param>
+/// <param name="Class">The class of process starts to count; null for all that are <c>IsNotable</c>.</param>
 /// <param name="Nodes">The nodes whose starts count; null for all.</param>
 public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
@@ -51,7 +51,7 @@ public sealed record GridCondition(string Case, Limit Outcome);
 /// <summary>A strategy's result for one scoreboard criterion.</summary>
 /// <param name="Conditions">A seed meets the criterion if all of these hold.</param>
 /// <param name="Met">Seeds that meet the criterion.</param>
-/// <param name="Seeds">Seeds with a result for every case.</param>
+/// <param name="Seeds">Seeds with a result for every case that the criterion uses.</param>
 /// <param name="Planned">Planned seeds.</param>
 public sealed record GridScore(
     string Criterion, IReadOnlyList<GridCondition> Conditions, string Strategy, int Met, int Seeds, int Planned)

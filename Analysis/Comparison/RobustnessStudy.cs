@@ -45,7 +45,8 @@ public sealed record SetInWorlds(string Set, IReadOnlyList<SetThere> There, Crit
 
 /// <summary>One set's result under one condition and model variant.</summary>
 /// <param name="Broken">Runs that forked, halted or stalled.</param>
-/// <param name="Better">The best of the significantly better sets; null for none.</param>
+/// <param name="Better">The best of the significantly better sets without broken runs; null for none. If this set has
+/// broken runs, significance is not needed.</param>
 /// <param name="IsOut">Whether the set breaks a limit.</param>
 public sealed record SetThere(
     JudgedThere World, SetFigure Figure, BrokenRuns Broken, SetFigure? Better, bool IsOut)

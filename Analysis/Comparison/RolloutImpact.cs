@@ -70,7 +70,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// <summary>Compared runs in which the sealing lag still grew after the rollout.</summary>
     public int GrowingRuns { get; init; }
 
-    /// <summary>Compares the periods; null if no image has its own processing times.</summary>
+    /// <summary>Compares the periods; null if no image has its own processing or start-up times.</summary>
     public static RolloutImpact? Of(IReadOnlyList<Measurement> runs, ImpactPeriods periods)
     {
         Measurement[] all = [.. runs.Where(run => run is { ForkedSince: null, Divergence.Performance: not null })];

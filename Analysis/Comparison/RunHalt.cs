@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>What was stalled at the end of a run.</summary>
+/// <summary>What halted in a run, and whether it resumed.</summary>
 public enum HaltKind : byte
 {
     /// <summary>Finalization halted, because consensus nodes found two conflicting sealable results.</summary>
@@ -34,8 +34,8 @@ public enum HaltKind : byte
 }
 
 /// <summary>
-/// A run's halt of finalization or sealing. It lasted until the run ended, the observation window closed, or operators
-/// repaired it.
+/// A run's halt of finalization or sealing. It was ongoing when the run ended or the observation window closed, or
+/// operators repaired it.
 /// </summary>
 public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 {

@@ -112,7 +112,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
 /// <param name="IsShown">Whether the whole interval lies beyond the limit.</param>
 public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, bool IsShown)
 {
-    /// <summary>Whether the mean breaks the limit with worst-case values for censored runs.</summary>
+    /// <summary>Whether the estimate breaks the limit with worst-case values for censored runs.</summary>
     internal bool IsBeyondAtWorst =>
         Figure?.Span is var (least, most) ? most > Limit.Limit.Max || least < Limit.Limit.Min
         : (Figure?.Bound is Bound.AtLeast && Limit.Limit.Max is not null)

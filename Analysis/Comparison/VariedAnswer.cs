@@ -94,8 +94,8 @@ public sealed record AnswerThere(
     private int Sign => Claim is Statistics.Claim.Differs ? Math.Sign(Figure!.Value) : 0;
 
     /// <summary>
-    /// Whether more seeds or longer runs may reverse the assumed model's verdict. They may if runs lack the metric, or
-    /// if the typical or mean difference opposes that verdict by more than the margin.
+    /// Whether this undecided variant may reverse the assumed model's verdict with more seeds or longer runs. It may if
+    /// runs lack the metric, or if the typical or mean difference opposes that verdict by more than the margin.
     /// </summary>
     /// <param name="margin">The equivalence margin.</param>
     public bool MayContradict(AnswerThere assumed, double margin)
@@ -136,7 +136,7 @@ public sealed record VariedAnswer(
 
     /// <summary>
     /// The combinations of model variants that should give the lowest and the highest result. Each takes, per
-    /// assumption, the variant with the largest shift. Combinations of a single variant are omitted.
+    /// assumption, the variant with the largest shift in that direction. Combinations of a single variant are omitted.
     /// </summary>
     public IReadOnlyList<(string Name, IReadOnlyList<AnswerThere> Worlds)> Extremes =>
     [

@@ -11,7 +11,7 @@ public enum CaseOutcome : byte
     /// <summary>The node diverged in the observation window.</summary>
     Diverged,
 
-    /// <summary>The node did not diverge in the observation window.</summary>
+    /// <summary>The case had no divergence in the observation window.</summary>
     NotDiverged,
 
     /// <summary>The node had not yet diverged when a halt, or the end of the run or window, cut the case short.
@@ -33,7 +33,7 @@ public enum CaseOutcome : byte
 }
 
 /// <summary>A divergence case with its outcome in a window.</summary>
-/// <param name="DivergedInWindow">Whether the node diverged in the window, whenever the case began.</param>
+/// <param name="DivergedInWindow">Whether the case has a divergence in the window, whenever it began.</param>
 public sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
 {

@@ -43,7 +43,9 @@ public sealed partial record Shortlist
 // Replaced by RobustnessResult.WorstCases.
 public sealed partial record RobustnessStudy
 {
-    /// <summary>A set's largest deficit to another set in any model variant, by point estimate.</summary>
+    /// <summary>
+    /// A set's largest deficit to another set under any condition and model variant, by point estimate.
+    /// </summary>
     public double FarthestBehind(SetInWorlds set)
     {
         int sign = Metric.Criterion.IsHigherGood is true ? -1 : 1;

@@ -81,15 +81,18 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
 }
 
 /// <summary>A candidate set from a parameter search, or the baseline.</summary>
-/// <param name="IsOut">Whether the set breaks a limit, or halts chains that otherwise stay live.</param>
-/// <param name="BeatenBy">A set that dominates it (better somewhere, nowhere worse); null for none.</param>
+/// <param name="IsOut">Whether the set significantly breaks a limit, or halts.</param>
+/// <param name="BeatenBy">A set that dominates it (better somewhere, nowhere worse); null for none, or if
+/// ineligible.</param>
 /// <param name="Better">Objectives in which the set is significantly better than the baseline.</param>
-/// <param name="Worse">Objectives in which it is worse, even if not significantly.</param>
+/// <param name="Worse">Objectives in which it is significantly worse, or suspected to be.</param>
 /// <param name="Behind">Its total deficit to the best point estimates, in equivalence margins.</param>
 public sealed record FoundSet(string Set, bool IsOut, string? BeatenBy, IReadOnlyList<AimThere> Better,
     IReadOnlyList<AimThere> Worse, double Behind)
 {
-    /// <summary>Whether the set meets the limits and is Pareto-optimal.</summary>
+    /// <summary>
+    /// Whether the set is neither ruled out nor beaten. It may still lack runs or have an unconfirmed limit.
+    /// </summary>
     public bool IsOpen => !IsOut && BeatenBy is null;
 
     /// <summary>

@@ -121,7 +121,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Lower = Higher,
     };
 
-    /// <summary>Compares two sets; null if one has no runs, or the pair was not tested.</summary>
+    /// <summary>Compares two sets; null if one has no runs there, or the pair was not tested.</summary>
     /// <remarks>Primary metrics are tested for all pairs, others only against the baseline.</remarks>
     internal static Contrast? Of(JudgedThere there, JudgedMetric metric, int set, int reference)
     {

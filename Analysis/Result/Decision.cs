@@ -11,7 +11,9 @@ public enum DecisionOutcome
     /// <summary>The eligible sets are within the equivalence margins of each other, or identical.</summary>
     Equivalent,
 
-    /// <summary>Among the best sets, one is better than another in one primary metric but worse elsewhere.</summary>
+    /// <summary>
+    /// Between two of the best sets, primary metrics (possibly one) show both a gain and a loss.
+    /// </summary>
     TradeOff,
 
     /// <summary>The runs show neither a winner nor equivalence.</summary>
@@ -42,7 +44,7 @@ public enum SetPlace
 
     BreaksLimit,
 
-    /// <summary>The chain halted or forked in some run.</summary>
+    /// <summary>Some run halted, forked or violated an invariant. In an upgrade study, a halt does not count.</summary>
     Halts,
 }
 
@@ -61,7 +63,8 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> Winners => At(SetPlace.Winner);
 
     /// <summary>
-    /// Whether all winners or unbeaten sets are shown to be equivalent. A non-significant difference is not enough.
+    /// Whether there are several winners or unbeaten sets, all shown to be equivalent. A non-significant difference is
+    /// not enough.
     /// </summary>
     public bool AreEquivalent { get; init; }
 
@@ -72,7 +75,7 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> NotRuledOut { get; init; } = [];
 
     /// <summary>Total seeds that would likely separate <see cref="NotRuledOut"/> from the first set, at most 500; null
-    /// if more seeds cannot help.</summary>
+    /// if there is no such set, or more seeds cannot help.</summary>
     public int? SeedsNeeded { get; init; }
 
     /// <summary>The leading set, which the report's answer describes; null if no set is eligible.</summary>
@@ -94,7 +97,8 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
     /// <summary>
-    /// The unbeaten sets, except those suspected to be worse than the best one (<see cref="Contrast.IsSuspect"/>).
+    /// The unbeaten sets, except those that gain nothing over the best one and are suspected to be worse
+    /// (<see cref="Contrast.IsSuspect"/>).
     /// </summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 

@@ -54,7 +54,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     internal bool IsOffSchedule => Contrast.Metric is "epoch-end-error";
 
     /// <summary>
-    /// Whether a metric measures failures or a missed schedule. Such drawbacks rank above higher latencies.
+    /// Whether a metric measures failures or a missed schedule. Such drawbacks come first within their kind.
     /// </summary>
     private static bool IsGrave(MetricDefinition metric) => metric.IsTrouble || metric.Criterion.Good is Good.Zero;
 

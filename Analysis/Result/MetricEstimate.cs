@@ -9,7 +9,7 @@ public enum Statistic
 {
     Median,
 
-    /// <summary>Used for failure counts, whose median is usually 0.</summary>
+    /// <summary>Used for failure counts, whose median is usually 0, and for window metrics other than shares.</summary>
     Mean,
 
     /// <summary>A share of runs, nodes or cases.</summary>
@@ -140,7 +140,10 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
 /// <summary>How a set relates to a limit.</summary>
 public enum LimitState
 {
-    /// <summary>The median's confidence interval is within the limit. Single runs may break it.</summary>
+    /// <summary>
+    /// The estimate's confidence interval is within the limit, or the limit allows no failure and no run had one.
+    /// Single runs may break a met limit.
+    /// </summary>
     Met,
 
     /// <summary>The interval includes the limit, or there is no interval.</summary>
@@ -153,7 +156,7 @@ public enum LimitState
 /// <summary>A limit that a set breaks, may break, or breaks in some runs.</summary>
 /// <param name="Metric">The limited metric.</param>
 /// <param name="Limit">The limit as text, for people.</param>
-/// <param name="State">What the median shows.</param>
+/// <param name="State">What the estimate shows.</param>
 public sealed record LimitResult(string Set, string Condition, string Metric, string Limit, LimitState State)
 {
     /// <summary>

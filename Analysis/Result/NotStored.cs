@@ -34,6 +34,8 @@ public enum NotStored
     /// <summary>The per-view time series, which shards do not store.</summary>
     Views,
 
-    /// <summary>The PID terms of cruise control in each view. Releases before 0.3.0 store none.</summary>
+    /// <summary>
+    /// Each view's cruise control terms, timeouts and offline nodes. Releases before 0.3.0 store none.
+    /// </summary>
     ControllerTerms,
 }

@@ -44,7 +44,7 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
 }
 
 /// <summary>
-/// The result of screening: operator schedules, stratified without simulation by how many execution nodes are predicted
+/// The result of screening: operator schedules, stratified by how many execution nodes are predicted
 /// to diverge or get stuck.
 /// </summary>
 /// <param name="Strategy">The strategy under which the prediction is made; null if it helps none.</param>
@@ -54,7 +54,7 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
 public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnlyList<ScreenedStratum> Strata,
     IReadOnlyList<StrategyWithoutGain> WithoutGain)
 {
-    /// <summary>Caps the strata, since each costs as many runs as an unstratified study.</summary>
+    /// <summary>Caps the strata, since each can cost as many runs as an unstratified study.</summary>
     private const int MostStrata = 4;
 
     /// <summary>The fewest schedules per stratum, enough to estimate its weight to about 20%.</summary>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>
-/// Whether the best sets stay unbeaten in each case, that is, each pair of condition and model variant.
+/// Whether the best sets stay unbeaten in each case, a pair of condition and model variant that is decided alone.
 /// </summary>
 /// <param name="Tested">The sets under test: the winners or, without any, the unbeaten sets.</param>
 /// <param name="Cases">The cases; the first is the base case with the assumed model.</param>
@@ -101,7 +101,7 @@ public sealed record SetLoss(string Set, SetPlace Place, Contrast? BeatenBy);
 /// <param name="Metric">The primary metric.</param>
 /// <param name="Case">The name of the case.</param>
 /// <param name="Estimate">The value there; null if it was not measured.</param>
-/// <param name="HaltedRuns">Runs that halted or forked there.</param>
+/// <param name="HaltedRuns">Runs that forked, halted or stalled there.</param>
 /// <param name="Runs">All runs of the set there.</param>
 public sealed record WorstCase(
     string Set, string Metric, string Case, IntervalEstimate? Estimate, int HaltedRuns, int Runs)

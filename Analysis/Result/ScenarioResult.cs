@@ -155,7 +155,7 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DowntimeResult? Downtime { get; init; }
 
-    /// <summary>The drawbacks and large side effects of the leading sets, the largest first.</summary>
+    /// <summary>The drawbacks and large side effects of the leading sets, gravest first per comparison.</summary>
     public IReadOnlyList<Drawback> Drawbacks { get; init; } = [];
 
     /// <summary>Limits that a set breaks, may break, or breaks in some runs.</summary>

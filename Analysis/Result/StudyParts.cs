@@ -80,7 +80,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
 /// <param name="Name">The arm's name in reports.</param>
 /// <param name="Set">The set's name in commands and CSV files.</param>
 /// <param name="RunsWithDivergence">Runs in which any node diverged.</param>
-/// <param name="RunsHalted">Runs that were halted when the window closed.</param>
+/// <param name="RunsHalted">Runs that were halted when the window closed, or that operators had to repair.</param>
 /// <param name="RunsInFallback">Runs that had entered epoch fallback mode.</param>
 /// <param name="RunsWithIncorrectSeal">Runs that had sealed an incorrect result.</param>
 public sealed record ArmRates(string Name, string Set, RateResult RunsWithDivergence, RateResult RunsHalted,
@@ -95,7 +95,7 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// <summary>Nodes that diverged only outside the observation window.</summary>
     public int NodesOutsideWindow { get; init; }
 
-    /// <summary>Runs without a halt in which the new rules never took effect.</summary>
+    /// <summary>Runs in which a planned rule change never took effect, without a halt or call-off.</summary>
     public int RunsNotActivated { get; init; }
 
     /// <summary>Planned operator actions that were not carried out.</summary>
@@ -110,7 +110,7 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// </summary>
     public ImpactResult? Impact { get; init; }
 
-    /// <summary>The strategy's known disadvantage as text, independent of the runs.</summary>
+    /// <summary>The arm's known disadvantage as text, independent of the runs.</summary>
     public string? Drawback { get; init; }
 
     /// <summary>Runs whose sealed chain adopted new rules at an unplanned height.</summary>

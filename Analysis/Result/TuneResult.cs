@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Today">The current set, which the proposals would replace.</param>
 /// <param name="Proposals">The other sets: those that the scenario lists, then those that the search found.</param>
 /// <param name="Overall">The choice among all sets, whether or not they need a release of flow-go.</param>
-/// <param name="FlagsOnly">The choice among the sets that change flags only; null if no flag was searched.</param>
+/// <param name="FlagsOnly">The choice among the sets that change flags only; null if there is no such set and no flag
+/// was searched.</param>
 public sealed record TuneResult(
     string Today, IReadOnlyList<ProposedSet> Proposals, TuneChoice Overall, TuneChoice? FlagsOnly)
 {
@@ -33,8 +34,8 @@ public enum TuneAdvice
     /// <summary>The proposal is preferable to the current set, but does not beat the other proposals.</summary>
     NoSingleWinner,
 
-    /// <summary>The proposal is better than the current set in one primary metric or condition, and worse in another.
-    /// For a flags-only stopgap, more failures or a missed epoch schedule also count as worse.</summary>
+    /// <summary>The proposal has both a gain and a loss in primary metrics, compared with the current set.
+    /// For a flags-only stopgap, more failures or a missed epoch schedule also count as a loss.</summary>
     TradeOff,
 
     /// <summary>More seeds or longer runs are needed.</summary>
@@ -102,6 +103,6 @@ public sealed record TimeoutHeadroom(double Seconds, double AdvisedSeconds);
 /// a run halted or did not measure it.</param>
 /// <param name="Seeds">The seeds behind that mean.</param>
 /// <param name="IsWithinMargin">Whether no step loses more than the equivalence margin.</param>
-/// <param name="IsRuledOut">Whether most runs then break a limit or halt.</param>
+/// <param name="IsRuledOut">Whether most runs break a limit or halt with the step, but not without it.</param>
 public sealed record ParameterStep(
     string Parameter, string Value, string Metric, double? Loss, int Seeds, bool IsWithinMargin, bool IsRuledOut);

@@ -27,8 +27,8 @@ internal static class ClusteredRate
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
         (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
-        // A sample can miss rare failing runs that also have more cases. So each bound is at least as wide as for an
-        // all-or-nothing sample plus a worst-case run of the largest size. Without that, coverage falls to 77%.
+        // A sample can miss rare failing runs that also have more cases. So each bound is at least as wide as if all
+        // cases had the same outcome and the added run were the largest. Without that, coverage falls to 77%.
         double low = rate == 0 ? 0 : Math.Min(Quantile([.. sample, (0, mean)], Tail),
             Quantile([.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)], Tail));
         double high = rate == 1 ? 1 : Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail),

@@ -22,7 +22,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     /// <summary>Whether the runs' values differ, even if the interval has zero width.</summary>
     public bool IsMixed { get; init; }
 
-    /// <summary>The number of censored runs.</summary>
+    /// <summary>The number of censored runs; 0 for a median that they cannot change.</summary>
     public int Unfinished { get; init; }
 
     /// <summary>The value's censoring. A median can be exact even if an end of its interval is censored.</summary>

@@ -63,7 +63,7 @@ public enum Claim
     /// <summary>Neither a difference nor equivalence is significant.</summary>
     Undecided,
 
-    /// <summary>All pairs are identical, which does not rule out rare differences.</summary>
+    /// <summary>Every paired difference is 0, which does not rule out rare differences.</summary>
     Identical,
 
     /// <summary>The difference lies within the margin.</summary>
@@ -75,8 +75,10 @@ public enum Claim
     /// <summary>There is a difference, in the bad direction.</summary>
     Worse,
 
-    /// <summary>There is a difference, but the metric has no good direction, or rare pairs outweigh the typical
-    /// one.</summary>
+    /// <summary>
+    /// There is a difference, but the metric has no good direction, rare pairs outweigh the typical one, or
+    /// <c>Standstill</c> downgraded the verdict.
+    /// </summary>
     Differs,
 }
 
