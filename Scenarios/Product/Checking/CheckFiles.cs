@@ -112,6 +112,7 @@ public sealed partial record CheckJson(
             DivergenceText.NameOf(one.Finding.Severity), one.Finding.Message))],
     };
 
+    /// <summary>A finding of one scenario's current runs.</summary>
     public sealed record Warned(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set; null for all.")] string? Set,

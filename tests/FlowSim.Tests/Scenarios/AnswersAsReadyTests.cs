@@ -80,7 +80,7 @@ public sealed class AnswersAsReadyTests
             + Scenario("missed", 3, "expect: [ { metric: mean-view-time, max: 0.1 } ]") + Scenario("halted", 4, Halts));
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        string[] answers = output.Split("\n\n");
+        string[] answers = System.Text.RegularExpressions.Regex.Split(output, "\n(?! )");
         Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(3).And.ItemAt(2).Contain("finality latency"));
         Assert.That(answers[1], Does.Match(@"^allowed: .*\n(  .*\n)+  Warning: Finalization stopped in 1 of 1 run"));
         Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Contain("[missed-expectation]"));

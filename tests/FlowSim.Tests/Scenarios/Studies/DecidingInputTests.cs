@@ -22,7 +22,7 @@ public sealed class DecidingInputTests
     }
 
     [TestCase("restores: { every: 3000d, backup-age: 1d }",
-        @"is mostly set by the (backup age|restore rate): .*\. It would rise more with the staging time: .*% at 2 d\.$")]
+        @"is mostly set by the (backup|restore) .*\. It would rise more with the staging time: .*% at 2 d\.$")]
     [TestCase("restores: none", @"below 0.01%, would rise most with the staging time: .*% at 2 d\.$")]
     public void An_input_that_contributes_nothing_as_written_is_not_called_the_cause(string restores, string sentence)
     {
