@@ -1,6 +1,3 @@
-using FlowSim.Executing;
-using FlowSim.Sealing;
-
 namespace FlowSim.Tests.Pipeline;
 
 /// <summary>What a long run retains of its execution results.</summary>
