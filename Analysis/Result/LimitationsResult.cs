@@ -35,8 +35,10 @@ public sealed record MechanismResult
     /// <summary>The mechanism's assumptions beyond flow-go, as clauses.</summary>
     public required IReadOnlyList<string> Assumes { get; init; }
 
-    /// <summary>Whether the mechanism covers all roles, needs no standby, reaches joining nodes and refuses too-new
-    /// software.</summary>
+    /// <summary>
+    /// Whether the mechanism removes each limitation: it covers all roles, needs no operator action at the activation,
+    /// reaches joining nodes, and refuses too-new software.
+    /// </summary>
     public required IReadOnlyList<CriterionResult> Limitations { get; init; }
 
     /// <summary>
@@ -66,8 +68,10 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     /// </summary>
     public string Subject => Current.Name;
 
-    /// <summary>A mechanism under which no ordering diverges or gets stuck; null unless <see cref="Subject"/> diverges.
-    /// Prefers the subject's strategy, then the fewest assumptions.</summary>
+    /// <summary>
+    /// The name of a mechanism under which no ordering diverges or gets stuck. Prefers the strategy of
+    /// <see cref="Subject"/>, then the fewest assumptions. Null if there is none, or if the subject never diverges.
+    /// </summary>
     public string? SmallestRepair => Repair?.Name;
 
     internal MechanismResult Current =>

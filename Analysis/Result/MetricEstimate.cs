@@ -9,10 +9,12 @@ public enum Statistic
 {
     Median,
 
-    /// <summary>Used for failure counts, whose median is usually 0, and for window metrics other than shares.</summary>
+    /// <summary>
+    /// Used for failure counts, whose median is usually 0, and for metrics of the observation window, except shares.
+    /// </summary>
     Mean,
 
-    /// <summary>A share of runs, nodes or cases.</summary>
+    /// <summary>A share of runs, nodes or node events such as restarts.</summary>
     Share,
 }
 
@@ -36,7 +38,9 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
 
-    /// <summary>Converts a metric's estimate. A mean count of failures gets no interval, as none is valid.</summary>
+    /// <summary>
+    /// Converts a metric's estimate. A mean count of failures gets no interval; <c>OfLimited</c> keeps it.
+    /// </summary>
     public static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
         : metric.IsOfWindow
             ? Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence)
@@ -48,7 +52,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
     /// <summary>
-    /// Converts an estimate for a limit check, where a mean count of failures does have a valid interval.
+    /// Converts the estimate of a limit check. A mean count of failures keeps its interval, which here allows for a
+    /// failure that the sample missed.
     /// </summary>
     internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
         estimate is not null && metric is { CountsCases: true, IsOfWindow: false }
@@ -91,13 +96,15 @@ public sealed record MetricEstimate(
     /// <summary>The mean, if outliers move it more than the equivalence margin from the median.</summary>
     public double? SkewedMean { get; init; }
 
-    /// <summary>The worst run; null if the metric has no preferred direction.</summary>
+    /// <summary>The worst run's value; null if the metric has no preferred direction.</summary>
     public double? Worst { get; init; }
 
     /// <summary>For a failure count, the runs with at least one failure.</summary>
     public RateResult? RunsWithAny { get; init; }
 
-    /// <summary>For a count of undetected divergences, the least and most seconds for which they were observed.
+    /// <summary>
+    /// The shortest and longest time for which undetected divergences were observed, from the first incorrect block to
+    /// the run's end. Null for other metrics.
     /// </summary>
     public IReadOnlyList<double>? FollowUpSeconds { get; init; }
 
@@ -141,8 +148,8 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
 public enum LimitState
 {
     /// <summary>
-    /// The estimate's confidence interval is within the limit, or the limit allows no failure and no run had one.
-    /// Single runs may break a met limit.
+    /// The estimate's confidence interval is within the limit, or the limit allows no failure and no run had one. A
+    /// limit on the estimate can be met although some runs exceed it.
     /// </summary>
     Met,
 
@@ -154,7 +161,6 @@ public enum LimitState
 }
 
 /// <summary>A limit that a set breaks, may break, or breaks in some runs.</summary>
-/// <param name="Metric">The limited metric.</param>
 /// <param name="Limit">The limit as text, for people.</param>
 /// <param name="State">What the estimate shows.</param>
 public sealed record LimitResult(string Set, string Condition, string Metric, string Limit, LimitState State)
@@ -167,10 +173,12 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>Runs that break the limit.</summary>
     public int Runs { get; init; }
 
-    /// <summary>Runs that measured the metric; 0 if none breaks the limit.</summary>
+    /// <summary>
+    /// Runs that measured the metric, as the denominator of <c>Runs</c>. Left at 0 if no run breaks the limit.
+    /// </summary>
     public int OfRuns { get; init; }
 
-    /// <summary>The run furthest beyond the limit.</summary>
+    /// <summary>The value of the run furthest beyond the limit.</summary>
     public double? Worst { get; init; }
 
     /// <summary>Whether <see cref="Worst"/> is only a bound, because its run halted or ended first.</summary>

@@ -9,22 +9,28 @@ public enum NotStored
     /// <summary>Whether an upgrade's runs used time compression. Only their scenario file records that.</summary>
     TimeCompression,
 
-    /// <summary>The result of a <c>tune</c> search. Its proposals are compared as ordinary sets.</summary>
+    /// <summary>
+    /// The result of a <c>tune</c> search. Without it, the report compares the proposed parameters as ordinary sets.
+    /// </summary>
     Search,
 
     /// <summary>
-    /// The seeds of the original report: some stored runs have seeds that the scenario file does not list.
+    /// Which seeds the original report used. Some stored runs have seeds that the scenario file does not list.
     /// </summary>
     Seeds,
 
     /// <summary>Some planned runs, which were not simulated or whose records are damaged.</summary>
     Runs,
 
-    /// <summary>The per-node cases behind the divergence rates. Releases before 0.2.0 store none.</summary>
+    /// <summary>
+    /// The node events (upgrades, restarts, restores, joins) behind the divergence rates. Releases before 0.2.0 store
+    /// none.
+    /// </summary>
     DivergenceCases,
 
     /// <summary>
-    /// Each divergence case's image and state, and whether its node was stuck. 0.2.0 stores none of these.
+    /// For each node event, whether the image and disk state were old or new, and whether the node was stuck. Release
+    /// 0.2.0 stores none of these.
     /// </summary>
     CaseStates,
 

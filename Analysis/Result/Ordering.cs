@@ -108,7 +108,8 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
             this with { Event = OrderingEvent.Restart },
         // A node that is upgraded while it is offline restarts from an older state.
         { Event: OrderingEvent.Upgrade } when State < Time => this with { Event = OrderingEvent.Restart },
-        // A copy counts as a restore if the state is older, or for a verifier, whose chunks are per node.
+        // A copied disk counts as a restore if its state is from an earlier period. For a verifier it always does,
+        // because each verifier has its own chunks.
         { Event: OrderingEvent.Copy } when Role == Role.Verification || State < Time =>
             this with { Event = OrderingEvent.Restore },
         // A joiner knows only its snapshot, so only the snapshot's time matters.

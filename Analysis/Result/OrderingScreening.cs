@@ -15,7 +15,9 @@ public sealed record NodeRange(int Min, int Max, int Of)
 /// <summary>Why stratifying operator schedules by event ordering does not improve a strategy's estimates.</summary>
 public enum NoGain
 {
-    /// <summary>The strategy has no activation, so the outcome depends on the chunks that nodes process.</summary>
+    /// <summary>
+    /// The strategy has no activation point, so the outcome depends on the chunks that nodes process, not on orderings.
+    /// </summary>
     NoActivation,
 
     /// <summary>The release has a bug, which strikes in any ordering.</summary>
@@ -24,7 +26,7 @@ public enum NoGain
     /// <summary>Too few schedules have an unsafe or stuck ordering to form a stratum.</summary>
     NoUnsafeOrdering,
 
-    /// <summary>Nearly all schedules lose the same number of nodes.</summary>
+    /// <summary>Nearly all schedules make the same number of nodes diverge or get stuck.</summary>
     SameLoss,
 }
 
@@ -47,7 +49,7 @@ public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double 
 /// The result of screening: operator schedules, stratified by how many execution nodes are predicted
 /// to diverge or get stuck.
 /// </summary>
-/// <param name="Strategy">The strategy under which the prediction is made; null if it helps none.</param>
+/// <param name="Strategy">The strategy under which the prediction is made; null if screening helps no strategy.</param>
 /// <param name="Schedules">The number of schedules screened to estimate the weights.</param>
 /// <param name="Strata">In descending order of lost nodes.</param>
 /// <param name="WithoutGain">The strategies for which screening gains nothing.</param>

@@ -49,7 +49,10 @@ internal static class Qualification
         })],
     };
 
-    /// <summary>Whether compression may bias a metric. The protocol's own times are never compressed.</summary>
+    /// <summary>
+    /// Whether time compression may bias a metric. Durations may be biased, because the protocol's own times are never
+    /// compressed.
+    /// </summary>
     public static bool IsBiased(TimeCompression? compression, MetricDefinition metric) => compression is not null
         && (compression.ExceedsRule || metric.Unit is "s" || metric == WindowMetrics.IncorrectSeal);
 

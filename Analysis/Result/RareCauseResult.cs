@@ -13,7 +13,9 @@ public enum Stratum
 
     WithoutCause,
 
-    /// <summary>Upgrades whose count of execution nodes with an unsafe or stuck ordering is in a range.</summary>
+    /// <summary>
+    /// Upgrades grouped by how many execution nodes have an event ordering that diverges or gets stuck.
+    /// </summary>
     ByOrderings,
 
     /// <summary>The union of the strata in which no run had the outcome.</summary>
@@ -29,7 +31,7 @@ public enum RiskOutcome
     /// <summary>Any node diverged, for whatever reason.</summary>
     Divergence,
 
-    /// <summary>A node of the rare cause's role diverged after the cause's kind of event.</summary>
+    /// <summary>A node diverged after the rare event, such as a restore, and has the role under study.</summary>
     AttributedDivergence,
 
     IncorrectSeal,
@@ -38,9 +40,10 @@ public enum RiskOutcome
 }
 
 /// <summary>
-/// The risk per upgrade from a rare cause of divergence, such as a restore, from seeds stratified on that cause.
+/// The risk per upgrade from a rare cause of divergence, such as a restore. Seeds are stratified on that cause.
 /// </summary>
-/// <param name="Event">A restore or a restart. For unsafe orderings it is the upgrade, with probability 1.</param>
+/// <param name="Event">A restore or a restart. In an <c>unsafe-orderings</c> study it is the upgrade, with probability
+/// 1.</param>
 /// <param name="Role">The role of the affected node.</param>
 /// <param name="Probability">The probability of at least one event in the period; calculated, not estimated.</param>
 /// <param name="FromSeconds">The start of the period.</param>
@@ -90,7 +93,10 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     public static RareCauseResult Of(OrderingScreening screening, IReadOnlyList<StratumSample> samples) =>
         Of(screening, samples, null);
 
-    /// <summary>Weights and adds the strata of unsafe orderings, with runs that may be allocated by weight.</summary>
+    /// <summary>
+    /// Weights and adds the strata of unsafe orderings. A simple random sample among the runs, if given, sets the
+    /// total's upper limit.
+    /// </summary>
     /// <param name="samples">At least one.</param>
     /// <param name="ordinary">The runs whose seeds were not chosen by stratum; null if all were.</param>
     public static RareCauseResult Of(
@@ -166,8 +172,8 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     };
 
     /// <summary>
-    /// A run that illustrates the rare cause: it led to divergence, or else to use of the wrong rules. For unsafe
-    /// orderings, a halted run is preferred.
+    /// A run that illustrates the rare cause: preferably one in which a node diverged, else one in which a node ran the
+    /// wrong rules. For unsafe orderings, a halted run comes first.
     /// </summary>
     public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.ByOrderings)
         .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Halts.Select(halt =>
@@ -234,13 +240,15 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, RiskOutcome Outcome, int Events,
     int Runs, double Weight, IntervalEstimate Risk)
 {
-    /// <summary>Identifies a stratum of unsafe orderings; null for other strata.</summary>
+    /// <summary>
+    /// The stratum's range of execution nodes predicted to diverge or get stuck; null unless stratified by orderings.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
     /// <summary>
-    /// The runs whose seeds were not chosen by stratum, which give the CI's upper limit. Set only for a total whose
-    /// runs were allocated by weight.
+    /// The size of the simple random sample that gives the CI's upper limit: the runs whose seeds were not chosen by
+    /// stratum. Set only for the overall total, if runs were allocated by weight.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OrdinaryRuns { get; init; }
@@ -258,6 +266,8 @@ public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, R
 public sealed record StratumSample(
     Stratum? Stratum, [property: JsonIgnore] DivergenceResult Result, IReadOnlyList<RunKey> Runs)
 {
-    /// <summary>Identifies a stratum of unsafe orderings; null for other strata.</summary>
+    /// <summary>
+    /// The stratum's range of execution nodes predicted to diverge or get stuck; null unless stratified by orderings.
+    /// </summary>
     public NodeRange? LostNodes { get; init; }
 }

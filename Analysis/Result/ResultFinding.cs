@@ -6,20 +6,20 @@ namespace FlowSim.Analysis.Result;
 /// <summary>Where a report puts a finding, the gravest first.</summary>
 public enum FindingSeverity
 {
-    /// <summary>All or part of the result must not be used. Shown before the answer.</summary>
+    /// <summary>All or part of the result must not be used. Shown before the report's conclusion.</summary>
     Error,
 
-    /// <summary>Always shown directly after the answer.</summary>
+    /// <summary>Always shown directly after the report's conclusion.</summary>
     Critical,
 
-    /// <summary>Shown after the answer if there is room, otherwise only counted.</summary>
+    /// <summary>Shown after the report's conclusion if there is room, otherwise only counted.</summary>
     Warning,
 
     /// <summary>Listed with the details.</summary>
     Note,
 }
 
-/// <summary>An error, warning or note that accompanies the answer in every format.</summary>
+/// <summary>An error, warning or note that accompanies the report's conclusion in every format.</summary>
 /// <param name="Code">A stable identifier of the kind of finding.</param>
 /// <param name="Scope">The affected runs.</param>
 public sealed record ResultFinding(string Code, FindingSeverity Severity, FindingScope Scope, FindingEvidence Evidence)
@@ -58,7 +58,9 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 
     public string? Metric { get; init; }
 
-    /// <summary>The metric's value; for other findings, a duration in seconds or the time compression factor.</summary>
+    /// <summary>
+    /// The finding's number, such as a metric's value, a duration in seconds or the time compression factor.
+    /// </summary>
     public double? Value { get; init; }
 
     /// <summary>The earliest onset over the affected runs.</summary>

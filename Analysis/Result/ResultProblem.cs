@@ -70,7 +70,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Stratum? Stratum { get; init; }
 
-    /// <summary>Identifies a stratum of unsafe orderings; null for other strata.</summary>
+    /// <summary>
+    /// The stratum's range of execution nodes predicted to diverge or get stuck; null unless stratified by orderings.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeRange? LostNodes { get; init; }
 
@@ -83,7 +85,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>The latest onset over the affected runs.</summary>
     public double? LastSeconds { get; init; }
 
-    /// <summary>The metric of an expectation or an overload.</summary>
+    /// <summary>The metric that missed an <c>expect</c> entry, or that shows an overload.</summary>
     public string? Metric { get; init; }
 
     /// <summary>An expectation's lower limit.</summary>
@@ -92,7 +94,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>An expectation's upper limit.</summary>
     public double? Max { get; init; }
 
-    /// <summary>The value furthest from an expectation, or a stage's load; null if it was not measured.</summary>
+    /// <summary>
+    /// The value that misses an <c>expect</c> entry by most, or an overloaded stage's load; null if not measured.
+    /// </summary>
     public double? Value { get; init; }
 
     /// <summary>For a halt, the messages that nodes dropped in its runs because they could not decode the format; null

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>
-/// Whether the best sets stay unbeaten in each case, a pair of condition and model variant that is decided alone.
+/// Whether the best parameter sets stay unbeaten in each case. A case is one condition with one model variant, and has
+/// its own ranking.
 /// </summary>
 /// <param name="Tested">The sets under test: the winners or, without any, the unbeaten sets.</param>
 /// <param name="Cases">The cases; the first is the base case with the assumed model.</param>
@@ -94,7 +95,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
 
 /// <summary>Why a set loses under one condition and model variant.</summary>
 /// <param name="Place">Whether it is beaten, breaks a limit or halts.</param>
-/// <param name="BeatenBy">The largest gain of the best set that beats it; null if it is not beaten.</param>
+/// <param name="BeatenBy">The best set that beats this one, in the metric where it gains most; null if none
+/// does.</param>
 public sealed record SetLoss(string Set, SetPlace Place, Contrast? BeatenBy);
 
 /// <summary>The condition and model variant under which a set does worst. A halt is worse than any value.</summary>

@@ -88,7 +88,7 @@ public sealed record ScenarioResult
     /// <summary>The gravest status of any problem.</summary>
     public ResultStatus Status => Problems.Select(problem => problem.Status).DefaultIfEmpty().Max();
 
-    /// <summary>The first sentence of the reports, for people. Its wording may change.</summary>
+    /// <summary>The conclusion that opens the reports, for people. Its wording may change.</summary>
     public string Answer { get; init; } = "";
 
     /// <summary>The size of the network.</summary>
@@ -123,7 +123,7 @@ public sealed record ScenarioResult
 
     public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];
 
-    /// <summary>Whether the scenario names no primary metric, so that the default ranks its sets.</summary>
+    /// <summary>Whether the scenario names no primary metric, so that the default metric ranks its sets.</summary>
     public bool HasDefaultMetric { get; init; }
 
     /// <summary>The recommendation or tie; null for one set, or without a primary metric.</summary>
@@ -150,7 +150,8 @@ public sealed record ScenarioResult
     public IReadOnlyList<StudyArm> Arms { get; init; } = [];
 
     /// <summary>
-    /// The expected downtime by condition, and its break-even points; null unless conditions have probabilities.
+    /// The expected downtime by condition, and the probabilities at which the best arm changes. Null unless conditions
+    /// have probabilities.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DowntimeResult? Downtime { get; init; }
@@ -205,7 +206,10 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScheduleEstimate>? ScheduleEstimates { get; init; }
 
-    /// <summary>The distinct shares of joining nodes among a study's arms; null if no arm has any.</summary>
+    /// <summary>
+    /// The requested and actual share of execution nodes that join, for each distinct share among the arms; null if
+    /// none join.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<JoinerShare>? Joiners { get; init; }
 

@@ -27,7 +27,9 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
     /// </summary>
     public bool IsCapped { get; init; }
 
-    /// <summary>The range of the estimates, including the one at the scenario's own value.</summary>
+    /// <summary>
+    /// The highest estimate minus the lowest, including <c>written</c>, the estimate at the scenario's own value.
+    /// </summary>
     public double Span(double written) => Ends(written) is var (low, high) ? high.Share - low.Share : 0;
 
     internal (InputLevel Low, InputLevel High) Ends(double written)
@@ -39,7 +41,7 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
 
 /// <summary>The schedule-based divergence estimate at one value of a study input.</summary>
 /// <param name="Name">The variant's name.</param>
-/// <param name="Called">The phrase that follows the estimate in a sentence.</param>
+/// <param name="Called">The input's value in prose.</param>
 public sealed record InputLevel(string Name, string Called, double Share);
 
 /// <summary>The share of execution nodes that first diverge after one kind of event.</summary>

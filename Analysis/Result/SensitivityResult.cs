@@ -25,16 +25,19 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 }
 
-/// <summary>The sensitivity variants of an upgrade study's own inputs. They do not affect the exit code.</summary>
+/// <summary>
+/// How a sensitivity analysis varied an upgrade study's own inputs. These variants do not affect the exit code.
+/// </summary>
 /// <param name="Simulated">Variants that need simulation.</param>
-/// <param name="Estimated">Variants for which the schedule-based estimate gives every arm's divergence.</param>
+/// <param name="Estimated">Variants whose divergence is estimated from operator schedules, in every arm.</param>
 /// <param name="Reversals">The divergence verdicts that estimated variants reverse.</param>
 /// <param name="Skipped">Variants that cannot be planned.</param>
 public sealed record VariedInputs(IReadOnlyList<string> Simulated, IReadOnlyList<string> Estimated,
     IReadOnlyList<EstimatedReversal> Reversals, IReadOnlyList<SkippedVariant> Skipped);
 
 /// <summary>
-/// A verdict on estimated divergence that a variant reverses, by moving it across the equivalence margin.
+/// A verdict on divergence, estimated without simulating, that a variant reverses by moving the estimate across the
+/// equivalence margin.
 /// </summary>
 /// <param name="Reference">The baseline.</param>
 /// <param name="Assumed">The verdict with the scenario's own inputs.</param>
@@ -103,8 +106,8 @@ public sealed record VariantEffect(
     public bool Reverses { get; init; }
 
     /// <summary>
-    /// Whether the variant has no verdict, but either lacks values or opposes the assumed model's result by more than
-    /// the margin.
+    /// Whether the variant is undecided, but more data may reverse the assumed model's verdict. That is so if runs lack
+    /// the metric, or the difference opposes that verdict by more than the margin.
     /// </summary>
     public bool MayReverse { get; init; }
 

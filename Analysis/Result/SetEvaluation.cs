@@ -89,8 +89,8 @@ public static class SetEvaluation
     private static IEnumerable<JudgedMetric> Primary(JudgedStudy judged) => judged.Metrics.Take(judged.Decisive);
 
     /// <summary>
-    /// Orders metrics for reports: primary, named, then measured headline metrics. Except in upgrade studies, each
-    /// group starts with the largest differences or, for a single set, with failures.
+    /// Selects and orders a report's metrics: primary ones, then those in <c>named</c>, then headline metrics that have
+    /// a value. Except in upgrade studies, each group starts with the largest differences (for a single set, failures).
     /// </summary>
     internal static IEnumerable<JudgedMetric> InOrder(JudgedStudy judged, IReadOnlySet<string> named) =>
         judged.Metrics.Select((metric, i) => (Metric: metric, Decides: i < judged.Decisive))
@@ -135,8 +135,8 @@ public static class SetEvaluation
     }
 
     /// <summary>
-    /// Collects the drawbacks of each winner relative to the baseline. If the baseline wins, it and the sets tied with
-    /// it are compared with the runner-up. Without a winner, collects those of the leading sets.
+    /// Collects the drawbacks of each winning set relative to the baseline set. If the baseline is a winner, all
+    /// winners are also compared with the runner-up. Without a winner, the leading sets are used.
     /// </summary>
     private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> worlds, Decision decision)
     {
@@ -147,7 +147,8 @@ public static class SetEvaluation
                 ? [.. ((string[])[leader]).Union(decision.Contenders.Where(set => !IsBaseline(set)),
                     StringComparer.Ordinal)]
             : [];
-        // Only primary metrics are tested between all sets, so a tie is judged again with the runner-up as baseline.
+        // Secondary metrics are tested only against the baseline, so compare tied winners again, with the runner-up as
+        // the baseline.
         JudgedThere[]? tie = decision is { Winners.Count: > 1, Reference: { } runnerUp } && sets.Any(IsBaseline)
             ? [.. worlds.Where(there => there.Judged.IndexOf(runnerUp) >= 0)
                 .Select(there => there with { Judged = there.Judged.Among([runnerUp, .. sets]) })]

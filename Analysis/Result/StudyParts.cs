@@ -4,18 +4,17 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>How often runs meet an outcome at each combination of two factors' levels.</summary>
-/// <param name="Metric">The outcome's metric.</param>
-/// <param name="Min">The outcome's lower limit.</param>
-/// <param name="Max">The outcome's upper limit.</param>
+/// <summary>
+/// A two-factor map: how often a metric lies within given limits, at each combination of factor levels.
+/// </summary>
 /// <param name="Cells">By level of the second factor, then of the first.</param>
 public sealed record MapResult(
     string Metric, double? Min, double? Max, string XName, string YName, IReadOnlyList<MapCellResult> Cells)
 {
-    /// <summary>Whether the first factor is parameter sets, so that only the second has an order.</summary>
+    /// <summary>Whether the first factor's levels are parameter sets, which have no order.</summary>
     public bool IsXSets { get; init; }
 
-    /// <summary>Whether the second factor is parameter sets.</summary>
+    /// <summary>Whether the second factor's levels are parameter sets.</summary>
     public bool IsYSets { get; init; }
 
     public static MapResult Of(MapStudy map) => new(
@@ -30,7 +29,7 @@ public sealed record MapResult(
 /// <summary>One cell of a two-factor map.</summary>
 /// <param name="X">The level of the first factor.</param>
 /// <param name="Y">The level of the second.</param>
-/// <param name="Met">Runs that met the outcome.</param>
+/// <param name="Met">Runs whose metric is within the map's limits.</param>
 /// <param name="Halted">Counted runs whose chain halted.</param>
 /// <param name="NotMeasured">Runs without the metric, which count as not met.</param>
 /// <param name="LeftOut">Runs that are not counted: they forked, or ended before the fault.</param>
@@ -125,8 +124,8 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 
 /// <summary>The divergence rates of one node role.</summary>
 /// <param name="Diverged">Distinct nodes that diverged, summed over runs.</param>
-/// <param name="Exposed">Nodes that ran the wrong rules, with or without effect.</param>
-/// <param name="Cases">The rates by kind of case.</param>
+/// <param name="Exposed">Nodes that ran the wrong rules, whether or not they diverged.</param>
+/// <param name="Cases">The rates by node event, such as a restart.</param>
 /// <param name="SecondsToDetection">The Kaplan-Meier median; null without a divergence.</param>
 /// <param name="Censoring">Whether that median is only a bound.</param>
 public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Exposed, IReadOnlyList<CaseRate> Cases,
@@ -147,7 +146,7 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
     };
 }
 
-/// <summary>How often upgrades, restarts, restores or joins diverged.</summary>
+/// <summary>How often nodes diverged after one kind of event: upgrade, restart, restore or join.</summary>
 public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
 {
     /// <inheritdoc cref="KindRate.Stuck"/>

@@ -15,7 +15,8 @@ public static class TuneEvaluation
         TuneChoice overall = Choose(judged, proposals);
         ProposedSet[] flags = [.. proposals.Where(one => one.Flags is not null)];
         TuneChoice? flagsOnly = searchedFlags || flags.Length > 0 ? Choose(judged, flags) : null;
-        // A flags-only stopgap until the release must not worsen timeouts, failures or the epoch schedule.
+        // If the best proposal needs a flow-go release, the flags-only proposal is a stopgap. It must not worsen
+        // timeouts, failures or the epoch schedule.
         if (flagsOnly is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner } && Harms(judged, flagsOnly.Set!)
             && !flags.Any(one => Same(one.Set, overall.Set)))
         {
@@ -47,7 +48,8 @@ public static class TuneEvaluation
         Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
             set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
         bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
-        // Break ties by: no run that breaks a limit, flag changes only, enough timeout headroom, fewest changes.
+        // Among tied proposals, prefer in this order: no run that breaks a limit, flag changes only, enough timeout
+        // headroom, fewest changes.
         TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];
         if (decision.Unmeasured.Count > 0) return new TuneChoice(TuneAdvice.Inconclusive, null, decision);
         if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)

@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What a parameter search found. All values come from seeds that the search did not use.</summary>
+/// <summary>
+/// What a <c>tune</c> search found. All values come from seeds that the search did not use, to avoid selection bias.
+/// </summary>
 /// <param name="Today">The current set, which the proposals would replace.</param>
 /// <param name="Proposals">The other sets: those that the scenario lists, then those that the search found.</param>
 /// <param name="Overall">The choice among all sets, whether or not they need a release of flow-go.</param>
@@ -22,7 +24,7 @@ public sealed record TuneResult(
     public ProposedSet Find(string set) => Proposals.First(one => one.Set.Equals(set, StringComparison.Ordinal));
 }
 
-/// <summary>What a search advises.</summary>
+/// <summary>What a <c>tune</c> search advises.</summary>
 public enum TuneAdvice
 {
     /// <summary>Adopt the proposal: it wins, and the current set is beaten or ruled out.</summary>
@@ -34,8 +36,10 @@ public enum TuneAdvice
     /// <summary>The proposal is preferable to the current set, but does not beat the other proposals.</summary>
     NoSingleWinner,
 
-    /// <summary>The proposal has both a gain and a loss in primary metrics, compared with the current set.
-    /// For a flags-only stopgap, more failures or a missed epoch schedule also count as a loss.</summary>
+    /// <summary>
+    /// The proposal has both a gain and a loss in primary metrics, compared with the current set. For a flags-only
+    /// proposal that bridges the time until a release, more failures or a missed epoch schedule also count as a loss.
+    /// </summary>
     TradeOff,
 
     /// <summary>More seeds or longer runs are needed.</summary>
@@ -66,7 +70,10 @@ public sealed record ChangedParameter(string Name, string Value, string Today, b
 /// <param name="Changes">The parameters that differ from the current set's.</param>
 public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Changes)
 {
-    /// <summary>Whether the set also differs in its epoch, protocol or processing times, as a listed set may.</summary>
+    /// <summary>
+    /// Whether the set also differs from the current one in its epoch, protocol or processing times, as a set from the
+    /// scenario file may.
+    /// </summary>
     public bool HasOtherChanges { get; init; }
 
     public bool NeedsRelease => Changes.Any(change => change.NeedsRelease);
@@ -102,7 +109,7 @@ public sealed record TimeoutHeadroom(double Seconds, double AdvisedSeconds);
 /// <param name="Loss">By how much it gets worse: the mean over seeds and conditions, in the metric's unit. Null if
 /// a run halted or did not measure it.</param>
 /// <param name="Seeds">The seeds behind that mean.</param>
-/// <param name="IsWithinMargin">Whether no step loses more than the equivalence margin.</param>
+/// <param name="IsWithinMargin">Whether the loss is at most the equivalence margin.</param>
 /// <param name="IsRuledOut">Whether most runs break a limit or halt with the step, but not without it.</param>
 public sealed record ParameterStep(
     string Parameter, string Value, string Metric, double? Loss, int Seeds, bool IsWithinMargin, bool IsRuledOut);

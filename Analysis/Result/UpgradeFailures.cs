@@ -20,7 +20,8 @@ internal sealed class UpgradeFailures
         if (first.Metrics.Take(first.Decisive).All(one => one.Metric != WindowMetrics.Downtime)) return;
         foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
         {
-            // Skip runs under a condition with a probability: TermsOf adds them to their base-case run.
+            // Runs under a condition with a probability have no downtime of their own, so skip them here. TermsOf
+            // counts them with their base-case run.
             Measurement[] runs = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
             foreach (MetricDefinition kind in runs.Length == 0 ? [] : Kinds)
             {

@@ -14,7 +14,6 @@ internal static class BoundedMean
     /// <param name="values">One value for each independent run, or pair of runs.</param>
     /// <param name="least">The smallest possible value.</param>
     /// <param name="most">The largest possible value.</param>
-    /// <param name="unit">Their unit.</param>
     public static Estimate? Of(IReadOnlyList<double> values, double least, double most, string unit) =>
         values.Count == 0 ? null
             : new Estimate(values.Average(), Low(values, least), High(values, most), unit, values.Count)

@@ -2,7 +2,7 @@ using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Statistics;
 
-/// <summary>A rate of events per case with a 95% confidence interval whose sampling unit is the run.</summary>
+/// <summary>A rate of events per case (trial), with a 95% confidence interval whose sampling unit is the run.</summary>
 /// <remarks>
 /// Each end adds one worst-case run to the sample, in which all cases are events, or none. It is a quantile of the beta
 /// distribution that matches the rate's mean and variance under Dirichlet weights on the runs. This equals the
@@ -27,8 +27,9 @@ internal static class ClusteredRate
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
         (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
-        // A sample can miss rare failing runs that also have more cases. So each bound is at least as wide as if all
-        // cases had the same outcome and the added run were the largest. Without that, coverage falls to 77%.
+        // A sample can miss rare failing runs that also have more cases than others. So also compute each bound with
+        // the opposite outcome in all sampled cases and the largest run as the added one, and take the wider. Without
+        // that, coverage falls to 77%.
         double low = rate == 0 ? 0 : Math.Min(Quantile([.. sample, (0, mean)], Tail),
             Quantile([.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)], Tail));
         double high = rate == 1 ? 1 : Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail),

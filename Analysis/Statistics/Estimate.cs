@@ -31,8 +31,8 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
         : IsRange && Unfinished == 0 ? Bound.None : Bounded.Of(Low, High);
 
     /// <summary>
-    /// The smallest and largest possible sample mean, given the worst case of censored values; the interval covers
-    /// both. Null without such values.
+    /// The smallest and largest sample mean that the censored values allow; the confidence interval covers both. Null
+    /// without censored values.
     /// </summary>
     internal (double Least, double Most)? Span { get; init; }
 

@@ -12,14 +12,16 @@ public static class Judgement
     /// <summary>The family-wise error rate of a comparison.</summary>
     public const double Alpha = 0.05;
 
-    /// <summary>Whether, with this few pairs, a difference holds only for most runs: rare outcomes may outweigh
-    /// it.</summary>
+    /// <summary>
+    /// Whether there are too few pairs for a claim about the mean, so that a difference holds only for most runs. Rare
+    /// outcomes may outweigh it.
+    /// </summary>
     public static bool IsOfMost(Claim claim, int pairs) =>
         pairs < SequentialTest.FewestForMean && claim is (Claim.Better or Claim.Worse or Claim.Differs);
 
     /// <summary>The verdict on a complete sample.</summary>
-    /// <remarks>With censored values, a verdict must hold for any true values. Their mean bounds the true mean, so it
-    /// can establish a difference, but never equivalence.</remarks>
+    /// <remarks>With censored values, a verdict must hold for any true values. The censored sample's mean bounds the
+    /// true mean, so it can establish a difference, but never equivalence.</remarks>
     /// <param name="sample">The differences: set minus baseline.</param>
     /// <param name="typical">The typical difference of a pair. If rare pairs outweigh it, neither set is
     /// better.</param>
@@ -76,8 +78,8 @@ public enum Claim
     Worse,
 
     /// <summary>
-    /// There is a difference, but the metric has no good direction, rare pairs outweigh the typical one, or
-    /// <c>Standstill</c> downgraded the verdict.
+    /// There is a difference, but neither set is called better. The metric has no good direction, rare pairs outweigh
+    /// the typical one, or the verdict would favour the set that stalled longer.
     /// </summary>
     Differs,
 }

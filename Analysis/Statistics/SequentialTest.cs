@@ -18,7 +18,7 @@ public static class SequentialTest
 {
     /// <summary>
     /// The e-value that equivalence needs against each end of the margin. Each test is one-sided, so a threshold of 10
-    /// has the error rate of 20 in a two-sided test.
+    /// errs as often as a threshold of 20 in a two-sided test.
     /// </summary>
     public const double Equivalence = 10;
 
@@ -61,7 +61,7 @@ public static class SequentialTest
     private static bool IsMostly(PairedSample sample) =>
         IsMostly(sample.N, sample.Mean < 0 ? sample.Below : sample.Above);
 
-    /// <summary>Whether <c>there</c> of n pairs are a significant majority.</summary>
+    /// <summary>Whether <c>there</c>, a count of pairs, is a significant majority of n.</summary>
     internal static bool IsMostly(int n, int there) => 2 * there > n && OfSigns(n, there) >= Most;
 
     /// <summary>The end of the margin on the side of the mean.</summary>

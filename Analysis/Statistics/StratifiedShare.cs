@@ -19,8 +19,8 @@ internal static class StratifiedShare
     private const double Tail = (1 - Estimate.Confidence) / 2;
 
     /// <summary>
-    /// The share of the error rate spent on the stratum weights. It is small, as they rest on far more trials than the
-    /// runs.
+    /// The share of the error rate spent on the stratum weights. It is small, as the weights come from far more
+    /// schedules than there are runs.
     /// </summary>
     private const double OfWeights = 0.05;
 
@@ -55,7 +55,8 @@ internal static class StratifiedShare
     }
 
     /// <summary>The part of the <see cref="Total"/> that falls in strata with no observed event.</summary>
-    /// <remarks>The lower end is 0 and cannot miss, which leaves 2.5% for each of two upper ends.</remarks>
+    /// <remarks>The upper end is the lower of the stratified limit and the total's. Each may err by 2.5%, because the
+    /// lower end is 0 and cannot err.</remarks>
     public static Estimate WithoutEvent(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
     {
         Estimate sum = Sum(strata, one => one.Events == 0);

@@ -47,8 +47,8 @@ public sealed class Explanation
     };
 
     /// <summary>
-    /// Whether more than a third of the weight timed out. A lone timeout is normal for the leader, which waits for its
-    /// own delayed proposal and the next.
+    /// Whether more than a third of the weight timed out. A single timeout is not enough: it is normal for the leader,
+    /// which waits for its own delayed proposal and the next one.
     /// </summary>
     private bool IsLate => facts.Reached(node => node.GaveUp, facts.Committee.WeightToTimeout) is not null;
 

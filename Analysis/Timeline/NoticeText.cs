@@ -323,7 +323,7 @@ public static class MessageText
     };
 }
 
-/// <summary>Formats each event in a run's digest as a sentence.</summary>
+/// <summary>Formats an event that enters a run's trace hash (digest) as a sentence.</summary>
 public static class DeedText
 {
     public static string Of(in Deed deed, NodeDirectory directory) =>

@@ -46,7 +46,8 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         or Notice.ScriptAnswered or Notice.ScriptExecuted or Notice.Unanswered { Call.Contract: null };
 
     /// <summary>
-    /// Whether a notice is new. Shared events are listed for the first node only, full queues once per node and view.
+    /// Whether a notice still needs a line. An event that many nodes report is listed once; a full queue, once per node
+    /// and view.
     /// </summary>
     private bool IsNews(in TraceEvent entry, View view) => entry.Notice switch
     {
@@ -75,8 +76,7 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
     }
 
     /// <summary>
-    /// The wording of an action that many members take in a view, such as voting: for the first member, and for
-    /// several.
+    /// The two phrases for an action such as voting: one for the first member that takes it, one for several members.
     /// </summary>
     private (string First, string Done)? Step(Notice notice) => notice switch
     {

@@ -93,8 +93,8 @@ public sealed class ViewFacts
     public SimTime? End => First(node => node.Left)?.At;
 
     /// <summary>
-    /// Whether a member was stuck in the view at the end of the run: more time had passed since its timeout than it had
-    /// waited before it.
+    /// Whether a member was stuck in the view at the end of the run. Stuck means that it stayed longer after its
+    /// timeout than before it.
     /// </summary>
     public bool IsStuck => Members.Select(node => nodes[node]).Any(node => node is
     {

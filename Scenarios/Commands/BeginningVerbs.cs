@@ -65,7 +65,7 @@ public static class NewVerb
 
         Create(kind, path, TemplateOf(kind).Bytes);
         string file = Quote.Argument(path);
-        // Print no comment after a command: cmd and interactive zsh would treat it as arguments.
+        // The printed commands have no trailing # comment: cmd and interactive zsh would treat it as arguments.
         output.Write($"Wrote {path}. Next:\n  check the file and list its runs:  flowsim plan {file}\n");
         output.Write(kind is "nightly"
             ? $"  save the results as the baseline:  flowsim check {file} --accept \"first baseline\"\n"

@@ -40,7 +40,9 @@ public static class DiffVerb
         return verb;
     }
 
-    /// <summary>The hidden command that <see cref="OlderProgram"/> calls. Its output format may only be extended.
+    /// <summary>
+    /// The hidden command by which a newer build's <see cref="OlderProgram"/> reads this build's trace. Its output
+    /// format may therefore only be extended.
     /// </summary>
     public static Command Answering(TextWriter output, TextWriter error)
     {

@@ -65,7 +65,7 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
         if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Default, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
         Tell("upgrade run");
-        // Add this section last, so that the released sections keep their positions in the JSON report.
+        // Add this section last, so that the sections of earlier releases keep their positions in the JSON report.
         tables.Add(UpgradeBench.Measure(plan.LongRepeats, options.IsQuick, cancel));
         foreach (BenchTable table in tables) table.Write(output);
         if (options.IsQuick) output.Write("\nThis was a smoke test: too short for meaningful timings.\n");
@@ -92,7 +92,7 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
 /// <param name="FewestViews">Minimum views per measurement.</param>
 /// <param name="MemoryViews">Views of the shorter of the two runs whose memory is compared.</param>
 /// <param name="WeekViews">Simulated views from which a mainnet week's CPU time is extrapolated.</param>
-/// <param name="HoldEvents">Events of the queue-only loop.</param>
+/// <param name="HoldEvents">Events of the event queue benchmark.</param>
 /// <param name="RolesViews">Views of the shorter of two runs of all five roles.</param>
 /// <param name="Rounds">Rounds of the parallel benchmark; each runs one worker, then both, then the other.</param>
 /// <param name="AnswerFiles">The templates of <c>flowsim new</c> that are timed end to end.</param>
@@ -165,7 +165,9 @@ public sealed record BenchTable(
     string Name, string Title, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<object>> Rows,
     IReadOnlyList<string> Notes)
 {
-    /// <summary>The notes for the terminal, where they differ from the JSON report's released wording.</summary>
+    /// <summary>
+    /// The notes for the terminal, if they differ from the JSON report's, whose wording is kept for compatibility.
+    /// </summary>
     internal IReadOnlyList<string>? TerminalNotes { get; init; }
 
     /// <summary>Writes the section as aligned text.</summary>

@@ -1,6 +1,8 @@
 namespace FlowSim.Scenarios.Evidence.Benching;
 
-/// <summary>The terminal's wording of a benchmark report. The JSON report keeps its released values.</summary>
+/// <summary>
+/// The terminal's wording of a benchmark report. The JSON report keeps the wording of earlier releases.
+/// </summary>
 internal static class BenchText
 {
     public static readonly IReadOnlyList<string> Method =

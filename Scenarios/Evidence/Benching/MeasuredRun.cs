@@ -81,7 +81,6 @@ public static class MeasuredRun
 /// <param name="ByKind">Deliveries by kind: one message handed to one node.</param>
 /// <param name="Events">Events taken from the queue.</param>
 /// <param name="Decisions">Blocks finalized by any node.</param>
-/// <param name="SimulatedSeconds">Simulated time.</param>
 public sealed record RunCost(
     double CpuSeconds, IReadOnlyList<long> ByKind, long Events, long Decisions, double SimulatedSeconds,
     MemoryReading Memory)

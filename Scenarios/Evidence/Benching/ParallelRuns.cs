@@ -7,17 +7,15 @@ using FlowSim.Scenarios.Workers;
 namespace FlowSim.Scenarios.Evidence.Benching;
 
 /// <summary>Parallel efficiency benchmark: the same work on each of two cores alone, and on both at once.</summary>
-/// <remarks>
-/// Two cores of a shared machine may differ in speed by half, and swap ranks within minutes. So each worker is pinned
-/// to a core and compared with itself alone there, not with whichever core a single worker gets. Cores may also share
-/// caches, memory or execution units. The queue-only loop shares and allocates nothing, so its slowdown is due to the
-/// machine.
-/// </remarks>
+/// <remarks>Two cores of a shared machine may differ in speed by half, and swap ranks within minutes. So each worker is
+/// pinned to a core, and compared with its own solo speed on that core. Cores may also share caches, memory or
+/// execution units. As a control, a queue-only loop shares and allocates nothing, so its slowdown is due to the
+/// machine.</remarks>
 public static class ParallelRuns
 {
     private const int Workers = 2;
 
-    /// <summary>The queue-only loop's length, as a multiple of the plan's events.</summary>
+    /// <summary>The length of the event queue benchmark, as a multiple of <c>BenchPlan.HoldEvents</c>.</summary>
     private const int BareLoops = 4;
 
     /// <summary>Measures parallel efficiency in wall-clock time, so other load affects the result.</summary>
@@ -151,7 +149,6 @@ public static class Cores
 
     /// <summary>Pins a worker to one of <see cref="Usable"/>.</summary>
     /// <param name="worker">A newly started worker: its existing threads may stay on other cores.</param>
-    /// <param name="core">The number of the core.</param>
     public static void Keep(Worker worker, int core)
     {
         using var process = Process.GetProcessById(worker.Id);

@@ -41,9 +41,8 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     /// <summary>Replays one test case; an error is reported and counted instead of thrown.</summary>
     /// <param name="name">The case's name in messages.</param>
     /// <param name="replay">Compares its values.</param>
-    /// <param name="steps">
-    /// What messages call a step, such as "view". Any name but "step" is omitted at step zero.
-    /// </param>
+    /// <param name="steps">What messages call a step, such as "view". At step zero, messages omit the step unless it is
+    /// called "step".</param>
     public void Case(string name, Action replay, string steps = "step")
     {
         (this.name, this.steps) = (name, steps);

@@ -126,7 +126,6 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
     /// <summary>
     /// The subfolders, one per test family, sorted by name; the folder itself if it is a single family.
     /// </summary>
-    /// <param name="directory">The folder.</param>
     /// <param name="isFamily">Whether a folder is one family, regardless of its subfolders.</param>
     /// <exception cref="RecordingException">The folder is missing, or recordings lie beside folders.</exception>
     public static string[] PartsOf(string directory, Predicate<string> isFamily)

@@ -159,7 +159,8 @@ internal sealed class ClosedLoop(JsonElement rule, View initialView)
     public View View { get; private set; } = initialView.Next;
 
     /// <summary>Advances to the next block.</summary>
-    /// <param name="target">Its target publication time if it extends the current block.</param>
+    /// <param name="target">The next block's target publication time; used only if it extends the current
+    /// block.</param>
     public void Advance(SimTime target)
     {
         SimTime wanted = rule.Get("parentMatches")[index].GetBoolean() ? target : Time;
@@ -208,7 +209,7 @@ internal sealed class CruiseFilters : IRecordings
         }
         catch (ArgumentException)
         {
-            // Checked by the comparison below.
+            // The rejection is compared with flow-go's below.
         }
 
         comparison.Same("constructorError", c.Flag("constructorError"), built is null);

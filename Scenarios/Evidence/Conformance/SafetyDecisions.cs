@@ -62,7 +62,8 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
 
     private static Message.Proposal Proposal(JsonElement op, RecordedNodes names)
     {
-        // The simulator's types disallow a proposal without a QC, but the rule must handle one.
+        // The simulator's types disallow a proposal without a QC, but the safety rules must handle one, so the QC may
+        // be null here.
         QuorumCertificate? qc = Qc(op.UnsignedOrNull("qcView"));
         var block = new Block(SomeBlock, op.View("blockView"), default, qc!,
             names.Named(op.Text("proposer")));

@@ -131,7 +131,8 @@ internal sealed class SealingRecordings : IRunRecordings
         public HashSet<NodeId> Exited { get; } = [];
 
         /// <summary>
-        /// For the first exit on an execution fork: the fork's height, and the next block's height at that time.
+        /// Two heights from the first exit of a node on an execution fork: the fork's height, and the height of the
+        /// next block to be built.
         /// </summary>
         public (ulong Fork, ulong Due)? FirstExit { get; private set; }
 

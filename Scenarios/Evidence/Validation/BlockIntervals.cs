@@ -10,7 +10,9 @@ public sealed class BlockIntervals : IPublishedFigures
 
     private const ulong WarmupViews = 100;
 
-    /// <summary>If leaders publish immediately, the next block follows within this many seconds.</summary>
+    /// <summary>
+    /// The limit of a short block interval, in seconds. Intervals stay below it if leaders publish immediately.
+    /// </summary>
     private const double Short = 0.6;
 
     private const string NorthAmerica =

@@ -143,9 +143,9 @@ internal sealed class QuorumDelays : IPublishedFigures
         "a block that arrives before its parent has to wait for it, which the closed form ignores";
 
     /// <summary>
-    /// The expected view time: the mean of max(L, X). L is the next leader's one-way delay. X is the (q-2)-th smallest
-    /// of n-2 two-hop delays, as proposer and next leader vote without further delay. If one node leads twice in a row,
-    /// the published formula applies.
+    /// The expected view time with n nodes and quorum q: the mean of max(L, X). L is the proposal's delay to the next
+    /// leader. X is the (q-2)-th smallest of n-2 two-hop delays, as proposer and next leader vote without further
+    /// delay. If one node leads twice in a row, the published formula applies.
     /// </summary>
     private static double OwnLeg(int nodes)
     {
@@ -203,7 +203,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
     private const ulong Views = 3_000;
     private const int Seeds = 20;
 
-    /// <summary>The margin for expected values of zero.</summary>
+    /// <summary>The equivalence margin where the expected value is zero.</summary>
     private const double LeastMargin = 0.001;
 
     private static readonly int[] Offline = [0, 1, 2, 3, 4];

@@ -111,7 +111,9 @@ internal sealed class ErrorCurve(int node) : IProbe
     /// <summary>The smallest error from one view to another.</summary>
     public double Min(ulong from, ulong to) => Extreme(from, to, Math.Min);
 
-    /// <summary>The first view from a given one whose error matches; the last view if none does.</summary>
+    /// <summary>
+    /// The first view, starting at <c>from</c>, whose error satisfies the predicate; the last view if none does.
+    /// </summary>
     public ulong First(ulong from, Predicate<double> isSuch)
     {
         foreach ((ulong view, double error) in points)
@@ -122,7 +124,7 @@ internal sealed class ErrorCurve(int node) : IProbe
         return points[^1].View;
     }
 
-    /// <summary>Share of views in a range whose error matches.</summary>
+    /// <summary>Share of views in a range whose error satisfies the predicate.</summary>
     public double Share(ulong from, ulong to, Predicate<double> isSuch)
     {
         List<(ulong View, double Error)> inside = points.FindAll(point => point.View >= from && point.View <= to);
@@ -222,7 +224,7 @@ internal sealed class CruisePartition : IPublishedFigures
     private const double PublishedCrossing = 535;
 
     /// <summary>
-    /// Mean view time during recovery, from the figure: 100 s are made up before the error crosses zero.
+    /// The mean view time during recovery in the published plot, where 100 s are made up before the error crosses zero.
     /// </summary>
     private const double Recovering = CruiseWorld.Tau - 100 / (PublishedCrossing - PublishedStart);
 
@@ -230,7 +232,8 @@ internal sealed class CruisePartition : IPublishedFigures
         (Recovering - CruiseWorld.ShortestView) / (CruiseWorld.Timeout - CruiseWorld.ShortestView);
 
     /// <summary>
-    /// The number of offline nodes; rounded down, as backoff makes failed views longer than the formula assumes.
+    /// The number of offline nodes that the plot's share of failed views implies. It is rounded down, as backoff makes
+    /// failed views longer than the formula assumes.
     /// </summary>
     private static readonly int Offline = (int)(Nodes * (1 - Math.Sqrt(1 - LostShare)));
 

@@ -105,7 +105,7 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
 
     public int Runs => Cells.Count;
 
-    /// <summary>The number of faulty nodes; a mix has at least as many offline as late.</summary>
+    /// <summary>The number of faulty nodes, rounded to the nearest.</summary>
     private static int Bad(int percent) => (Nodes * percent + 50) / 100;
 
     /// <summary>Schedules the runs.</summary>

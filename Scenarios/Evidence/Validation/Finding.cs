@@ -14,7 +14,7 @@ public enum FigureVerdict
     /// <summary>Inconclusive: needs more runs or more reference data.</summary>
     Undecided,
 
-    /// <summary>The model was calibrated on this value or on the same data: no evidence.</summary>
+    /// <summary>The model was calibrated on this value or on the same data, so agreement is no evidence.</summary>
     Fit,
 
     /// <summary>The run and the reference are not comparable, for a known reason: no evidence either way.</summary>
@@ -83,8 +83,8 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
     internal Finding AsFit(string constant) => AsFit() with { Explanation = constant };
 
     /// <summary>
-    /// Downgrades agreement to a fit, for a value from the same data as a model input. Such a value can refute the
-    /// model, but not support it.
+    /// Changes the verdict <c>Agrees</c> to <c>Fit</c>, for a value from the same data as a model input. Such a value
+    /// can refute the model, but not support it.
     /// </summary>
     /// <param name="reason">Names the input.</param>
     internal Finding NotIndependent(string reason) => Verdict == FigureVerdict.Agrees ? AsFit(reason) : this;

@@ -12,13 +12,16 @@ internal sealed class GossipHops : IPublishedFigures
     private const int WhiteblockNodes = 95;
     private const int WakuNodes = 1000;
 
-    /// <summary>Waku's sender flood-publishes: 53 of the 999 receivers (5.3 %) got its messages directly.</summary>
+    /// <summary>
+    /// In the measurement of the Waku network, the sender flood-publishes: 53 of the 999 receivers (5.3 %) got its
+    /// messages directly.
+    /// </summary>
     private const int Flooded = 53;
 
     /// <summary>Shares of Waku's receivers by hop count.</summary>
     private static readonly (int Hops, double Share)[] WakuShares = [(2, 0.281), (3, 0.563), (4, 0.103)];
 
-    /// <summary>The mesh parameters of both measurements; flow-go's lower bound is 5.</summary>
+    /// <summary>The mesh parameters of both measurements; flow-go's <c>LowDegree</c> is 5 instead.</summary>
     private static readonly GossipSpec Measured = new() { Degree = 6, LowDegree = 4, HighDegree = 12 };
 
     public string Id => "gossip";

@@ -15,7 +15,9 @@ internal sealed class JolteonLatency : IPublishedFigures
     /// </summary>
     private static readonly (int Nodes, double Seconds)[] Measured = [(50, 0.515), (20, 0.609), (10, 0.845)];
 
-    /// <summary>Measured latency by committee size at 20,000 transactions per second, on the paper's branch.</summary>
+    /// <summary>
+    /// Measured latency by committee size at 20,000 transactions per second, with the Jolteon paper's code branch.
+    /// </summary>
     private static readonly (int Nodes, double Seconds)[] OfPaper = [(20, 0.385), (10, 0.373)];
 
     /// <summary>

@@ -1,7 +1,6 @@
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>A height-coordinated upgrade (HCU) of mainnet.</summary>
-/// <param name="Date">Its day.</param>
 /// <param name="HasService">Whether a ledger service held the execution state.</param>
 /// <param name="PauseMinutes">The time without execution; null if it is not published.</param>
 /// <param name="Mishap">What went wrong without an incident; empty for nothing.</param>
@@ -9,7 +8,6 @@ internal sealed record RecordedUpgrade(string Date, bool HasService, double? Pau
 
 /// <summary>A published incident of mainnet.</summary>
 /// <param name="Date">Its day or month.</param>
-/// <param name="Cause">Its cause.</param>
 /// <param name="Minutes">Its length; null if it is not published.</param>
 /// <param name="Hcu">The date of the HCU that it belongs to; empty for none.</param>
 /// <param name="Outcome">Its effect.</param>

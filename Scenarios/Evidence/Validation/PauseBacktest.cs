@@ -8,7 +8,9 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// <summary>Leave-one-out prediction of the recorded pauses of mainnet's height-coordinated upgrades (HCUs).</summary>
 internal sealed class PauseBacktest : IPublishedFigures
 {
-    /// <summary>The prediction intervals' nominal coverage, and its equivalence margin.</summary>
+    /// <summary>
+    /// The prediction intervals' nominal coverage, and the equivalence margin for their observed coverage.
+    /// </summary>
     private const double Promised = 0.8, Margin = 0.1;
 
     public string Id => "hcu-backtest";
@@ -45,8 +47,10 @@ internal sealed class PauseBacktest : IPublishedFigures
         };
     }
 
-    /// <summary>Median minutes until a node is back, fitted on the median recorded pause without the ledger
-    /// service.</summary>
+    /// <summary>
+    /// The median minutes until an operator restarts a node, scaled so that the simulated median pause matches
+    /// mainnet's before the ledger service.
+    /// </summary>
     private static double Half(double[] byHand) => OperatorSpec.Assumed.SwapDelay.Value(1UL << 63)
         / (60.0 * SimDuration.NanosecondsPerSecond)
         * BookedPauses.Median(BookedPauses.InProcess.Minutes) / BookedPauses.Median([.. byHand.Order()]);
@@ -107,7 +111,6 @@ internal sealed class PauseBacktest : IPublishedFigures
     }
 
     /// <summary>A model of the upgrade pause with one fitted constant.</summary>
-    /// <param name="Name">The model's short name.</param>
     /// <param name="Fitted">The fitted constant, in words.</param>
     /// <param name="Booked">The upgrades that it applies to.</param>
     /// <param name="Decimals">Decimal places of the recorded minutes.</param>
@@ -141,10 +144,8 @@ internal sealed class PauseBacktest : IPublishedFigures
 }
 
 /// <summary>A mainnet HCU and its recorded execution pause.</summary>
-/// <param name="Date">Its day.</param>
-/// <param name="Minutes">
-/// The pause; recorded in whole minutes before the ledger service, and in hundredths since.
-/// </param>
+/// <param name="Minutes">The pause, in whole minutes until execution nodes got a ledger service, and to 0.01 min
+/// afterwards.</param>
 internal sealed record BookedPause(string Date, double Minutes);
 
 /// <summary>The recorded execution pauses of mainnet's HCUs, in minutes (Scenarios/Data).</summary>
@@ -189,8 +190,8 @@ internal sealed class CoordinatedPause : IPublishedFigures
     public const double SecondsPerMinute = 60;
 
     /// <summary>
-    /// The equivalence margin with a ledger service, in minutes: half the recorded pause, which is rounded to seconds
-    /// and never varies.
+    /// The equivalence margin for upgrades with a ledger service, in minutes. It is half of mainnet's recorded pause,
+    /// which is rounded to seconds and always the same.
     /// </summary>
     private const double ServiceMargin = 0.065;
 
@@ -283,7 +284,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
 
-    /// <summary>The mean of the second smallest of the nodes' operator delays, in minutes.</summary>
+    /// <summary>The expected second smallest operator delay among the execution nodes, in minutes.</summary>
     private static double Second(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 

@@ -7,7 +7,6 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>The runs of one set of hcu-record.yaml.</summary>
-/// <param name="Scenario">The scenario's name.</param>
 /// <param name="Share">The set's name, which is its share of changed chunks.</param>
 /// <param name="Runs">The metrics of each seed.</param>
 public sealed record BacktestArm(string Scenario, string Share, IReadOnlyList<RunFigures> Runs)
@@ -101,8 +100,8 @@ public sealed class RecordBacktest : IPublishedFigures
     { IsShare = true };
 
     /// <summary>
-    /// The halt rate of all upgrades, with and without nodes that run the new software early. Its CI is the weighted
-    /// mean of both CIs, so it is conservative.
+    /// The halt rate over all upgrades. It mixes the rates with and without nodes that run the new software early, in
+    /// mainnet's proportion. The CI is the weighted mean of both CIs, so it is conservative.
     /// </summary>
     private static Finding Overall(BacktestArm planned, BacktestArm early)
     {

@@ -11,11 +11,15 @@ internal sealed class TransactionLatency : IPublishedFigures
     private const string WorkingGroup = "working group, 2024";
 
     /// <summary>
-    /// The equivalence margin, s. Like every latency margin here, it is roughly the spread of the monthly medians.
+    /// The equivalence margin, s. Like every latency margin here, it is roughly the spread of the mainnet probe's
+    /// monthly medians.
     /// </summary>
     private const double LargeMargin = 0.3;
 
-    /// <summary>Transactions per second, fitted on the median of told-executed (fit-load-2025.yaml).</summary>
+    /// <summary>
+    /// Transactions per second, fitted so that the median <c>told-executed</c> latency matches mainnet's
+    /// (fit-load-2025.yaml).
+    /// </summary>
     private const string FittedLoad = "2.5";
 
     /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>

@@ -11,7 +11,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Job queue for a validation family's runs, which execute in parallel. <c>Run</c> adds the oracles.</summary>
+/// <summary>Job queue for a validation family's runs, which execute in parallel.</summary>
 /// <remarks>
 /// Jobs are delegates and cannot be serialized, so each worker process rebuilds the queue from the family.
 /// </remarks>
@@ -90,7 +90,6 @@ public sealed partial class Workbench : IWork
         }, cancel);
     }
 
-    /// <summary>Wraps a value in a JSON object.</summary>
     private sealed record Boxed<T>(T Value);
 
     /// <summary>Every result type that families use.</summary>

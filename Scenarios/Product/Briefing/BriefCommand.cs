@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <remarks>The command writes an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
 /// <param name="order">The upgrade.</param>
 /// <param name="options">The run options; their file is the node list.</param>
-/// <param name="output">Receives progress and answers.</param>
+/// <param name="output">Receives progress and conclusions.</param>
 /// <param name="error">Receives errors.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
 public sealed class BriefCommand(
@@ -31,7 +31,7 @@ public sealed class BriefCommand(
         BriefOrder order = asked;
         string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{order.Playbook.Name}.yaml";
         string file = Path.Combine(options.Out, name);
-        // Opening the results folder reports its problems before anything is written.
+        // Open the results folder first, so that its problems are reported before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         if (order.Plan.Steps.Count == 0)
         {
@@ -116,8 +116,8 @@ public sealed class BriefCommand(
     }
 
     /// <summary>
-    /// Writes and simulates scenarios of the procedure study. Notes on the run plan are suppressed: they advise edits,
-    /// and the user did not write this file.
+    /// Writes and simulates the scenarios that compare HCU procedures. Notes on the run plan are suppressed: they
+    /// advise edits, and the user did not write this file.
     /// </summary>
     private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
         Make(options with { File = file, TellsCost = false },

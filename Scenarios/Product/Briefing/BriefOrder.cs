@@ -37,7 +37,9 @@ public sealed partial record BriefOrder(
     /// <summary>The comparison of HCU procedures; null until it has run, and under other strategies.</summary>
     internal ProcedureComparison? Comparison { get; init; }
 
-    /// <summary>Whether HCU procedures are still being compared, so the runbook must not name a timing yet.</summary>
+    /// <summary>
+    /// Whether HCU procedures are still being compared, so the runbook must not yet say when verifiers restart.
+    /// </summary>
     internal bool IsTimingOpen { get; init; }
 
     /// <summary>When verification nodes restart in an HCU.</summary>
@@ -90,8 +92,10 @@ public sealed partial record BriefOrder(
     /// <summary>The profile's epoch lengths.</summary>
     public EpochLengths Lengths => EpochLengths.Of(World)!;
 
-    /// <summary>The number of collection clusters. Fewer than 12 nodes form a single one, since smaller clusters would
-    /// stall on every restart.</summary>
+    /// <summary>
+    /// The number of collection clusters. Fewer than 12 collection nodes form a single cluster, since smaller clusters
+    /// would stall on every restart.
+    /// </summary>
     public int Clusters => Inventory.Of(Role.Collection).Count() < 12 ? 1
         : PipelineFormat.Section.Read(Pipeline).Spec.Clusters.Count;
 
@@ -103,8 +107,8 @@ public sealed partial record BriefOrder(
     private Profile World => Format.Profile.Read(InputFile.BuiltIn("Profiles", $"{Profile}.yaml"));
 
     /// <summary>
-    /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if no epoch event falls within
-    /// the run, if the run would begin after the staking phase or in its last minute, or if the DKG is not simulated.
+    /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or
+    /// where <c>EpochAhead.FirstState</c> gives null.
     /// </summary>
     internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
         ? epoch.FirstState(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)

@@ -24,7 +24,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     private static readonly SimDuration Late = SimDuration.FromSeconds(20);
 
     /// <summary>
-    /// The version beacon contract's usual freeze period of 1,000 blocks, plus time to execute a transaction.
+    /// How long before the upgrade height governance can last call off the upgrade: the version beacon contract's usual
+    /// freeze period of 1,000 blocks, plus time to execute a transaction.
     /// </summary>
     private static readonly SimDuration Frozen = SimDuration.FromSeconds(900);
 
@@ -69,9 +70,9 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : this;
 
     /// <summary>The HCU's restart schedule.</summary>
-    /// <remarks>Nothing stops an execution node that is too new for a block, so such nodes revert first. Where possible
-    /// two stay online, because a seal needs two receipts. Verification nodes that are too new revert if there are
-    /// enough of them to be a chunk's only verifiers.</remarks>
+    /// <remarks>Nothing stops an execution node that is too new for a block, so such nodes first revert to the previous
+    /// version. Where possible, two execution nodes stay online, because a seal needs two receipts. Verification nodes
+    /// that are too new revert if there are enough of them to be a chunk's only verifiers.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
@@ -102,8 +103,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     }
 
     /// <summary>
-    /// The most common outdated version in the first of the given roles that has outdated nodes. Roles that skip HCUs
-    /// are left out, as their versions may be too old to execute current blocks.
+    /// The most common outdated version in the first of the given roles that has outdated nodes. Callers omit roles
+    /// that skip HCUs, as their versions may be too old to execute current blocks.
     /// </summary>
     private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
         .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.Of(role)).Select(inventory.Current)))
@@ -191,7 +192,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             // Set no strategy options: the runbook is for today's flow-go, which lacks them.
             Options = Mapping(),
             Rollouts = RolloutsOf(order, height),
-            // Release after the reverts: a node ignores a release that is older than the last rollout that it followed.
+            // Publish the release after nodes have reverted: a node ignores a release that is older than its last
+            // rollout.
             ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
         };
         var planned = Rehearsal.AsPlanned(upgrade, height + Half(order) + plan.Overrun + Rest);
@@ -201,7 +203,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         return
         [
             planned with { Choice = "If a script restarts the execution nodes" },
-            // Matches the pauses of the HCUs up to 2026-02-13: hcu-backtest in VALIDATION.md.
+            // The 13 min swap delay matches mainnet's HCU pauses up to 2026-02-13 (hcu-backtest in VALIDATION.md).
             (planned with { Choice = "If they are restarted manually and load their state" }).Variant("by-hand",
                 "If execution nodes are restarted manually and load their state, as until February 2026",
                 upgrade.With("operators", Scripts.With(Slow("swap-delay", "13m", 0.6))), Rest.Times(3)),
@@ -231,8 +233,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     }
 
     /// <summary>
-    /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for their block, in case the
-    /// chain is late.
+    /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height also wait for the block that is
+    /// due at their time, in case the chain is late.
     /// </summary>
     private PlannedRollout[] RolloutsOf(BriefOrder order, SimDuration height, params NodeSpec[] without) =>
     [
@@ -241,8 +243,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             : rollout with { NotBefore = ViewAt(order, height) - ViewAt(order, height - rollout.From) }),
     ];
 
-    /// <summary>A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1%
-    /// of chunks change, so that minutes show the effect of days.</summary>
+    /// <summary>
+    /// A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1% of chunks
+    /// change, so that a run of minutes shows the effect of days.
+    /// </summary>
     private IEnumerable<Rehearsal> WithoutThoseBehind(BriefOrder order, Rehearsal planned, SimDuration height)
     {
         NodeSpec[] behind = [.. order.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];

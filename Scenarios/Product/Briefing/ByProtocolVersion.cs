@@ -46,8 +46,8 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
     }
 
     /// <summary>The restart schedule of the outdated nodes.</summary>
-    /// <remarks>Canaries are needed until every role has an upgraded node, and only if another node can wait for them.
-    /// The main window is fixed either way, so times do not shift as the node list is updated.</remarks>
+    /// <remarks>Canaries go first if some role has no upgraded node yet, and some role has several outdated nodes. The
+    /// main window is fixed either way, so times do not shift as the node list is updated.</remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
@@ -61,7 +61,8 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         Duty main = Duties(order)[0];
         return new FleetSchedule(inventory, inventory.Usual,
         [
-            // Canaries guard a single rollout, which cannot have limits per operator, so drop those.
+            // With canaries, the outdated nodes form a single rollout, which cannot have per-operator limits, so drop
+            // the limits.
             .. Restarts(order, older, main.From, main.Until)
                 .Select(step => needsCanaries ? step with { Soak = First(order).Soak, Limits = [] } : step),
         ]);

@@ -84,8 +84,8 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     public override bool Threatens(Playbook playbook) => playbook is ByHeight;
 
     /// <summary>
-    /// The verifiers that rejected the lowest block with enough rejections to halt sealing. Without such a block, all
-    /// verifiers with an incorrect result.
+    /// The verifiers to blame: those that rejected the lowest block that has enough rejections to halt sealing. Without
+    /// such a block, all verifiers with an incorrect result.
     /// </summary>
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run)
     {

@@ -36,7 +36,8 @@ internal static class Duties
             + $"{chore.What} {chore.When}.";
 
     /// <summary>
-    /// A task's nodes. A playbook from another assembly names none, so the outdated nodes of the task's roles are used.
+    /// A task's nodes. A task from another assembly's playbook lists no nodes, so the outdated nodes of its roles are
+    /// used.
     /// </summary>
     private static NodeSpec[] MembersOf(Chore chore, BriefOrder order) =>
         [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];

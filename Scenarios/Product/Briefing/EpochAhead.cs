@@ -90,7 +90,8 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
 
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
     {
-        // If the target view time is outside flow-go's default limits, assume that the network's flags allow it.
+        // Widen flow-go's default view duration limits to include the target view time, assuming that the network's
+        // flags allow it.
         double target = saved.Planned.TargetViewTimeSeconds;
         CruiseControlConfig limits = CruiseControlConfig.Default;
         ulong final = saved.Timing.FinalView.Value;
@@ -171,7 +172,9 @@ public sealed record EpochLengths(
     /// </summary>
     public ulong LeastAfterStaking => KeyViews + 2 * SafetyThreshold;
 
-    /// <summary>150% of <c>LeastAfterStaking</c>, to allow for nodes that finish the DKG late.</summary>
+    /// <summary>
+    /// The usual views after the staking phase: 150% of the minimum, to allow for nodes that finish the DKG late.
+    /// </summary>
     public ulong UsualAfterStaking => LeastAfterStaking + LeastAfterStaking / 2;
 
     /// <summary>The target view time.</summary>
