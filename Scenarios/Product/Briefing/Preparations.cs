@@ -88,7 +88,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
         [
             (Role.Consensus, "consensus nodes, or finalization stalls"),
             (Role.Collection, "collection nodes, or a cluster may stall"),
-            (Role.Verification, "verification nodes, or some chunks have no verifier online"),
+            (Role.Verification, "verification nodes, or a chunk may have no verifier online"),
         ];
         string caveat = plan.Steps.Any(step => step.Soak is not null)
             ? " The simulation does not apply this limit, so it may overstate the disruption."
@@ -258,14 +258,14 @@ internal sealed class Spares(Inventory inventory, int clusters)
 {
     /// <summary>
     /// How many nodes of a role may be offline, whichever they are. For collection nodes the limit is per cluster; for
-    /// execution and access nodes it is null. For verification nodes it is a third, which may still include all
-    /// verifiers of a chunk.
+    /// execution and access nodes it is null. For verification nodes it is a third, but never as many as verify one
+    /// chunk.
     /// </summary>
     public int? Of(Role role) => role switch
     {
         Role.Consensus => WithoutQuorum(role, 1),
         Role.Collection => WithoutQuorum(role, clusters),
-        Role.Verification => inventory.Of(role).Count() / Preparations.PerChunk,
+        Role.Verification => Math.Min(inventory.Of(role).Count() / Preparations.PerChunk, Preparations.PerChunk - 1),
         Role.Execution or Role.Access => null,
         _ => throw new InvalidOperationException($"{role} has no spares"),
     };

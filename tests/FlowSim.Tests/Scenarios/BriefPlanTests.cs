@@ -47,6 +47,18 @@ public sealed class BriefPlanTests
             (string[])["Restart", "Revert", "AtHeight", "Spork", "downgrade", "newer", "limit", "canaries"]));
     }
 
+    [TestCase(5, 1), TestCase(8, 2), TestCase(9, 2), TestCase(19, 2)]
+    public void One_operator_never_takes_all_verifiers_of_a_chunk_offline(int verifiers, int most)
+    {
+        using Written files = new();
+        Node[] fleet = [.. NodesOf(4, 3, 3, verifiers, 1).Select(node => node with
+        {
+            Version = "0.49.0", Operator = node.Role == Role.Verification ? "one" : node.Operator,
+        })];
+        Assert.That(OrderOf(files, fleet, "rolling").Plan.Steps.SelectMany(step => step.Limits).Single().MostOffline,
+            Is.EqualTo(most));
+    }
+
     /// <summary>The versions that each node starts in a run, after its current one.</summary>
     [TestCase("protocol-version", "0.50.0", "accessA=0.49.0", "accessA: 0.50.0")]
     [TestCase("hcu", "0.50.0", "accessA=0.49.0 consensusA=0.48.2", "accessA: 0.50.0")]
