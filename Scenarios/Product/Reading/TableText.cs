@@ -87,6 +87,12 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         private static readonly SearchValues<char> LineEnds = SearchValues.Create('\r', '\n');
 
         private readonly string text = file.Text;
+
+        /// <summary>Whether every row of a Markdown table begins with a bar.</summary>
+        private readonly bool isFramed = separator is "|" && file.Text
+            .Split(['\r', '\n'], StringSplitOptions.TrimEntries)
+            .All(one => one is ['|' or '#', ..] || !one.Contains('|', StringComparison.Ordinal));
+
         private int at;
         private int line = 1;
         private int lineStart;
@@ -116,8 +122,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             string words = separator is " " ? @"\S+" : separator is "|" ? @"[^|]+|(?<=\|)(?=\|)" : @"\S+(?: \S+)*";
             foreach (Match match in Regex.Matches(text[at..end], words))
                 row.Add(Cell(at + match.Index, match.Value));
-            // A blank line has no cell. Whitespace before a Markdown row's first bar stays an empty cell.
-            if (separator is "|" && row is [{ Text: "" }, ..] && !text.AsSpan(at, end - at).TrimStart().StartsWith('|'))
+            // Blank lines and indentation are not cells, but the empty corner of an unframed table is.
+            if (separator is "|" && row is [{ Text: "" }, ..] && text[at] != '|' && (isFramed || row.Count == 1))
                 row.RemoveAt(0);
             at = end;
             NextLine();

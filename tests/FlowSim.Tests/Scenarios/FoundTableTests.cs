@@ -58,12 +58,16 @@ public sealed class FoundTableTests
             """))} ]";
         string[] lines = [.. Plain.Split('\n').Select(line => $"| {string.Join(" | ", line.Split(','))} |\n")];
         string markdown = $"{lines[0]}|---|--:|--:|--:|\n{string.Concat(lines[1..])}";
+        string indented = markdown.Replace("\n", "\n    ", StringComparison.Ordinal);
+        string unframed = Plain[Plain.IndexOf(',', StringComparison.Ordinal)..]
+            .Replace(",", " | ", StringComparison.Ordinal);
         string transposed = "to\\from,frankfurt,virginia,tokyo\nfrankfurt,0.8,90,226\nvirginia,91,0.7,161\n"
             + "tokyo,226.5,160,0.9";
         Assert.Multiple(() =>
         {
             foreach (string text in (string[])[german, $"sep=;\n{german}", Plain.Replace(',', '\t'),
-                Plain.Replace(",", "   ", StringComparison.Ordinal), last, pairs, json, list, markdown, transposed])
+                Plain.Replace(",", "   ", StringComparison.Ordinal), last, pairs, json, list, markdown, transposed,
+                indented, $"    {indented}", unframed])
                 Assert.That(Matrix(text), Is.EqualTo(Matrix(Plain)), text);
         });
     }
