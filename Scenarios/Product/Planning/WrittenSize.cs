@@ -49,7 +49,7 @@ internal static class WrittenSize
         if (scenario.Find(StudyFormat.Key.Key) is YamlMapping study)
         {
             long arms = Times(Math.Max(1, cells), sets.DefaultIfEmpty().Sum(set =>
-                StrategiesIn(Find(Find(set, StudyFormat.InSet.Key), "strategies") ?? study.Find("strategies"))));
+                StrategiesIn(Find(set, StudyFormat.InSet.Key), study)));
             bool hasOrderings = OrderingFormat.Key.IsSetIn(study);
             RunLimits.RefuseArms(arms, hasOrderings, study.At);
             return hasOrderings ? arms * OrderingExpansion.Cases.Count : arms;
@@ -63,12 +63,17 @@ internal static class WrittenSize
         static long Levels(YamlNode? axis) => Math.Max(Count(axis, "sets"), Count(axis, "share"));
     }
 
-    private static long StrategiesIn(YamlNode? list) => list switch
-    {
-        null => StudyFormat.UsualStrategies.Count,
-        YamlScalar { Text: var names } => names.Split(',').Length,
-        _ => list.Each.Count,
-    };
+    /// <param name="own">The set's overrides of the study.</param>
+    private static long StrategiesIn(YamlNode? own, YamlMapping study) =>
+        (Find(own, "strategies") ?? study.Find("strategies")) switch
+        {
+            null when HasRules(own) || HasRules(study) => ReleaseRules.UsualStrategies.Count,
+            null => StudyFormat.UsualStrategies.Count,
+            YamlScalar { Text: var names } => names.Split(',').Length,
+            var list => list.Each.Count,
+        };
+
+    private static bool HasRules(YamlNode? study) => Find(Find(study, "change"), ReleaseRules.Key.Key) is not null;
 
     private static long Times(params long[] counts) =>
         counts.Aggregate(1L, (product, count) => Math.Min(Enough, product * Math.Min(Enough, count)));

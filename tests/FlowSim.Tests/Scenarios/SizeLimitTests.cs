@@ -15,6 +15,8 @@ public sealed class SizeLimitTests
             $"sweep: {{ chunks-affected: {List(100, "{0}%")}, staged: {Hundred} }}"],
             "10,000 arms, and at most 1,000 are allowed"),
         ("default strategies", ["upgrade-study: {}", $"sets: {List(334, "{{ name: s{0} }}")}"], "1,002 arms"),
+        ("default strategies for rules", ["upgrade-study: { change: { rules: { leaders: reputation } } }",
+            $"sets: {List(501, "{{ name: s{0} }}")}"], "1,002 arms"),
         ("strategies of sets", ["upgrade-study: { strategies: [hcu] }", $"sweep: {{ staged: {Hundred} }}",
             $"sets: {List(6, "{{ name: s{0}, upgrade-study: {{ strategies: [hcu, rolling] }} }}")}"], "1,200 arms"),
         ("orderings", ["upgrade-study: { orderings: all }", $"sets: {List(34, "{{ name: s{0} }}")}"],
