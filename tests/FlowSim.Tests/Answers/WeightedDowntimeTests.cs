@@ -14,6 +14,17 @@ public sealed class WeightedDowntimeTests
         Assert.That(result.Decision!.Winners, Is.EqualTo(["b"]));
     }
 
+    [Test]
+    public void The_best_procedure_of_today_is_followed_by_the_best_change_to_flow_go()
+    {
+        (string Set, double Outage)[] arms = [("slow", 1_800), ("fast", 600), ("changed", 300), ("ideal", 0)];
+        JudgedStudy judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
+        DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Of(judged), judged,
+            [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
+        Assert.That(text.Changes().Single(), Does.StartWith("The best change to flow-go is ideal, with 0.5 min")
+            .And.Contain("which beats slow. Its paired difference from fast is -9.5 min"));
+    }
+
     /// <summary>The lines 1,800 and 6,000 p cross at 0.3, and c's line 900 + 3,300 p is never the lowest.</summary>
     [TestCase(0.05)]
     [TestCase(0.8)]

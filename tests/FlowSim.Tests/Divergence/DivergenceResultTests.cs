@@ -43,6 +43,20 @@ public sealed class DivergenceResultTests
         Assert.That(DivergenceText.Answer(result), Does.Contain("in the window"));
     }
 
+    [TestCase(0, true), TestCase(1, false)]
+    public void A_divergence_after_the_window_is_no_warning_if_operators_repaired_the_run(int outages, bool warns)
+    {
+        Outage[] stalls = outages == 0 ? [] : [new Outage(At(300), At(440))];
+        DivergenceResult result = Result(Run([Case(CaseKind.Upgrade, 200, 450)]) with
+        {
+            Values = [new("recovered-outages", outages), new("outage-time", 140 * outages),
+                new(DivergenceMetrics.SealingLost.Name, 140 * outages)],
+            Upgrade = new UpgradeCourse(At(500), [], [new LayerCourse("sealing", stalls, stalls)]),
+        });
+        Assert.That(DivergenceText.Failures(result, isShort: true),
+            Has.Exactly(warns ? 1 : 0).EndsWith("[outside-window]"));
+    }
+
     /// <summary>Every run has a divergence in the window, and the first has another after it.</summary>
     [TestCase(1, true), TestCase(40, false)]
     public void A_later_divergence_leads_only_if_it_would_move_a_rate_beyond_the_margin(int runs, bool leads)
