@@ -8,7 +8,10 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Own">Additional keys that apply to this kind.</param>
 public sealed record Kind<T>(Field Field, Func<Values, T> Make, params IReadOnlyList<Field> Own)
 {
-    /// <summary>The additional key that this kind requires, and what it selects; null if none is required.</summary>
+    /// <summary>
+    /// The additional key that this kind requires, and what that key selects (for the error message); null if none is
+    /// required.
+    /// </summary>
     public (Field Field, string Says)? Needs { get; init; }
 
     /// <summary>Builds the parser for an entry of any of several kinds.</summary>

@@ -66,17 +66,15 @@ public static class LimitFormat
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
         "The conditions under which the limit applies, by name; calm is the base case. Default all.");
 
-    /// <summary>The keys that define a limit.</summary>
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
-    /// <summary>The <c>limits</c> key.</summary>
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits",
         new ListShape<WrittenLimit>("a list of limits", new Section<WrittenLimit>("a limit", [.. Fields, Than, In],
             at => new WrittenLimit(Of(at), at.At, at.Or(Than, null!), at.Or(In, []))), 0, 100),
         "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
         + "best remaining set.");
 
-    /// <summary>Reads the limit in a section.</summary>
+    /// <summary>Builds a limit from its <c>metric</c>, <c>within</c>, <c>min</c> and <c>max</c> keys.</summary>
     public static Limit Of(Values at)
     {
         MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
@@ -107,7 +105,7 @@ public static class LimitFormat
 /// <param name="IsShare">Whether it has a percent sign.</param>
 public readonly record struct Amount(string Text, double Value, bool IsDuration, bool IsShare)
 {
-    /// <summary>The number in a metric's unit, or the share.</summary>
+    /// <summary>The amount in the metric's unit; for a percentage, the fraction.</summary>
     /// <exception cref="ScenarioException">The amount is not positive, or is a duration for a metric that is not a
     /// time.</exception>
     public double Of(MetricDefinition metric, Place at)

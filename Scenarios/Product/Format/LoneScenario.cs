@@ -5,7 +5,10 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>Extracts one scenario into a standalone file.</summary>
 public static class LoneScenario
 {
-    /// <summary>A scenario's YAML, with current names and without keys such as <c>faults: none</c>.</summary>
+    /// <summary>
+    /// A scenario's YAML, with format 1 names translated and without keys that only restate a default
+    /// (<c>faults: none</c>).
+    /// </summary>
     public static YamlMapping Of(InputFile file, string name) => ScenarioFormat.Section.Fields.Aggregate(
         ((YamlMapping)OldNames.Replaced(YamlText.Parse(file))).Find("scenarios")!.Each.OfType<YamlMapping>()
             .First(one => one.Find("name") is { } written

@@ -22,7 +22,7 @@ internal enum VersionCap : byte
 /// <c>initial-max-version</c> of the strategy <c>hcu</c>.</summary>
 internal static class MaxVersionFormat
 {
-    /// <summary>The clause that follows "Not implemented in flow-go," in messages.</summary>
+    /// <summary>Ends a message that begins "Not implemented in flow-go,".</summary>
     public const string Ahead = "whose version boundaries give only a minimum version";
 
     /// <summary>The keyword that makes the boundary's (or first image's) full version the maximum.</summary>
@@ -82,8 +82,8 @@ internal static class MaxVersionFormat
     }
 
     /// <summary>
-    /// Builds an upgrade's strategy. If the plan sets any maximum version, <c>hcu</c> has one from the start of the
-    /// run, and verification nodes stop at boundaries.
+    /// Builds an upgrade's strategy. If the plan sets any maximum version, <c>hcu</c> also caps the version from the
+    /// start of the run, and verification nodes stop at version boundaries.
     /// </summary>
     public static Strategy StrategyOf(WrittenUpgrade upgrade, WrittenProtocol? protocol)
     {

@@ -206,7 +206,9 @@ public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRead
         };
     }
 
-    /// <summary>Drops unused trailing regions of the built-in matrix. Not meant for a user's matrix.</summary>
+    /// <summary>
+    /// Drops unused trailing regions of the built-in matrix. Do not call it on a matrix from a user's file.
+    /// </summary>
     /// <param name="last">The highest index of a region with nodes.</param>
     public RttMatrix UpTo(int last)
     {

@@ -36,11 +36,11 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     /// <summary>Role abbreviations from Flow's documentation, ordered by role number in the staking contract.</summary>
     private static readonly string[] Letters = ["LN", "SN", "EN", "VN", "AN"];
 
-    /// <summary>Reads a node list.</summary>
     public static NodeList Read(InputFile file) => Read(file, null);
 
     /// <summary>
-    /// Reads a node list. <c>#</c> starts a comment, unless the scenario names an entry that contains <c>#</c>.
+    /// Reads a node list. <c>#</c> starts a comment, unless the scenario refers to a cell whose text includes the
+    /// <c>#</c>.
     /// </summary>
     internal static NodeList Read(InputFile file, YamlNode? scenario)
     {

@@ -84,7 +84,6 @@ public static class ParameterFormat
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
         [.. FlagSettings.Where(setting => setting != Switch && setting != Fallback)];
 
-    /// <summary>The keys that are flags.</summary>
     public static readonly IReadOnlyList<Field> FlagFields = FlagSettings.Fields();
 
     private static readonly Field<YamlMapping> FlagText = new("flags", Flags.Shape,
@@ -136,7 +135,8 @@ public static class ParameterFormat
             .Select(setting => $"{setting.Field.Key} is {setting.TextIn(made)}"));
 
     /// <summary>
-    /// Creates the error for invalid parameters, pointing at the first one that could be reset to fix it.
+    /// Creates the error for invalid parameters, pointing at the first parameter whose flow-go default would fix the
+    /// error.
     /// </summary>
     private static ScenarioException Mistake(Values at, Parameters made, string why)
     {

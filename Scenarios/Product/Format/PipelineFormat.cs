@@ -8,7 +8,7 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The parsed <c>pipeline</c> section, with node selectors not yet resolved.</summary>
-/// <param name="Spec">The pipeline without deviations.</param>
+/// <param name="Spec">The pipeline without the deviating nodes.</param>
 /// <param name="Behaviours">Nodes that execute or verify differently.</param>
 public sealed record WrittenPipeline(PipelineSpec Spec, IReadOnlyList<WrittenBehaviour> Behaviours, Place At)
 {
@@ -85,8 +85,8 @@ public static class PipelineFormat
 public sealed record WrittenSwitches(PipelineSpec Spec, WrittenChoice? Emergency);
 
 /// <summary>
-/// The <c>switches</c> of a pipeline: rules that changed in flow-go, that operators configure, or that the model
-/// infers.
+/// The <c>switches</c> of a pipeline: selectable protocol rules. Each one changed between flow-go versions, is
+/// configured by operators, or is inferred by the model.
 /// </summary>
 public static class PipelineSwitches
 {

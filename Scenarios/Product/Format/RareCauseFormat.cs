@@ -16,12 +16,12 @@ internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int
     public bool IsOrderings => Event == CaseKind.Upgrade;
 
     /// <summary>
-    /// Whether strata get seeds in proportion to their weight: the file's seeds run, and extra seeds only fill rare
-    /// strata.
+    /// Whether seeds are allocated in proportion to each stratum's probability. The file's seeds then all run, and
+    /// extra seeds only fill rare strata.
     /// </summary>
     public bool IsByWeight { get; init; }
 
-    /// <summary>The minimum seeds per stratum with by-weight allocation; null for the default.</summary>
+    /// <summary>The minimum seeds per stratum under proportional allocation; null for the default.</summary>
     public int? MinSeeds { get; init; }
 }
 
@@ -40,7 +40,7 @@ internal sealed record SeedStrata(
     /// <summary>Under proportional allocation, the file's own seeds, which were not selected by stratum.</summary>
     public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
 
-    /// <summary>All strata, the most relevant first, then a null entry for unscreened seeds.</summary>
+    /// <summary>All strata, the most relevant first, then a null entry for seeds added on the command line.</summary>
     public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
         ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
         : [.. Screening.Strata.Select(one => (Stratum.ByOrderings, one.LostNodes)), (null, null)];

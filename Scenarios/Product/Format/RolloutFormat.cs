@@ -132,7 +132,7 @@ public static class RolloutFormat
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
             throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
                 + $"{GoDuration.Format(at.Get(From))}", Lead);
-        // A shared health gate matters even after the last wave, since it can stop other rollouts.
+        // A shared health gate is allowed even with one wave, because a failed check can stop other rollouts.
         if (at.Or(Gate, default).IsShared && waves > 0) return;
         if (at.Has(WaveTime) && waves < FewestGated)
             throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);

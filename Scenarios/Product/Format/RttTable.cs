@@ -70,7 +70,6 @@ internal sealed class RttTable
             $"{file.Name}: its header says that times are one-way, so they are doubled to round trips");
     }
 
-    /// <summary>Parses the file into one RTT matrix.</summary>
     public RttMatrix Matrix()
     {
         for (int row = 0; row < sheet.Rows.Count;)

@@ -105,7 +105,10 @@ internal static class RulesFormat
 
     private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
-    /// <summary>Sets the consensus rules. flow-go's rules become null, so spelling them out keeps the run id.</summary>
+    /// <summary>
+    /// Sets the consensus rules. flow-go's rules become null, so writing them explicitly does not change the run's
+    /// cache key.
+    /// </summary>
     private static Parameters With(Parameters parameters, ConsensusRules rules) =>
         parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
 

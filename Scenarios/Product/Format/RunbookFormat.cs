@@ -90,8 +90,8 @@ internal static class RunbookFormat
     }
 
     /// <summary>
-    /// Whether any part of a scenario may use the recovery runbook. This is decided per scenario, since all its runs
-    /// share their epochs.
+    /// Whether any part of a scenario may use the recovery runbook. The answer covers the whole scenario, because all
+    /// its runs share one epoch schedule.
     /// </summary>
     public static bool MayBeIn(YamlNode? scenario) => scenario switch
     {

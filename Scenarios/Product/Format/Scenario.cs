@@ -32,7 +32,10 @@ public sealed record Scenario
     /// <summary>Notes on assumed values and ignored input.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Warnings about possible decimal commas, which commands show even if they hide known notes.</summary>
+    /// <summary>
+    /// Warnings about possible decimal commas. Commands show these even when they hide notes that the user has already
+    /// seen.
+    /// </summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
@@ -114,21 +117,25 @@ public sealed record Scenario
     internal Chances Chances { get; init; } = Chances.None;
 
     /// <summary>
-    /// Whether the expected downtime is weighted over the base case and the conditions that have a <c>chance</c>.
+    /// Whether this is a base case whose downtime is a probability-weighted mean over itself and the conditions that
+    /// have a <c>chance</c>.
     /// </summary>
     internal bool IsWeighted => Chances.All.Count > 0 && Condition is JudgedThere.Calm;
 
     /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
     internal bool HasChance => Chances.All.Any(one => one.Condition.Equals(Condition, StringComparison.Ordinal));
 
-    /// <summary>Names of the model variants in which the verdict is retested.</summary>
+    /// <summary>
+    /// Names of the model variants under <c>challenge</c>, in which the comparison of the sets is repeated.
+    /// </summary>
     public required IReadOnlyList<string> Challenge { get; init; }
 
     /// <summary>The name of this model variant; null for the scenario as written.</summary>
     public string? World { get; init; }
 
     /// <summary>
-    /// The comma-separated conditions that apply, or <c>calm</c> (base case). Varied assumptions do not count.
+    /// The names of this variant's <c>conditions</c>, comma-separated, or <c>calm</c> (the base case). Varied
+    /// assumptions are not listed.
     /// </summary>
     internal string Condition => ConditionOf(World);
 
@@ -226,7 +233,10 @@ public sealed record Scenario
     /// <summary>Whether operators follow the runbook in some set.</summary>
     internal bool HasRunbook => Upgrade?.Runbook is not null || Sets.Any(set => set.Upgrade?.Runbook is not null);
 
-    /// <summary>The metrics named as primary, in a limit or expectation, or as the map's outcome.</summary>
+    /// <summary>
+    /// The metrics that the scenario refers to: primary metrics, those of limits and expectations, and the map's
+    /// outcome.
+    /// </summary>
     internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides
         .Concat(Expectations.Select(one => one.Metric)).Select(MetricCatalogue.Named)
         .Concat(Limits.Select(limit => limit.Limit.Metric)).Concat(Map is null ? [] : [Map.Text.Outcome.Metric]);
@@ -242,8 +252,8 @@ public sealed record Scenario
     internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 
     /// <summary>
-    /// Adds the metrics of the divergence window to a run's measurement. Downtime is omitted if it is weighted over
-    /// conditions, which takes several runs.
+    /// Adds the metrics of the divergence window to a run's measurement. Downtime is omitted if it is a weighted mean
+    /// over conditions, because one run cannot give that mean.
     /// </summary>
     internal Measurement InWindow(Measurement run, RunSpec plan, DivergenceWindow window) =>
         WindowValues.Of(run, plan, window, Compression) is var measured
@@ -251,7 +261,7 @@ public sealed record Scenario
             ? WindowValues.WithDowntime(measured, plan)
             : measured;
 
-    /// <summary>The parameter search; null for none.</summary>
+    /// <summary>The <c>tune</c> parameter search; null for none.</summary>
     public WrittenTune? Tune { get; init; }
 }
 

@@ -44,7 +44,7 @@ public sealed record WrittenScenario(
     /// <summary>Conditions under which every set also runs, one at a time.</summary>
     public required IReadOnlyList<OtherWorld> Conditions { get; init; }
 
-    /// <summary>Model variants in which the verdict is retested.</summary>
+    /// <summary>The model variants under <c>challenge</c>, in which the comparison of the sets is repeated.</summary>
     public required IReadOnlyList<YamlScalar> Challenge { get; init; }
 
     /// <summary>Whether a permanent halt is an acceptable result; null if unspecified.</summary>
@@ -53,7 +53,7 @@ public sealed record WrittenScenario(
     /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
     public required bool HasBareSeed { get; init; }
 
-    /// <summary>The parameter search; null for none.</summary>
+    /// <summary>The <c>tune</c> parameter search; null for none.</summary>
     public WrittenTune? Tune { get; init; }
 
     /// <summary>The <c>upgrade-study</c>; null if absent or already expanded.</summary>
@@ -90,7 +90,6 @@ public sealed record WrittenScenario(
 /// <summary>An entry of <c>scenarios</c>, and the file that lists them.</summary>
 public static class ScenarioFormat
 {
-    /// <summary>Maximum scenarios per file.</summary>
     internal const int Most = 1_000;
 
     private static readonly Field<string> Name = new("name", Scalars.Name, "Unique within the file.", true);

@@ -4,7 +4,6 @@ namespace FlowSim.Scenarios.Format;
 /// <remarks>Every accessor throws <see cref="FormatException"/> if the value is not what it asks for.</remarks>
 internal readonly record struct SnapshotJson(JsonElement Value, string Path)
 {
-    /// <summary>A required field.</summary>
     public SnapshotJson this[string name] => Find(name) ?? throw new FormatException($"{PathTo(name)} is missing");
 
     /// <summary>A field; null if it is absent or null. Case does not matter, as in Go's decoder.</summary>
@@ -29,7 +28,6 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
             (item, i) => new SnapshotJson(item, FormattableString.Invariant($"{list.Path}[{i}]")))];
     }
 
-    /// <summary>The keys of an object.</summary>
     public string[] Keys() => Value.ValueKind == JsonValueKind.Object
         ? [.. Value.EnumerateObject().Select(field => field.Name)]
         : throw Invalid("an object");

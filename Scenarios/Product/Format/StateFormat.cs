@@ -149,7 +149,8 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     internal bool IsCommitted { get; init; }
 
     /// <summary>
-    /// Whether epoch fallback mode is triggered but postponed: the committed next epoch begins first, without a DKG.
+    /// Whether epoch fallback mode is triggered but postponed: the next epoch is already committed, so it begins first
+    /// and holds no DKG.
     /// </summary>
     internal bool IsFallbackTriggered { get; init; }
 

@@ -26,7 +26,7 @@ public sealed record StrategyKind(
     public Field? Condition { get; init; }
 
     /// <summary>
-    /// The clause that follows "not implemented in flow-go," in messages; null if flow-go implements the strategy.
+    /// Ends a message that begins "not implemented in flow-go,"; null if flow-go implements the strategy.
     /// </summary>
     public string? Ahead { get; init; }
 }
@@ -81,7 +81,6 @@ public static class StrategyFormat
         "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's code; "
         + "at-height, from the boundary on, as its comments describe. Default when-known.");
 
-    /// <summary>All strategies.</summary>
     public static readonly IReadOnlyList<StrategyKind> Kinds =
     [
         new("hcu", "height-coordinated upgrade; version beacons set the version that execution nodes need from a "

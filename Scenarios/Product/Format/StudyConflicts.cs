@@ -55,7 +55,9 @@ internal static class StudyConflicts
 
     private static readonly string[] OtherQuestions = ["map", "tune"];
 
-    /// <summary>The keys that need paired verdicts, which <c>rare-cause</c> does not support.</summary>
+    /// <summary>
+    /// The scenario keys that need a paired comparison of sets, which a study with <c>rare-cause</c> does not make.
+    /// </summary>
     private static readonly string[] Paired = ["decides", "limits", "sweep", "conditions", "challenge"];
 
     private static readonly string[] DerivedProtocol =

@@ -25,7 +25,8 @@ internal sealed record WrittenStudy(
     public (int Factor, Place At)? Compression { get; init; }
 
     /// <summary>
-    /// Whether the old image still executes the first block of a new protocol version, under the old rules.
+    /// Whether the old image stops one block late: it still executes the first block of a new protocol version, under
+    /// the old rules.
     /// </summary>
     public bool StopsLate { get; init; }
 

@@ -5,12 +5,12 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed parameter search.</summary>
+/// <summary>The parsed <c>tune</c> section: a search for good parameter values.</summary>
 /// <param name="Runs">The total run budget.</param>
 /// <param name="Ranges">The parameters to vary.</param>
 public sealed record WrittenTune(Place At, int Runs, IReadOnlyList<TunedRange> Ranges);
 
-/// <summary>A parameter that a search varies.</summary>
+/// <summary>A parameter that <c>tune</c> varies.</summary>
 /// <param name="Values">The candidate values, in node configuration syntax.</param>
 public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnlyList<string> Values)
 {
@@ -40,7 +40,9 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
 }
 
 /// <summary>The <c>tune</c> section: parameter ranges to search.</summary>
-/// <remarks>A range is discretized into round numbers. A result must be robust to a change of one step.</remarks>
+/// <remarks>
+/// A range is discretized into round numbers. The parameter values found must be robust to a change of one such step.
+/// </remarks>
 public static class TuneFormat
 {
     /// <summary>An evenly spaced range is at most this many steps wide.</summary>

@@ -151,7 +151,7 @@ public sealed record WrittenUpgrade(
     /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
     internal bool DrawsChunksByHeight { get; init; }
 
-    /// <summary>The images that runs use; a grid may have overridden their sensitivities.</summary>
+    /// <summary>The images that runs use; a grid may have overridden their fractions of affected chunks.</summary>
     public IReadOnlyList<Image> Images { get; init; } = [.. ImageTexts.Select(text => text.Image)];
 
     /// <summary>The strategy, rebuilt on each access because a grid may replace the images.</summary>

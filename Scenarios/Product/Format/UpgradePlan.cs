@@ -16,7 +16,8 @@ internal sealed record UpgradePlan(string Strategy)
     public IReadOnlyList<YamlNode> Governance { get; init; } = [];
 
     /// <summary>
-    /// Whether the new version activates without governance, so that outdated nodes stop and need a release.
+    /// Whether the new version activates without governance, so that outdated nodes stop and must be given the new
+    /// image.
     /// </summary>
     public bool ActivatesItself { get; init; }
 
@@ -30,7 +31,8 @@ internal sealed record UpgradePlan(string Strategy)
     public SimDuration ReleaseAt { get; init; }
 
     /// <summary>
-    /// Whether divergence is measured against the network's own results, because no rules are specified as correct.
+    /// Whether divergence is measured against the network's own results, because the plan does not say which image's
+    /// results are correct.
     /// </summary>
     public bool UsesNetworkReference { get; init; }
 

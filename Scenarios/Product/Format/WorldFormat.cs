@@ -56,7 +56,6 @@ public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calib
     /// <summary>Names of the built-in profiles, from the Profiles folder.</summary>
     public static readonly IReadOnlyList<string> BuiltIn = InputFile.BuiltInNames("Profiles", ".yaml");
 
-    /// <summary>Parses a profile file.</summary>
     public static Profile Read(InputFile file) => ProfileFormat.Section.Read(YamlText.Parse(file));
 }
 
@@ -210,7 +209,6 @@ public static class AssumptionFormat
         return assumption;
     });
 
-    /// <summary>The <c>assumed</c> key.</summary>
     public static readonly Field<IReadOnlyList<Assumption>> Assumed = new("assumed",
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
             new ListShape<Assumption>("a list of assumptions", Section, 0, 100), (all, _) =>
@@ -238,7 +236,8 @@ public sealed record OtherWorld(
     /// <summary>The phrase that qualifies this variant's results, such as <c>at 10 d</c>.</summary>
     internal string Phrase { get; init; } = $"with {Name.Text}";
 
-    /// <summary>The share of upgrades that meet this condition, in millionths, and where it is written; null for none.
+    /// <summary>
+    /// The probability that this condition occurs in an upgrade, in millionths, and where it is written; null for none.
     /// </summary>
     internal (long Share, Place At)? Chance { get; init; }
 }
@@ -281,7 +280,6 @@ public static class OtherWorldFormat
                     + "it, as all sets also run in the base case");
         });
 
-    /// <summary>The <c>conditions</c> key.</summary>
     public static readonly Field<IReadOnlyList<OtherWorld>> Conditions = new("conditions",
         new MappedShape<IReadOnlyList<OtherWorld>, IReadOnlyList<OtherWorld>>(
             new ListShape<OtherWorld>("a list of conditions", Section, 0, 100), (all, _) =>

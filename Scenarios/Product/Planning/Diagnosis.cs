@@ -34,7 +34,8 @@ internal sealed class Diagnosis(Closure files)
             return [first.Message];
         }
 
-        // Keep the loader's error if format validation missed it, for instance a metric's name in format 1.
+        // Report the error that stopped the load even if the checks above missed it, such as an invalid metric name in
+        // a format 1 file.
         if (!found.Exists(error => TextOf(error).StartsWith(TextOf(first), StringComparison.Ordinal)))
         {
             found.RemoveAll(error => error.At is not null && error.At == first.At);

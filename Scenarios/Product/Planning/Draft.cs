@@ -102,7 +102,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static YamlNode? Pruned(
         YamlNode node, string path, int depth, Place at, List<string> rules, List<YamlNode> removed)
     {
-        // Keep conditions and assumptions whole: one that changes nothing would be a new error.
+        // Never prune inside a condition or assumption: it might then override nothing, which is a new error.
         if (depth > Deepest || path is ".conditions" or ".assumed" || !Holds(node, at, [])) return node;
         if (Array.Find(Parts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } untrusted)
         {

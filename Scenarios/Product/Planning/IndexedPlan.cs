@@ -34,10 +34,10 @@ internal sealed class IndexedPlan
         }
     }
 
-    /// <summary>The number of selected runs, excluding conditions and model variants.</summary>
+    /// <summary>The number of selected runs, excluding their repeats under conditions and model variants.</summary>
     public int Count { get; }
 
-    /// <summary>The number of selected runs, including conditions and model variants.</summary>
+    /// <summary>The number of selected runs, including their repeats under conditions and model variants.</summary>
     public int Total { get; }
 
     /// <summary>A sample of runs that covers every selected set.</summary>

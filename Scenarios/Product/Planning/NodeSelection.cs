@@ -64,7 +64,6 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
 
     public NodeSet Everyone => new(nodes.Count, All());
 
-    /// <summary>The index of a region.</summary>
     public int Region(YamlScalar name)
     {
         int region = RttMatrix.IndexOf(new NameIndex(regions), name.Text);

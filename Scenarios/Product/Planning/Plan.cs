@@ -38,7 +38,9 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         }
     }
 
-    /// <summary>The number of runs of its set that this run represents; above one in a sampled plan.</summary>
+    /// <summary>
+    /// How many of its set's runs this run stands for. It can exceed 1 when only a sample of the seeds is planned.
+    /// </summary>
     internal int Weight { get; init; } = 1;
 
     /// <summary>The scenario with this set's overrides applied.</summary>
@@ -57,7 +59,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
 /// <summary>Expands scenarios into runs, one per set and seed, without side effects.</summary>
 public static class Plan
 {
-    /// <summary>Plans up to this many runs are never sampled.</summary>
+    /// <summary><c>Sample</c> plans every run of a file that has at most this many.</summary>
     private const int SampleSize = 2_000;
 
     /// <summary>All runs of a file: by scenario, then set, then seed.</summary>
@@ -186,7 +188,7 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     public int? FirstSeeds { get; init; }
 
     /// <summary>
-    /// Whether unselected scenarios are only validated, skipping their <c>rare-cause</c> seed search.
+    /// Whether the other scenarios are only validated, which skips their <c>rare-cause</c> seed screening.
     /// </summary>
     public bool IsAlone { get; init; }
 

@@ -30,7 +30,8 @@ internal record PlannedUpgrade(
     public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
 
     /// <summary>
-    /// Whether this seed draws the epoch members at random. An unlucky draw must not invalidate the plan.
+    /// Whether this seed draws the epoch members at random. Checks of who is a member are then skipped, so that an
+    /// unlucky draw cannot invalidate the plan.
     /// </summary>
     public bool HasDrawnMembers => IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => entry.Of.IsDrawn);
 
@@ -120,7 +121,8 @@ internal sealed record PlannedLength(SimTime End, View Last)
             return new PlannedLength(TimeOf(timeline.PlannedViews, set) + behind, timeline.Stop.View);
         }
 
-        // Without cruise control, views may be faster than their target, so use the view limit.
+        // Without cruise control, views may be faster than their target, so the last view is the stop condition's, not
+        // the planned one.
         return new PlannedLength(timeline.Stop.Time, set.Parameters.CruiseControl.Enabled
             ? new View(timeline.PlannedViews)
             : timeline.Stop.View);

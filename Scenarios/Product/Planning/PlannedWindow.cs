@@ -15,8 +15,8 @@ namespace FlowSim.Scenarios.Planning;
 internal static class PlannedWindow
 {
     /// <summary>
-    /// How long before the first upgrade step the observation window opens. If no step is planned, one of this length
-    /// is assumed.
+    /// How long before the first upgrade step the observation window opens. If no step is planned, a step of this
+    /// length is assumed.
     /// </summary>
     private static readonly SimDuration Lead = SimDuration.FromSeconds(300);
 
@@ -134,7 +134,8 @@ internal static class PlannedWindow
 
         foreach (SpecifiedChange.FromTime change in Specification.Of(spec).Changes.OfType<SpecifiedChange.FromTime>())
             yield return new Window(change.Time, change.Time + restores);
-        // Without specified rules, the network may adopt the new ones at any time during the rollout.
+        // If no image is specified as correct, the network may adopt the new execution rules at any time during the
+        // rollout.
         foreach (Rollout rollout in upgrade.HasNetworkReference ? upgrade.Rollouts : [])
             yield return new Window(rollout.From, rollout.From + LengthOf(rollout, spec) + restores);
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))

@@ -1,6 +1,9 @@
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The run specification's C# members that past releases hashed even at their default value.</summary>
+/// <summary>
+/// The C# members of <c>RunSpec</c> and its parts that past FlowSim releases hashed into a run's id even at their
+/// default value.
+/// </summary>
 /// <remarks>
 /// These lists are frozen: never extend them or add another. Any unlisted member is omitted from a run's id while at
 /// its default, so later releases keep the ids of 0.2.0.

@@ -22,8 +22,8 @@ public static class RunId
     public static string Asked(RunSpec spec, ulong warmupViews) => Hash(new Question(spec, warmupViews));
 
     /// <summary>
-    /// The hash of a run's inputs as release f6adba19 computed it. It differs only for runs with a protocol or an
-    /// upgrade.
+    /// The hash of a run's inputs as FlowSim release f6adba19 computed it. It differs from the current hash only for
+    /// runs with a protocol or an upgrade.
     /// </summary>
     internal static string AskedByThirdRelease(RunSpec spec, ulong warmupViews) => Convert.ToHexStringLower(
         SHA256.HashData(CanonicalForm.Json(new Question(spec, warmupViews), ReleasedMembers.Third)));
@@ -48,7 +48,6 @@ public static class RunId
 
     private sealed record Question(RunSpec Spec, ulong WarmupViews);
 
-    /// <summary>The inputs of a run's cache key.</summary>
     private sealed record Deciding(string Build, string Asked, bool IsWatched);
 }
 

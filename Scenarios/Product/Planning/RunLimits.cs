@@ -58,8 +58,7 @@ internal static class RunLimits
         Refuse(file, runs, PlannedBytes, Memory, "use more shards");
 
     /// <summary>Refuses a selection whose results do not fit in memory.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="selection">Its runs that are to be reported.</param>
+    /// <param name="selection">The runs to report.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     public static void RefuseReport(ScenarioFile file, Selection selection, long? memory = null)
     {

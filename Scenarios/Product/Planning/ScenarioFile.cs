@@ -71,7 +71,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     }
 
     /// <summary>
-    /// Loads a file without the <c>rare-cause</c> seed search, for workers, which are told each seed.
+    /// Loads a file without the <c>rare-cause</c> seed screening, which workers do not need because they are given each
+    /// seed.
     /// </summary>
     internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
     {
@@ -340,8 +341,10 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
                 .. profile.Calibrations.Select(c => c.Layer), .. Own(WorldFormat.Processing), .. over]);
 
-        /// <summary>The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's
-        /// pipeline, unless one is needed or the scenario has that key.</summary>
+        /// <summary>
+        /// The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's pipeline,
+        /// unless <c>isNeeded</c> is set or the scenario has a <c>pipeline</c> key.
+        /// </summary>
         public WrittenPipeline? PipelineFor(IReadOnlyList<NodeSpec> nodes, bool isNeeded) =>
             !isNeeded && nodes.All(node => node.Role == Role.Consensus)
             && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))

@@ -20,8 +20,6 @@ internal sealed class SnapshotLayer
     private readonly List<string> overridden = [];
 
     /// <summary>Applies a snapshot to a profile.</summary>
-    /// <param name="snapshot">The snapshot.</param>
-    /// <param name="profile">The profile.</param>
     /// <param name="at">Where the snapshot is named; errors about its values point there.</param>
     /// <param name="scenario">The scenario's own sections, if there is a scenario.</param>
     /// <param name="takesMembers">False if the command has its own node list.</param>

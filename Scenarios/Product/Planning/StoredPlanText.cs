@@ -27,7 +27,9 @@ internal static class StoredPlanText
         (@"(?<=^recovery: .*)final block", "finalized block"),
     ];
 
-    /// <summary>Drops the emergency-sealing line if the stored plan lacks it, as plans from release 19dbc6b9 do.
+    /// <summary>
+    /// Drops the emergency-sealing line if the stored plan lacks it, as plans from FlowSim release 19dbc6b9 do, so that
+    /// the line is not reported as an edit.
     /// </summary>
     public static IReadOnlyList<string> Comparable(IReadOnlyList<string> now, IReadOnlyList<string> stored)
     {

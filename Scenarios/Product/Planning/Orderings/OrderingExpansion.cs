@@ -14,8 +14,9 @@ internal static class OrderingExpansion
     private static readonly string[] StudyKeys =
         ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
 
-    /// <summary>The grid cases simulated for every strategy: those of the event orderings, and the two
-    /// baselines.</summary>
+    /// <summary>
+    /// The grid cases simulated for every strategy: the event orderings, <c>as-planned</c> and <c>other-roles-old</c>.
+    /// </summary>
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
         .. OrderingGrid.OtherCases(),

@@ -11,9 +11,9 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 /// <remarks>
 /// A case applies the same ordering to one execution node and one verification node. A seal needs two receipts, so the
-/// other executors decide every result and the other verifiers approve it. The two nodes can then interact only if the
-/// executor passes the activation before the others, so orderings without an event get separate cases. An arm defines
-/// how all nodes get the new image; a case defines only what happens to these two.
+/// other executors decide every result and the other verifiers approve it. The two tested nodes can then interact only
+/// if the tested executor passes the activation before the other executors, so orderings without an event get one case
+/// per role. An arm defines how all nodes get the new image; a case defines only what happens to the two tested nodes.
 /// </remarks>
 internal static class OrderingGrid
 {
@@ -25,7 +25,6 @@ internal static class OrderingGrid
     /// </summary>
     public const string Laggards = "other-roles-old";
 
-    /// <summary>The image names.</summary>
     public const string Old = "old", New = "new";
 
     public const int DowntimeSeconds = 3, SwapDelaySeconds = 20;
@@ -55,7 +54,7 @@ internal static class OrderingGrid
             ("switches", Mapping(("ledger", "service"))))),
         ("processing", Mapping(("reach-ledger", "1s"))),
         ("epoch", Mapping(("views", 600), ("target-view-time", "800ms"))),
-        // The first epoch ends at once, so that a joiner is a member whenever it arrives.
+        // The first epoch ends after ten views, so that a joining node is already a member when it arrives.
         ("state", Mapping(("view", 0), ("final-view", 9), ("phase", "committed"))),
         ("protocol", Mapping(("staking-views", 500), ("dkg-phase-views", 20),
             ("safety-threshold", StudySchedule.SafetyThreshold), ("extension-views", 100),
@@ -75,9 +74,9 @@ internal static class OrderingGrid
                 Cap = arm.Cap,
                 SwapsVerifiers = arm.SwapsVerifiers,
             });
-        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last old chunks arrive
-        // with the first new ones, once the executors are back. Upgrading one verifier early and one late keeps sealing
-        // live.
+        // If verifiers do not stop by themselves, no single upgrade time suits every chunk: the last chunks under the
+        // old rules arrive with the first under the new rules, once the executors are back. Upgrading one verifier
+        // early and one late keeps sealing live.
         (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
             [
                 (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
@@ -143,9 +142,11 @@ internal static class OrderingGrid
                 ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
     }
 
-    /// <summary>The second from which the tested node's outcome counts: shortly before an event that follows the
-    /// activation, as other orderings cover the time before. It is 0 for earlier events and late upgrades, where no
-    /// rollout has reached the node.</summary>
+    /// <summary>
+    /// The time, in seconds, from which the tested node's outcome counts. For an event after the activation, it is
+    /// shortly before the event, because other orderings cover the earlier time. It is 0 for earlier events, and for
+    /// late upgrades, where no rollout has reached the node.
+    /// </summary>
     public static int BeginOf(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
             ? 0
@@ -154,8 +155,8 @@ internal static class OrderingGrid
     private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
     /// <summary>
-    /// The second at which an event in this upgrade period occurs; its downtime and backup fit in the period too. An
-    /// event after the activation occurs once all stopped executors and verifiers are back.
+    /// The time, in seconds, of an event in this upgrade period. The event's downtime and backup fit in the period too.
+    /// An event after the activation occurs once all stopped executors and verifiers are back.
     /// </summary>
     private static int TimeIn(UpgradePeriod period) => period switch
     {

@@ -11,7 +11,7 @@ internal static class ActivationRules
     /// <summary>Warns if nodes exit as outdated and the plan never gives them a compatible image.</summary>
     public static IEnumerable<Note> Stranded(PlannedRun run)
     {
-        // A rejected or late governance call may stop no node, and has its own warning.
+        // Skip if a governance call is rejected or late: it may stop no node, and has its own warning.
         if (run.Spec is not { Upgrade: { } upgrade, Protocol: { } protocol, Nodes: var nodes }
             || TimingRules.TooLate(run).Any()) yield break;
         // No warning if the scenario expects nodes to exit as outdated.

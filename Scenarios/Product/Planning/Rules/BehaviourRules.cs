@@ -152,7 +152,7 @@ internal static class BehaviourRules
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
 
     /// <summary>
-    /// The first behaviour of an image that has no fork height or time and that the other image lacks.
+    /// The first behaviour in <c>image</c> that is tied to no fork height or time, and is missing from <c>other</c>.
     /// </summary>
     private static Behaviour UntiedOnlyIn(Image image, Image other) =>
         image.FirstOf(entry => entry is { FromHeight: null, FromTime: null } && !other.Behaviours.Contains(entry));

@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ForkRules
 {
     /// <summary>
-    /// The image behaviour that forks earliest in any release, and whether the newest release has it.
+    /// The earliest hard fork among the behaviours of all released images, and whether the newest of those images has
+    /// it.
     /// </summary>
     /// <param name="plan">An upgrade with compiled-in forks.</param>
     /// <param name="key">The behaviour key that sets the activation, such as <c>from-height</c>.</param>

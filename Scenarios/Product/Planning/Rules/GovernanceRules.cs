@@ -79,8 +79,10 @@ internal static class GovernanceRules
         plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
-    /// <summary>Rejects a version boundary whose height does not exceed the freeze period, unless the upgrade has
-    /// <c>specified</c>.</summary>
+    /// <summary>
+    /// Rejects a version boundary whose height does not exceed the freeze period, as the contract would. With
+    /// <c>specified</c>, the contract's rejection is simulated instead.
+    /// </summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
@@ -188,8 +190,8 @@ internal static class GovernanceRules
         upgrade.Images[upgrade.Initial[node]].Version?.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0;
 
     /// <summary>
-    /// Suggests a block range over which to stagger the stops: twice what the median swap delay needs, since half the
-    /// swaps take longer.
+    /// Suggests a block range over which to stagger the consensus nodes' stops. It is twice what the median swap delay
+    /// needs, since half the swaps take longer.
     /// </summary>
     private static string Advice(int all, int spare, SimDuration away, ParameterSet set)
     {

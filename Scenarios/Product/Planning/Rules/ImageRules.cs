@@ -146,7 +146,8 @@ internal static class ImageRules
             Place at = text.Image.At;
             if (plan.Scenario.Pipeline is null)
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
-            // A change at a height needs another image; only at a version can one image switch its rules.
+            // A <c>specified</c> change at a height must name a different image. A change at a version may keep the
+            // image, which can hold rules for several versions.
             if (change.Image == image && change is SpecifiedChange.FromHeight)
                 throw at.Error($"'{text.Image.Text}' is already the specified image before this change; remove the "
                     + "change, or name another image (list an image's errors under its 'bugs')");
@@ -251,7 +252,7 @@ internal static class ImageRules
         return [];
     }
 
-    /// <summary>Whether nodes of a role can exit as outdated and then receive a release.</summary>
+    /// <summary>Whether nodes of a role can exit as outdated and then receive a released image.</summary>
     private static bool IsHeld(Role role, UpgradeSpec upgrade) =>
         upgrade.Strategy.Awaits == AwaitedEvent.ProtocolVersion
         || upgrade.Images.Any(image => upgrade.Strategy.StopOf(role, image, default) is not null);

@@ -85,7 +85,8 @@ internal static class OperatorRules
     }
 
     /// <summary>
-    /// An image that forgets a database migration must follow one with the same version and a newer schema.
+    /// An image that forgets a database migration must be listed after an image with the same version and a newer
+    /// schema.
     /// </summary>
     private static void RefuseNothingToForget(PlannedUpgrade plan, WrittenAct text, OperatorAct.ForgetMigration forget)
     {

@@ -43,7 +43,7 @@ internal static class ParameterRules
             yield break;
         }
 
-        // With a custom timeout rule, the minimum is only a lower bound, so check the maximum.
+        // With a custom timeout rule, the minimum timeout is only a lower bound, so check the maximum timeout.
         if (set.Parameters.Rules?.Timeouts is not null) timeout = set.Parameters.Pacemaker.MaxTimeout;
         if (!cruise.Enabled)
         {

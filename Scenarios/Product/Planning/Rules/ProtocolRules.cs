@@ -72,7 +72,7 @@ internal static class ProtocolRules
         ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(reach.Last.Value));
         foreach (WrittenMembership entry in protocol.Members)
         {
-            // Nodes may join the epoch after the last, since it is set up one epoch ahead.
+            // Nodes may join the epoch after the run's last one, because each epoch is set up during the one before.
             if (entry.Joins > (int)ended + 1)
                 throw entry.Written.At.Error(
                     FormattableString.Invariant($"the run is planned to end in epoch {ended}, so these nodes never ")

@@ -7,7 +7,7 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that a scenario's runs can answer its question.</summary>
+/// <summary>Checks that a scenario's runs can measure what the scenario asks for.</summary>
 internal static class QuestionRules
 {
     private const string OtherMetric = "name another metric";
@@ -33,8 +33,9 @@ internal static class QuestionRules
     }
 
     /// <summary>
-    /// Rejects <c>chance</c> outside a study that measures downtime. Also rejects checks of the weighted downtime for
-    /// single runs or conditions.
+    /// Rejects <c>chance</c> outside a study that measures downtime. With <c>chance</c>, downtime is a weighted sum
+    /// over several runs, so it also rejects expectations on downtime, and downtime limits restricted to a condition
+    /// with a <c>chance</c>.
     /// </summary>
     public static void Chances(Scenario scenario)
     {
@@ -52,8 +53,10 @@ internal static class QuestionRules
     }
 
     /// <summary>Every requested metric must be measurable in some run, or the simulation would be wasted.</summary>
-    /// <remarks>The runs belong to one condition. A limit needs its metric only where it applies, and an expectation
-    /// only in the base case.</remarks>
+    /// <remarks>
+    /// All given runs are under the same condition. A limit needs its metric only under the conditions where it
+    /// applies, and an expectation only in the base case.
+    /// </remarks>
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;

@@ -68,7 +68,8 @@ internal static class TimingRules
                         Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
                     Invariant($"write {shortest} or more")),
                 ServiceEvent.ExecutionVersionUpgrade upgrade => OfVersion(ref ofExecution, upgrade, sealedIn, when),
-                // With readiness signalling, the version can also rise without governance.
+                // With readiness signalling, the version can also rise without governance, so no rejection is
+                // predicted.
                 ServiceEvent.ProtocolStateVersionUpgrade upgrade when run.Spec.Upgrade?.Strategy.Readiness is null =>
                     OfVersion(ref ofProtocol, upgrade, sealedIn, when),
                 _ => null,

@@ -14,7 +14,7 @@ internal static class OrderingStrata
     /// <summary>The most node starts to predict while estimating the strata, about two seconds of work.</summary>
     private const double MostStarts = 4e7;
 
-    /// <summary>The search for seeds may take this many times as long as estimating the strata.</summary>
+    /// <summary>Finding seeds for the strata may take this many times as long as estimating the strata.</summary>
     private const int MostSearches = 20;
 
     /// <summary>
@@ -29,7 +29,7 @@ internal static class OrderingStrata
     private const int SeedsPerMinSeed = 20;
 
     /// <summary>
-    /// Builds the strata and picks their seeds. Each seed in the file yields one per stratum, or fewer under
+    /// Builds the strata and picks their seeds. Each seed in the file yields one seed per stratum, or fewer under
     /// proportional allocation.
     /// </summary>
     /// <exception cref="ScenarioException">Finding enough seeds would take too long.</exception>
@@ -55,8 +55,8 @@ internal static class OrderingStrata
     }
 
     /// <summary>
-    /// Estimates the strata and their weights. Of the study arms whose node losses can be predicted, it uses the one
-    /// that loses the most in a pilot sample.
+    /// Estimates the strata and their weights. The prediction comes from the study arm with the most predicted diverged
+    /// or stuck nodes in a pilot sample.
     /// </summary>
     private static (OrderingScreening, LostNodes?) Screen(Scenario scenario)
     {
@@ -146,6 +146,6 @@ internal static class OrderingStrata
         return stratum;
     }
 
-    /// <summary>A study arm with its predictor of lost nodes, or the reason why it has none.</summary>
+    /// <summary>A study arm with its predictor of diverged or stuck nodes, or the reason why it has none.</summary>
     private sealed record Candidate(string Name, NoGain? Reason, LostNodes? Prediction);
 }

@@ -16,13 +16,13 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class StudyClock
 {
     /// <summary>
-    /// How many times longer than detection time and downtime a compressed interval must stay. Derived from
-    /// Library/Studies/time-compression.yaml.
+    /// A compressed interval must stay this many times as long as divergence detection, a restart and an image swap.
+    /// Derived from Library/Studies/time-compression.yaml.
     /// </summary>
     public const int Separation = 10;
 
     /// <summary>
-    /// The shortest rollout that counts as a real-world duration. Shorter ones are cheap to simulate uncompressed.
+    /// The shortest rollout that is compressed by default. Shorter rollouts are cheap to simulate uncompressed.
     /// </summary>
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
@@ -69,14 +69,15 @@ internal sealed class StudyClock
     public int Factor { get; }
 
     /// <summary>
-    /// Whether the rollout is long enough to count as a real-world duration. If so, runs include the history that
-    /// backups need, the observation window covers their restores, and DKG phases approach their real length.
+    /// Whether the longest rollout lasts at least an hour in real time. If so, runs begin early enough for backups
+    /// to age, the observation window covers restores of those backups, and DKG phases approach their real length.
     /// </summary>
     public bool HasRealDurations { get; }
 
     /// <summary>
-    /// Whether to plan as FlowSim 0.2.0 did. It used the short-study schedule at any length, measured the observation
-    /// window in time, drew affected chunks by block id, and specified a height under <c>rolling</c>.
+    /// Whether to plan as FlowSim 0.2.0 did. That release used the schedule for short rollouts at every rollout
+    /// length. It also ended the observation window at a time instead of a height, drew affected chunks by block id,
+    /// and under <c>rolling</c> fixed a height from which the new rules were correct.
     /// </summary>
     public bool IsOfRelease020 { get; }
 
@@ -93,7 +94,7 @@ internal sealed class StudyClock
         ExceedsRule = Factor > limit.Factor,
     };
 
-    /// <summary>Explains the factor; null for a short study without <c>time-compression</c>.</summary>
+    /// <summary>Explains the factor; null for a rollout under an hour without <c>time-compression</c>.</summary>
     public string? Sentence => (written, Factor) switch
     {
         (null, 1) => HasRealDurations ? $"Time compression: none, as {limit.Why}." : null,
@@ -144,7 +145,9 @@ internal sealed class StudyClock
     /// <summary>The real length of a simulated duration.</summary>
     public SimDuration Real(SimDuration simulated) => simulated.Times(Factor);
 
-    /// <summary>The real length of a DKG phase: the profile's, capped at 1/24 of the rollout; zero for a short study.
+    /// <summary>
+    /// The real length of a DKG phase: the profile's, capped at 1/24 of the rollout; zero if the rollout lasts under an
+    /// hour.
     /// </summary>
     public SimDuration DkgPhase(SimDuration ofProfile) =>
         HasRealDurations ? SimDuration.Min(ofProfile, rollout.Times(1, 24)) : SimDuration.Zero;
@@ -188,7 +191,9 @@ internal sealed class StudyClock
         };
     }
 
-    /// <summary>How long after activation restores of backups of this age are still observed, in real time.</summary>
+    /// <summary>
+    /// The real time after activation for which the observation window covers restores, given the oldest backup's age.
+    /// </summary>
     public static SimDuration FollowedAge(SimDuration age, SimDuration rollout) =>
         SimDuration.Min(age, rollout >= ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail);
 
@@ -211,7 +216,8 @@ internal sealed class StudyClock
     private static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
     /// <summary>
-    /// Whether the sets differ in an operator delay, and the shortest would be compressed below its minimum.
+    /// Whether the sets differ in an operator delay, and compression would take the shortest below its minimum. The
+    /// sets' delays are then not to scale.
     /// </summary>
     private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration least) =>
         Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
@@ -221,7 +227,7 @@ internal sealed class StudyClock
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
     /// <summary>
-    /// Scales a delay by the factor that lowers its distribution's median to the minimum; never lengthens it.
+    /// Scales a delay so that its distribution's median falls to <c>least</c>; never lengthens the delay.
     /// </summary>
     private static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;

@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyExpansion
 {
     /// <summary>
-    /// The keys that say how results are evaluated. In a study they may name arms; a grid rejects them.
+    /// The scenario keys that say how results are evaluated. They may name a study's arms, but are invalid beside a
+    /// <c>grid</c>.
     /// </summary>
     private static readonly string[] Question = ["decides", "limits", "expect", "conditions", "challenge"];
 
@@ -31,7 +32,8 @@ internal static class StudyExpansion
         PlannedArm[] planned = StudyArms.Of(text, own);
         StudyArm[] arms = [.. planned.Select(one => one.Arm)];
 
-        // Use no grid when an input is varied: its cell names contain the share of affected chunks, which may change.
+        // Use no grid when sensitivity analysis varies an input: grid cell names contain the share of affected chunks,
+        // which may change.
         bool isGrid = StudyArms.IsGrid(text) && !worlds.Any(other => other.IsInput);
         bool isOfRules = real.TrueForAll(one => one.Study.Change is { Rules: not null, ChunksAffected: 0, Bug: null });
         YamlMapping expanded = Over(text, variants[0], planned, isGrid);
@@ -122,7 +124,8 @@ internal static class StudyExpansion
     }
 
     /// <summary>
-    /// The keys that can be written once for all sets: those with equal values, and scalars that every set has.
+    /// The first set's keys that can be written once for all sets: those with the same value in every set, and scalars
+    /// that every set defines.
     /// </summary>
     private static YamlMapping Shared(YamlMapping[] all) => all[0] with
     {
@@ -156,7 +159,7 @@ internal static class StudyExpansion
         return Mapping(("staking-views", schedule.TimesOf(variant).StakingViews),
             ("dkg-phase-views", schedule.DkgPhaseViews), ("safety-threshold", StudySchedule.SafetyThreshold),
             ("extension-views", 100),
-            // flow-go's joiners poll once a minute, which is longer than a DKG phase here.
+            // Poll faster than flow-go's joining nodes, whose one-minute interval can exceed a study's DKG phase.
             ("join-poll-interval", count > 0 ? "2s" : null),
             ("members", groups.Take(count).Select((group, i) => Mapping(("of", group), ("joins", i + 1)))));
     }

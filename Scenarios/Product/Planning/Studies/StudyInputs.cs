@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Generates a lower and a higher value of each upgrade study input, for sensitivity analysis.</summary>
 /// <remarks>
 /// Rates, fractions and ages are unmeasured and vary tenfold; operator delays vary threefold. Unlike variants under
-/// <c>assumed</c>, each gets its own schedule, so the base case's runs are unchanged.
+/// <c>assumed</c>, each value gets its own study timeline, so the base case's runs are unchanged.
 /// </remarks>
 internal sealed class StudyInputs
 {
@@ -29,7 +29,8 @@ internal sealed class StudyInputs
         (this.text, this.study, this.variant) = (text, study, variant);
 
     /// <summary>
-    /// The study inputs to vary, except those listed under <c>assumed</c>. An unused input has no alternative values.
+    /// The study inputs to vary, except those listed under <c>assumed</c>. An input that the study does not use has no
+    /// alternative values.
     /// </summary>
     /// <param name="files">The files that the scenario references.</param>
     /// <param name="set">The set whose values are varied; null for the scenario's values.</param>

@@ -96,8 +96,8 @@ internal static class StudyNotes
     private static IEnumerable<Note> FewAffectedChunks(RealStudy real)
     {
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
-        // Warn below this expected number of affected chunks. It is lower for real-world durations, where a small risk
-        // is a valid result.
+        // Warn below this expected number of affected chunks. It is lower for rollouts of an hour or more, where a
+        // small risk is a valid result.
         double enough = real.Clock.HasRealDurations ? 0.05 : 1;
         // An upper bound on chunks per second: every view has a block with its system chunk, and every transaction its
         // own collection.

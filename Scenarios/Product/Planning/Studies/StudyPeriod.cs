@@ -50,19 +50,22 @@ internal sealed class StudyPeriod
     /// <summary>Whether the scenario sets <c>divergence-window</c> explicitly.</summary>
     public bool IsWritten { get; }
 
-    /// <summary>Whether the observation window includes the whole default window.</summary>
+    /// <summary>
+    /// Whether the observation window includes all of the window that the study would use without
+    /// <c>divergence-window</c>.
+    /// </summary>
     public bool CoversUpgrade { get; }
 
     /// <summary>
     /// The last height that the release's bug can affect; null for no limit. Later blocks only let nodes finish, and
-    /// their real time depends on the compression. A shorter explicit <c>divergence-window</c> does not lower it, so it
-    /// leaves the runs unchanged.
+    /// their real time depends on the compression. A shorter explicit <c>divergence-window</c> does not lower this
+    /// height, so such a window leaves the runs unchanged.
     /// </summary>
     public ulong? LastBugHeight { get; }
 
     /// <summary>
-    /// The expanded scenario's <c>duration</c>. It is a time if the window has a last height, because only timed runs
-    /// wait for that height.
+    /// The expanded scenario's <c>duration</c>. It is given as a time if the observation window ends at a height,
+    /// because only runs with a time limit continue to that height.
     /// </summary>
     public YamlNode Duration { get; }
 

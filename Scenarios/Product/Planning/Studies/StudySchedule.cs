@@ -18,13 +18,14 @@ internal sealed record StudyTimes(
 /// independent of the scenario's <c>duration</c>.
 /// </summary>
 /// <remarks>
-/// The steps, in order: the history that backups and staged images need; the setup phase of epoch 0, in which the early
-/// joiners arrive; the waves, with the first switchover before or among them; activation; the setup phase of epoch 1,
-/// in which the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch transition
-/// that the study does not need lies after the window. A short study's observation window ends after the last step. A
-/// longer study's ends half a rollout after activation, or once all backups are newer than the activation. Each step
-/// gets the time that the most demanding arm needs. All rollouts end together, and all arms have their first two DKGs
-/// at the same views; only the first switchover differs, as it halves each rollout that crosses it.
+/// The steps, in order: time for backups to age and images to be staged; the setup phase of epoch 0, in which the early
+/// joiners arrive; the waves, with the first epoch switchover before or among them; activation; the setup phase of
+/// epoch 1, in which the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch
+/// transition that the study does not need lies after the window. If the rollout is too short to compress, the
+/// observation window ends after the last step. Otherwise it ends half a rollout after activation, or once all backups
+/// are newer than the activation. Each step gets the time that the most demanding arm needs. All rollouts end together,
+/// and all arms have their first two DKGs at the same views; only the first switchover differs, because it falls
+/// halfway through each rollout that crosses it.
 /// </remarks>
 internal sealed class StudySchedule
 {
@@ -46,7 +47,10 @@ internal sealed class StudySchedule
     /// <summary>The minimum time from the start of an epoch's setup phase to the epoch's end.</summary>
     private readonly SimDuration transition;
 
-    /// <summary>The time from the earliest canary or wave of any set to the start of the longest rollout.</summary>
+    /// <summary>
+    /// The time reserved for canary nodes: from the earliest canary or wave of any set to the start of the longest
+    /// rollout.
+    /// </summary>
     private readonly SimDuration canaryLead;
 
     private readonly Lead lead;
@@ -160,7 +164,10 @@ internal sealed class StudySchedule
     public static SimDuration Seconds(SimDuration time) => SimDuration.FromSeconds(
         (time.Nanoseconds + SimDuration.NanosecondsPerSecond - 1) / SimDuration.NanosecondsPerSecond);
 
-    /// <summary>The schedule before the first wave of a short study: the minimum that the protocol needs.</summary>
+    /// <summary>
+    /// The schedule before the first wave of a study that is too short to compress: the minimum that the protocol
+    /// needs.
+    /// </summary>
     private Lead ShortestLead()
     {
         SimDuration dkg = TimeOf(3 * DkgPhaseViews);
@@ -183,13 +190,14 @@ internal sealed class StudySchedule
     }
 
     /// <summary>
-    /// The schedule before the first wave, in fractions of the rollout. They leave the protocol enough time at every
-    /// allowed compression factor.
+    /// The schedule before the first wave, in fractions of the rollout's length. These fractions leave the protocol
+    /// enough time at every allowed compression factor.
     /// </summary>
     /// <param name="rollout">The rollout's real length.</param>
     private Lead ProportionalLead(SimDuration rollout)
     {
-        // The first node to get the new image must be able to restore a backup of full age.
+        // The first node to get the new image must be able to restore a backup of the maximum age, so the run begins
+        // early enough for that backup to exist.
         SimDuration history = (clock.HasRealDurations ? clock.RestoreTail : SimDuration.Zero) + SimDuration.Max(
             SimDuration.Zero, SimDuration.Max(variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
                 clock.Real(Reach)) - rollout);
@@ -231,8 +239,8 @@ internal sealed class StudySchedule
 
     /// <summary>
     /// When the nodes that stop at activation are back online. Under hcu two swaps occur in sequence, because
-    /// verification nodes reach the height only after execution nodes are back. Catch-up adds 25% to the first. Manual
-    /// restarts of verification nodes may take longer.
+    /// verification nodes reach the height only after execution nodes are back. Catch-up adds 25% to the first swap.
+    /// Manual restarts of verification nodes may take longer.
     /// </summary>
     private SimDuration Settled(StudyVariant variant) => Activated(variant) + seal + seal
         + SimDuration.Max(Swap(variant).Times(5, 4) + variant.World.SwapDelay, variant.Overrun);
@@ -252,9 +260,8 @@ internal sealed class StudySchedule
         : SimDuration.Zero;
 
     /// <summary>
-    /// How much later the chain is expected to reach the activation height than the view of the same number. An offline
-    /// leader costs two blocks, and more during catch-up. Each consensus node is offline once for its wave and once per
-    /// restart.
+    /// The expected delay of the activation height due to views without a block. An offline leader costs two blocks,
+    /// and more during catch-up. Each consensus node is offline once for its wave and once per restart.
     /// </summary>
     private SimDuration HeightLag(StudyVariant variant)
     {
