@@ -24,7 +24,9 @@ public static class Words
     /// <inheritdoc cref="Time(double)"/>
     public static string Time(SimDuration time) => Time(time.TotalSeconds);
 
-    /// <summary>Formats the possibly censored length of a disruption. Its first 10 s count as normal operation.
+    /// <summary>
+    /// Formats the possibly censored length of a disruption. Its first 10 s count as normal operation, so zero prints
+    /// as "less than 10 s".
     /// </summary>
     public static string Pause(double seconds, Bound bound) => bound switch
     {

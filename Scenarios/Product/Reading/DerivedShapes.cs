@@ -83,7 +83,7 @@ public sealed class EitherShape<T>(
 }
 
 /// <summary>
-/// Validates a YAML node but defers reading it, because higher configuration layers may override parts.
+/// Validates a YAML node but returns it unparsed, because another file or section may override parts of it.
 /// </summary>
 public sealed class UnreadShape(Shape of) : Shape<YamlNode>
 {

@@ -1,12 +1,12 @@
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A key of a section, with its shape and description.</summary>
+/// <summary>A key of a YAML mapping, with its shape (value schema) and description.</summary>
 public abstract class Field(string key, Shape shape, string description, bool isRequired)
 {
     /// <summary>The usual word for a key that is not set.</summary>
     internal const string None = "none";
 
-    /// <summary>Words that descriptions give as a default although they are not values of the key.</summary>
+    /// <summary>Words that mean "not set" if a key's description gives them as the default.</summary>
     private static readonly string[] Unset = [None, "never", "no limit", "all nodes", "all roles", "all blocks"];
 
     public string Key => key;
@@ -25,7 +25,9 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>Another key whose presence makes this required key optional.</summary>
     internal Field? Unless { get; init; }
 
-    /// <summary>Other sections' names for this key. They are rejected here, and the error suggests this key.</summary>
+    /// <summary>
+    /// What other YAML sections call this key. Such a name is rejected, and the error suggests this key.
+    /// </summary>
     internal IReadOnlyList<string> Synonyms { get; init; } = [];
 
     /// <summary>
@@ -37,7 +39,7 @@ public abstract class Field(string key, Shape shape, string description, bool is
         && description.Contains($"Default {word}.", StringComparison.Ordinal)
         && (word is not None || !shape.Takes(value));
 
-    /// <summary>Whether a section sets the key to anything but its default word.</summary>
+    /// <summary>Whether a section has this key, with a value that does not mean "not set".</summary>
     internal bool IsSetIn(YamlNode? section) => (section as YamlMapping)?.Find(key) is { } value && !IsUnsetBy(value);
 
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>A loaded text file: its display name, bytes and text.</summary>
 public sealed record InputFile(string Name, byte[] Bytes, string Text)
 {
-    /// <summary>The size limit for data files: more than a week of block headers as a table.</summary>
+    /// <summary>The size limit for data files: enough for a table with over a week of block headers.</summary>
     public const int MostData = 256 * Mebibyte;
 
     /// <summary>The default size limit: above any scenario, yet small enough to read and reject quickly.</summary>
@@ -192,7 +192,7 @@ public sealed class Closure
 }
 
 /// <summary>
-/// Composes accented Latin letters (Unicode NFC), which only macOS file names have in decomposed form.
+/// Composes accented Latin letters (Unicode NFC), because macOS file names may store letter and accent separately.
 /// </summary>
 /// <remarks>The runtime does not normalize text in invariant globalization mode, hence this table.</remarks>
 public static class Accents

@@ -43,8 +43,10 @@ public static class Nearest
         return letters.Length > 0 && same is [var only] ? only : null;
     }
 
-    /// <summary>The unique name that shares the most words, at least half, with the written one:
-    /// <c>hotstuff-min-timeout</c> for <c>timeout</c>.</summary>
+    /// <summary>
+    /// Suggests the name that shares the most words with the user's input: <c>hotstuff-min-timeout</c> for
+    /// <c>timeout</c>. Null if several tie, or fewer than half of the words are shared.
+    /// </summary>
     public static string? ByWords(string written, IReadOnlyList<string> names)
     {
         if (written.Length > LongestName) return null;
@@ -123,7 +125,7 @@ public sealed class NameIndex
         for (int i = 0; i < names.Count; i++)
         {
             exact.TryAdd(names[i], i);
-            // Names with the same normalized key need an exact match.
+            // If two names differ only in case or spacing, each can be found only by its exact spelling.
             if (!alike.TryAdd(KeyOf(names[i]), i)) alike[KeyOf(names[i])] = -1;
         }
     }

@@ -162,7 +162,7 @@ public static class Scalars
                 + "ASSUMPTION=ALTERNATIVE, as in placement=north-america"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = WorldPattern });
 
-    /// <summary>The most allowed words that the reference lists; longer lists do not help.</summary>
+    /// <summary>The reference documentation lists a key's allowed words only up to this count.</summary>
     private const int MostListed = 15;
 
     private const int LongestName = 100;
@@ -172,7 +172,7 @@ public static class Scalars
 
     private const string AsciiPattern = @"^[a-z][a-z0-9]*(-[a-z0-9]+)*\z";
 
-    /// <summary>Matches a word of digits and letters in any script, without capitals that have a lower case.</summary>
+    /// <summary>Matches a word of digits and lower-case or caseless letters, in any script.</summary>
     private const string Word = @"[\p{Ll}\p{Lo}\p{Lm}\p{Nd}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{Nd}]*";
 
     private const string Words = $"{Word}([-.]{Word})*";
@@ -213,7 +213,7 @@ public static class Scalars
         Regex.IsMatch(Kebab(text, "-."), LevelPattern) ? Kebab(text, "-.") : text;
 
     /// <summary>
-    /// The canonical name of a parameter set. A name without one is kept, as a sweep may have generated it.
+    /// Normalizes a parameter set's name. A name with special characters is kept, as a sweep may have generated it.
     /// </summary>
     internal static string SetCalled(string text) => Slug(text) ?? text;
 
@@ -269,7 +269,8 @@ public static class Scalars
             : null;
 
     /// <summary>A lower-case name; null if it has anything but letters, digits and single separators.</summary>
-    /// <remarks>In ASCII names that start with a letter, dots become hyphens, as stored results have them.</remarks>
+    /// <remarks>In ASCII names that start with a letter, dots become hyphens, to match the names in stored
+    /// results.</remarks>
     private static string? Slug(string text) =>
         Regex.IsMatch(Kebab(text, "-"), AsciiPattern) ? Kebab(text, "-")
         : Regex.IsMatch(Kebab(text, "-."), SlugPattern) ? Kebab(text, "-.")
@@ -299,8 +300,8 @@ public static class Scalars
     }
 
     /// <summary>
-    /// Parses a duration. If the range is from seconds to days, the hint for a missing unit does not suggest
-    /// milliseconds.
+    /// Parses a duration. For a key that ranges from seconds to a week or more, the error for a missing unit suggests
+    /// s, m, h or d instead of ms.
     /// </summary>
     private static SimDuration Typed(string text, SimDuration least, SimDuration most) =>
         least >= SimDuration.FromSeconds(1) && most >= SimDuration.FromSeconds(7 * 86_400) && Plain(text) > 0

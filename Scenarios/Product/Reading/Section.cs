@@ -22,7 +22,7 @@ public sealed class Section<T>(
     internal Func<YamlEntry, string?>? KeyAdvice { get; init; }
 
     /// <summary>
-    /// Tests whether a section's other keys make a key invalid; errors under that key are then not reported.
+    /// Tests whether a key conflicts with the section's other keys. If so, errors in its value are not reported.
     /// </summary>
     internal Func<YamlMapping, string, bool>? IsRefused { get; init; }
 
@@ -236,7 +236,7 @@ public sealed class Section<T>(
             .Select(value => (field, Guess: (YamlNode)new YamlMapping(node.At,
                 [new YamlEntry(new YamlScalar(node.At, field.Key, false), value)]))))
             .Where(one => Takes(one.Guess)).DistinctBy(one => one.field)];
-        // Any word may name a region, so prefer keys that restrict their values, such as a role.
+        // A free-text key, such as a region, accepts any word. So prefer to suggest keys with restricted values.
         (Field, YamlNode Guess)[] known = [.. taken.Where(one =>
             !string.Equals(one.Field.Shape.Allowed, one.Field.Shape.Expected, StringComparison.Ordinal))];
         return (known.Length > 0 ? known : taken).Select(one => one.Guess);

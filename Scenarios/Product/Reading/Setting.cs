@@ -5,7 +5,7 @@ public abstract class Setting<TSpec>(Field field)
 {
     public Field Field { get; } = field;
 
-    /// <summary>This setting's value in a specification, as a user writes it.</summary>
+    /// <summary>Formats this setting's value in <c>spec</c> as it would appear in a scenario file.</summary>
     public abstract string TextIn(TSpec spec);
 
     /// <summary>Applies the section's value for this key, if any.</summary>

@@ -31,7 +31,9 @@ public abstract class Shape
     /// <summary>Merges two configuration layers: the upper one wins, unless the shape merges key by key.</summary>
     public virtual YamlNode Merge(YamlNode lower, YamlNode upper) => upper;
 
-    /// <summary>Whether a value may refer to other values, so that alone it can be validated but not read.</summary>
+    /// <summary>
+    /// Whether a value may refer to other values in the file. If so, error checks validate only its shape.
+    /// </summary>
     internal virtual bool IsReadLater => false;
 
     /// <summary>Advice for a node of the wrong kind; null to guess from the node.</summary>

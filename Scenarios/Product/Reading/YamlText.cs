@@ -97,7 +97,7 @@ public sealed class YamlText
         while (!parser.TryConsume<SequenceEnd>(out _)) items.Add(Node());
         // Whether any comma has a space after it. If so, 1,200 may be one number, as in [1,200, 3] but not [1,200,3].
         bool isSpaced = items.Skip(1).Where((item, before) => !IsBeside(items[before], item)).Any();
-        // No valid list repeats a number, so a repeat, as in [1,1, 1,3], indicates decimal commas.
+        // No valid list repeats a number. So [1,1, 1,3], which repeats 1, must mean 1.1 and 1.3.
         bool repeats = isSpaced && items.OfType<YamlScalar>().Where(item => IsNumber(item.Text))
             .CountBy(item => item.Text, StringComparer.Ordinal).Any(same => same.Value > 1);
         for (int i = 1; i < items.Count; i++)
@@ -219,7 +219,7 @@ public static class YamlMistake
     public static ScenarioException? In(InputFile input, int until)
     {
         string[] lines = input.Text.ReplaceLineEndings("\n").Split('\n');
-        // For a tab, the parser reports only the start of its block.
+        // Search for a tab first: the parser reports only the start of the block that contains it.
         int tab = Array.FindIndex(lines, line => line.AsSpan().TrimStart(' ') is ['\t', ..]);
         if (tab >= 0)
             return new Place(input.Name, tab + 1, lines[tab].Length - lines[tab].TrimStart(' ').Length + 1).Error(
@@ -264,14 +264,16 @@ public static class YamlMistake
     public static string? OneNumberAt(InputFile input, (string File, int Line, int Column)? at) =>
         PairAt(input, at) is var (whole, decimals) ? $"{whole}.{decimals}" : null;
 
-    /// <summary>The two list items at a position that may be one decimal.</summary>
+    /// <summary>
+    /// The two list items at a position, if they may be one number with a decimal comma; otherwise null.
+    /// </summary>
     internal static (string Whole, string Decimals)? PairAt(InputFile input, (string File, int Line, int Column)? at)
     {
         if (at is not { } place || !string.Equals(place.File, input.Name, StringComparison.Ordinal)) return null;
         string line = LineOf(input, new Place(place.File, place.Line, 1));
         MatchCollection pairs =
             Regex.Matches(line, @"(?<=[\[ ,])((?:[-+]|[0-9][^\s,]*\.\.)?[0-9]+),([0-9][^\s,\]]*)");
-        // An error about the length of a list is placed at its bracket.
+        // An error about a list's length points at its opening bracket, so step to the first item.
         int column = place.Column + (pairs.Count > 1 && line.ElementAtOrDefault(place.Column - 1) is '[' ? 1 : 0);
         Match match = pairs.FirstOrDefault(pair => pair.Index < column && column <= pair.Index + pair.Length)
             ?? Match.Empty;

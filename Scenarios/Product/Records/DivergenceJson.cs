@@ -17,10 +17,12 @@ internal static class DivergenceJson
     private const string Waves = "waves";
     private const string Heights = "heights";
 
-    /// <summary>The row length for a divergence case without exposure or divergence.</summary>
+    /// <summary>
+    /// The JSON array length for a <c>DivergenceCase</c> whose node was neither exposed nor diverged.
+    /// </summary>
     private const int Plain = 8;
 
-    /// <summary>The length of a row in <c>states</c> if the node was never idle.</summary>
+    /// <summary>The length of a JSON array under the member <c>states</c> if it has no idle period.</summary>
     private const int NeverIdle = 3;
 
     public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject

@@ -18,9 +18,9 @@ internal sealed class NameFiles(string results)
     private readonly string folder = Path.Combine(results, Ending);
 
     /// <summary>
-    /// Stores the names of a scenario's runs. Keeps the stored names of other seeds and sets only if some given runs
-    /// are already stored, all with unchanged ids. Otherwise the scenario may have been edited, and runs of two
-    /// versions must not be compared.
+    /// Stores the set and seed of each given run. Earlier entries are kept only if they overlap the given runs, and the
+    /// overlapping run ids are unchanged. Otherwise the scenario may have been edited, and runs of two versions must
+    /// not be compared.
     /// </summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public void Write(string scenario, IEnumerable<PlannedRun> runs)

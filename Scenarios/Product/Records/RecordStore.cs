@@ -167,7 +167,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // The record was deleted, or belongs to another user, whose processes update the timestamp.
+            // Ignore: the record was deleted, or belongs to another user, whose own processes keep it fresh.
         }
     }
 
@@ -202,7 +202,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
 /// </summary>
 public sealed class RunNames(string results)
 {
-    /// <summary>The name of the file that preserves run names from overwritten runs.csv files.</summary>
+    /// <summary>The file that preserves each run's scenario, set and seed when a runs.csv is overwritten.</summary>
     internal const string Kept = ".names.csv";
 
     private static readonly string[] Columns = ["digest", "scenario", "set", "seed"];

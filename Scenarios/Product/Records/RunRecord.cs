@@ -20,13 +20,17 @@ public sealed record RunRecord(
     string Id, string Build, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
     long EndedAtNanoseconds, ulong HighestView, long Deliveries, long Events, Measurement Measurement)
 {
-    /// <summary>Whether the record stores its own run key, as first-release records do.</summary>
+    /// <summary>
+    /// Whether the record stores its scenario, set and seed, as only those of FlowSim's first release do.
+    /// </summary>
     public bool IsNamed { get; init; }
 
     /// <summary>Whether the record comes from a shard file, and so lacks the per-view series and histogram.</summary>
     public bool IsPacked { get; init; }
 
-    /// <summary>The run keys stored by a shard; empty for other records and for shards of 0.2.0 or earlier.</summary>
+    /// <summary>
+    /// Scenario, set and seed as stored in a shard file; empty for other records and for shards of 0.2.0 or earlier.
+    /// </summary>
     internal IReadOnlyList<RunKey> Names { get; init; } = [];
 
     /// <summary>Builds the record of a finished run.</summary>

@@ -35,7 +35,7 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
         ?? [RunId.Short(System.IO.Path.GetFileName(Path))];
 
     /// <summary>
-    /// The bytes read from a record's start: enough for the build hash, even after the longest scenario name.
+    /// How many bytes of a record are read to find its build hash, even behind the longest scenario name.
     /// </summary>
     private const int HeadBytes = 4096;
 

@@ -3,13 +3,15 @@ using FlowSim.Scenarios.Briefing;
 
 namespace FlowSim.Scenarios.Recovering;
 
-/// <summary>The earliest time at which each view can begin, if the nodes keep their flags.</summary>
+/// <summary>
+/// Deadlines for an EFM recovery: the earliest time at which each view can begin, if the nodes keep their flags.
+/// </summary>
 /// <remarks>Offline nodes and a longer minimum view duration only delay views, so they cannot invalidate a deadline.
 /// </remarks>
 internal sealed class Deadlines
 {
     /// <summary>
-    /// The factor on simulated view times: the real network may catch up faster, so its views count as 10 % shorter.
+    /// A safety factor: simulated view times are shortened by 10 %, as the real network may catch up faster.
     /// </summary>
     private const double Shortened = 0.9;
 

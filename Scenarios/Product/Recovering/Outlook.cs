@@ -75,11 +75,13 @@ internal sealed class Outlook
     public Forecast? Held { get; }
 
     /// <summary>
-    /// The most views per second with the first minimum view duration of <c>Steps</c>; null if that list is empty.
+    /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null without steps.
     /// </summary>
     public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
 
-    /// <summary>The time to catch up one hour; null if the network never does.</summary>
+    /// <summary>
+    /// Seconds needed to recover a one-hour lag behind the epoch schedule; null if views are too slow.
+    /// </summary>
     public double? SecondsPerHourLate(double viewSeconds) =>
         viewSeconds < planned ? 3600 * viewSeconds / (planned - viewSeconds) : null;
 
@@ -176,8 +178,8 @@ internal sealed record Forecast(
     }
 
     /// <summary>
-    /// An epoch's timing from its end and length. For the current epoch only the view time matters, which extensions do
-    /// not change.
+    /// Builds an epoch's timing backwards from its end. The current epoch can be given its unextended length, because
+    /// only its target view time matters.
     /// </summary>
     private static EpochTiming Ending(ulong final, ulong views, long seconds, long end) =>
         new(new View(final + 1 - views), new View(final), (ulong)seconds, unchecked((ulong)end));

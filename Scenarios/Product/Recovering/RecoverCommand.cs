@@ -16,8 +16,7 @@ namespace FlowSim.Scenarios.Recovering;
 /// <remarks>It generates an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
 /// <param name="order">The recovery to plan.</param>
 /// <param name="options">Run options; their file names the generated scenario.</param>
-/// <param name="output">Receives progress and answers.</param>
-/// <param name="error">Receives errors.</param>
+/// <param name="output">Receives progress and results.</param>
 /// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class RecoverCommand(
     RecoverOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
@@ -55,7 +54,7 @@ public sealed class RecoverCommand(
                 run => run.Key.Set, StringComparer.Ordinal))
             {
                 if (set.Average(run => run[ViewTimes.Mean.Name]) is { } mean) viewSeconds[(set.Key, isAway)] = mean;
-                // An offline node can stall a committee with unequal weights.
+                // No view time was measured: with unequal weights, one offline node can stall the committee.
                 else if (isAway) viewSeconds[(set.Key, isAway)] = double.PositiveInfinity;
             }
 
@@ -94,7 +93,7 @@ public sealed class RecoverCommand(
 }
 
 /// <summary>A request to plan an EFM recovery.</summary>
-/// <param name="At">The network's state before the extension that the recovery must precede.</param>
+/// <param name="At">The network's state before the next epoch extension that the recovery can still prevent.</param>
 /// <param name="Recovery">The recovery epoch to submit.</param>
 /// <param name="AfterStaking">The views after the staking phase.</param>
 /// <param name="Profile">The profile that models the network.</param>

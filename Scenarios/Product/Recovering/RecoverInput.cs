@@ -128,8 +128,8 @@ public sealed record RecoverInput
     }
 
     /// <summary>
-    /// The time of the view from which deadlines count, with a note if only one of --view and --at is given and is
-    /// later than the snapshot.
+    /// The time from which deadlines count. The note explains it if only one of --view and --at is given, and that
+    /// value is later than the snapshot.
     /// </summary>
     private (long Seconds, string? Note) ClockOf(ProtocolSnapshot saved, EpochLengths lengths)
     {

@@ -3,7 +3,6 @@ using FlowSim.Scenarios.Briefing;
 namespace FlowSim.Scenarios.Recovering;
 
 /// <summary>The recovery epoch: the arguments of the recovery transaction (FlowEpoch.cdc, recoverNewEpoch).</summary>
-/// <param name="FirstView">Its first view.</param>
 /// <param name="Views">Its length.</param>
 /// <param name="StakingViews">The length of its staking phase.</param>
 /// <param name="Seconds">Its target duration.</param>
@@ -29,8 +28,7 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
             : null;
     }
 
-    /// <summary>The recovery epoch with the given end, postponed by whole ordinary epochs until it is
-    /// feasible.</summary>
+    /// <summary>Like <c>Ending</c>, but postpones the end by whole regular epochs until a staking phase fits.</summary>
     /// <inheritdoc cref="Ending"/>
     public static RecoveryEpoch EndingFrom(FallbackState at, long end, ulong afterStaking)
     {
@@ -42,8 +40,8 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
     }
 
     /// <summary>
-    /// How many seconds too early the contract's schedule ends the epoch that follows the recovery epoch; negative if
-    /// too late.
+    /// Seconds by which the epoch contract's schedule shortens the first epoch after the recovery epoch; negative if it
+    /// lengthens that epoch.
     /// </summary>
     public long AheadOfSchedule(FallbackState at) => TargetEnd + (long)at.Lengths.Seconds - at.Scheduled(2);
 }

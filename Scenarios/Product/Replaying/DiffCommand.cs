@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Replaying;
 /// <param name="file">The scenario file.</param>
 /// <param name="runs">The selected runs.</param>
 /// <param name="older">The older build.</param>
-/// <param name="output">Receives the answer.</param>
+/// <param name="output">Receives the report.</param>
 public sealed class DiffCommand(
     string file, IReadOnlyList<PlannedRun> runs, OlderProgram older, TextWriter output)
 {
@@ -48,7 +48,9 @@ public sealed record OlderProgram(string Name, string Path)
 {
     private const string Library = "flowsim.dll";
 
-    /// <summary>The build id of release 19dbc6b9, whose trace digests are not comparable with this build's.</summary>
+    /// <summary>
+    /// The build id of an old release (19dbc6b9) whose trace digests are not comparable with this build's.
+    /// </summary>
     private const string BuildWithOldDigests = "ffec01a75119";
 
     private static readonly string[] Executables = ["flowsim", "flowsim.exe"];
@@ -89,8 +91,6 @@ public sealed record OlderProgram(string Name, string Path)
     }
 
     /// <summary>Starts a run in the older build.</summary>
-    /// <param name="file">The scenario file.</param>
-    /// <param name="run">The run.</param>
     /// <param name="view">The view to trace in detail; null for the whole run's checkpoints.</param>
     /// <exception cref="ScenarioException">It is too old, or cannot read the file.</exception>
     public OlderAnswer Make(string file, PlannedRun run, View? view)
@@ -173,17 +173,13 @@ public sealed class OlderAnswer : IDisposable
 }
 
 /// <summary>The first difference in a run between an older build and this one.</summary>
-/// <param name="Run">The run.</param>
 /// <param name="View">The highest view when the traces first differ; null if they are identical or not
 /// comparable.</param>
-/// <param name="Figures">In that case, the recorded values that differ.</param>
+/// <param name="Figures">The recorded values that differ; empty unless <c>View</c> is null.</param>
 public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFigure> Figures)
 {
     /// <summary>Simulates the run in both builds until they differ.</summary>
     /// <param name="file">The scenario file that has the run.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="older">The older build.</param>
-    /// <param name="cancel">Cancels the comparison.</param>
     /// <returns>Null if both produce the same record.</returns>
     /// <exception cref="ScenarioException">The older build rejects the request.</exception>
     /// <exception cref="WorkFailedException">Its process failed.</exception>

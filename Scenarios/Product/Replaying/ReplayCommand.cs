@@ -64,8 +64,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         return ExitCode.Ok;
     }
 
-    /// <summary>Copies a file to the first free backup name, since a real network's headers may be hard to replace.
-    /// </summary>
+    /// <summary>Backs up a file before it is overwritten, since it may hold a real network's block headers.</summary>
     private static string Backup(string path)
     {
         string copy = Enumerable.Range(1, int.MaxValue).Select(i => FormattableString.Invariant($"{path}.{i}.bak"))
@@ -131,7 +130,7 @@ public sealed class OneRun(PlannedRun run, string results)
 {
     public PlannedRun Run { get; } = run;
 
-    /// <summary>A warning line if the run's time is compressed; otherwise empty.</summary>
+    /// <summary>A warning line if the scenario uses time compression; otherwise empty.</summary>
     internal string Clock =>
         Run.Scenario.Compression is { } compression ? $"{CompressionText.Clock(compression)}\n" : "";
 

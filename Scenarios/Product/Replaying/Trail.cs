@@ -14,9 +14,10 @@ public sealed class Trail(PlannedRun run)
     /// <summary>The hidden verb by which one build queries another.</summary>
     public const string Verb = "trail";
 
-    /// <summary>Answers another build's query.</summary>
+    /// <summary>
+    /// Prints digest checkpoints and the record, or one view's trace, for another build's <c>diff</c> to read.
+    /// </summary>
     /// <param name="view">The view to trace in detail; null for the whole run's checkpoints.</param>
-    /// <param name="output">Receives the answer.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Tell(View? view, TextWriter output, CancellationToken cancel)
     {

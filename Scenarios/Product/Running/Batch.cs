@@ -83,7 +83,9 @@ public sealed partial class Batch(
     /// <summary>The path of the HTML report; null if none was written.</summary>
     public string? PageFile { get; private set; }
 
-    /// <summary>Selects runs whose protocol violation is already known and is not printed again.</summary>
+    /// <summary>
+    /// Selects runs that are known to violate a protocol invariant, so that the violation is not printed again.
+    /// </summary>
     public Predicate<PlannedRun> IsKnownToBreak { get; init; } = _ => false;
 
     /// <summary>Runs that violated a protocol invariant because faulty nodes exceeded the tolerated threshold.
@@ -155,7 +157,7 @@ public sealed partial class Batch(
         }
     }
 
-    /// <summary>The counterparts of the chosen runs in the selected model variants.</summary>
+    /// <summary>The runs that repeat the chosen runs in the selected model variants.</summary>
     internal IReadOnlyList<PlannedRun> Elsewhere(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
@@ -270,12 +272,12 @@ public sealed partial class Batch(
         }
 
         foreach (string line in complaints) error.Write(line + "\n");
-        // Reports reread the cache, so they silently omit records deleted or damaged since the simulation.
+        // Warn about records deleted or damaged since the simulation, because the reports silently omit them.
         int gone = finished.Count(done => done.Failure is null && !Folder.Records.Has(done.Run.Id));
         if (gone > 0)
             error.Write(FormattableString.Invariant($"{options.Out}: {gone} cached runs were deleted or damaged ")
                 + "meanwhile; run the same command again\n");
-        // Commands without a typed result, such as audit and check, report their own failures.
+        // Derive a status from the batch too, because commands such as audit and check have no ScenarioResult.
         ResultStatus own = Failed.Any(done => !done.Failure!.IsLost) ? ResultStatus.InternalError
             : Failed.Count > 0 || gone > 0 || Folder.HasFailed ? ResultStatus.Incomplete
             : complaints.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;

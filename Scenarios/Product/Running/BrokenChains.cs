@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Reports halts, forks and invariant violations, which precede all other results of a scenario.</summary>
+/// <summary>
+/// Reports halts, forks and invariant violations. They are printed before a scenario's other results.
+/// </summary>
 public static class BrokenChains
 {
     /// <summary>One line per set and kind of failure, with its start time and number of runs.</summary>

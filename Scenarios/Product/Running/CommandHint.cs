@@ -44,7 +44,7 @@ internal static class CommandHint
         + (options.IsWatched ? "\n" : " --no-oracles\n");
 
     /// <summary>
-    /// The hint on adding seeds until the best parameter set is decided; empty if more seeds would not help or
+    /// A hint to rerun with more seeds until the best parameter set is known; empty if more seeds would not help or
     /// <c>compare</c> does not apply.
     /// </summary>
     public static string Decide(RunOptions options, ScenarioResult result) =>

@@ -53,8 +53,9 @@ public sealed class CompareCommand(
         return code;
     }
 
-    /// <summary>Adds seeds until the primary metrics are decided. Verdicts are anytime-valid, so repeated testing is
-    /// safe.</summary>
+    /// <summary>
+    /// Adds seeds until each primary metric has a verdict. The tests are anytime-valid, so repeating them is safe.
+    /// </summary>
     private int UntilDecided(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         while (true)

@@ -20,7 +20,7 @@ internal static class DivergenceEvaluation
             .ToArray();
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
-        // Grid cases that differ only in which node starts they report share their runs. Count those runs once.
+        // Grid cells share their runs if they differ only in which process starts they report. Count such runs once.
         var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
             : $"{ScenarioGrid.PartsOf(set.Key)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
             StringComparer.Ordinal).ToArray();

@@ -24,7 +24,7 @@ internal static class Evaluation
                 return hasRuns ? Of(on, MapReport.Of(on, map)) : Framed(on, StudyKind.Map, ReportKind.Map);
             case { ComparesSets: true } when hasRuns:
                 ScenarioOutcome sets = ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
-                // For compatibility, a study that was valid in 0.2.0 still gets its grid files.
+                // An upgrade study that expands to a grid also gets the grid reports, for compatibility with 0.2.0.
                 return on.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(on, on.Scenario.Grid) };
             case { Grid: { } grid } when hasRuns:
                 return Of(on, GridReport.Of(on, grid));
@@ -80,7 +80,8 @@ internal static class Evaluation
     }
 
     /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
-    /// <remarks>An upgrade gets no estimate or decision, because those need the plan's divergence window.</remarks>
+    /// <remarks>An upgrade gets no divergence estimate or verdict, because only the plan says in which period
+    /// divergences count.</remarks>
     public static ScenarioOutcome OfStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
         var judged = JudgedStudy.Of(runs, criteria);

@@ -33,8 +33,8 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     QueueKind engine = QueueKind.Wheel)
 {
     /// <summary>
-    /// The estimated CPU time of the shortest study that profile-guided optimization measurably sped up
-    /// (docs/speed.md).
+    /// CPU seconds per worker above which profile-guided optimization pays off: the estimate for the shortest study
+    /// that it measurably sped up (docs/speed.md).
     /// </summary>
     private const double LongSeconds = 120;
 

@@ -10,9 +10,9 @@ namespace FlowSim.Scenarios.Running;
 public static partial class Expected
 {
     /// <summary>One message per run and missed expectation.</summary>
-    /// <remarks>If the scenario allows halts, an event count is checked as of the halt, since no more events follow.
-    /// Any other censored value must meet the expectation over its whole possible range. Format 1 instead checks every
-    /// censored value as measured.</remarks>
+    /// <remarks>A censored value must meet the expectation over its whole possible range, with two exceptions. If the
+    /// scenario allows halts, an event count is checked as of the halt, since no more events follow. Scenario format 1
+    /// checks every censored value as if it were exact.</remarks>
     public static IReadOnlyList<string> Missed(Scenario scenario, IReadOnlyList<Measurement> runs) =>
     [
         .. from expectation in scenario.Expectations

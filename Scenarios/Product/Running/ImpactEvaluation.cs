@@ -3,10 +3,12 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Measures how a release's own processing or start-up times affect finality and sealing.</summary>
+/// <summary>Measures how a new node image's processing or start-up times affect finality and sealing.</summary>
 internal static class ImpactEvaluation
 {
-    /// <summary>Adds that impact to a divergence result.</summary>
+    /// <summary>
+    /// Adds the rollout's impact on finality and sealing to each arm (compared alternative) of the result.
+    /// </summary>
     /// <param name="arms">The runs of each arm, ordered like the result's arms.</param>
     public static DivergenceResult WithImpact(
         this DivergenceResult result, IReadOnlyList<PlannedRun> planned, IReadOnlyList<ArmRuns> arms)

@@ -9,8 +9,8 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>
-/// The analytic part of <c>sensitivity</c>. Varies an upgrade study's inputs, and estimates each variant from the
-/// schedule where possible. Lists the other variants for simulation.
+/// The analytic part of the <c>sensitivity</c> command. Varies an upgrade study's inputs and, where possible, estimates
+/// divergence from the rollout schedule alone. Lists the other variants for simulation.
 /// </summary>
 internal sealed class InputSensitivity
 {
@@ -46,7 +46,8 @@ internal sealed class InputSensitivity
             }
         }
 
-        // Variants under 'assumed' are always simulated. Estimate them too, so that no estimated reversal is missed.
+        // Variants under 'assumed' are always simulated. Estimate them too, to list every verdict that the estimate
+        // reverses.
         foreach ((string name, _, _) in VariedWorlds.Of(source.Text.Assumed
             .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
         {
@@ -88,8 +89,9 @@ internal sealed class InputSensitivity
     };
 
     /// <summary>
-    /// Whether the schedule-based estimate, which ignores halts, suffices. Divergence must be the only primary metric.
-    /// Operators must not restart verification nodes, as that can halt sealing without a diverged execution node.
+    /// Whether the estimate from the rollout schedule can replace simulation. It ignores halts, so divergence must be
+    /// the only primary metric. Also, operators must not restart verification nodes, as that can halt sealing without a
+    /// diverged execution node.
     /// </summary>
     private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
         && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))
@@ -103,8 +105,7 @@ internal sealed class InputSensitivity
         Plan.BySeed(study, study.Sets[arm], isWatched: false)(study.Seeds[0]);
 
     /// <summary>
-    /// The estimated diverged share of each study arm, or 0 where divergence is impossible; null if any arm needs
-    /// simulation.
+    /// The estimated fraction of execution nodes that diverge, per parameter set; null if any set needs simulation.
     /// </summary>
     private double[]? SharesIn(Scenario study)
     {

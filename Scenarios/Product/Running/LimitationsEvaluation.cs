@@ -7,14 +7,16 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>
-/// Judges which known upgrade limitations a strategy overcomes, from its runs of all event orderings.
+/// Judges which known limitations of Flow's upgrades a strategy overcomes. It uses runs that place events, such as a
+/// restart or a restore, in each order relative to the activation.
 /// </summary>
 internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 {
     private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;
 
     /// <summary>
-    /// The hardest test of a maximum version: a node restored from an old backup has only old blocks to execute.
+    /// The hardest test of whether a node refuses blocks for which its image is too new: it has the new image but is
+    /// restored from an old backup, so it has only old blocks to execute.
     /// </summary>
     private static readonly Ordering OldBackup = new(
         Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);

@@ -112,7 +112,9 @@ public sealed record OnRecord(
         };
     }
 
-    /// <summary>Whether to compute divergence-window metrics: for studies, and for scenarios that name such a metric.
+    /// <summary>
+    /// Whether to compute the metrics of the period in which divergences count: for upgrade studies, and for scenarios
+    /// that refer to such a metric.
     /// </summary>
     private static bool HasWindowMetrics(Scenario scenario) =>
         scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow);
@@ -151,7 +153,7 @@ public sealed record OnRecord(
     }
 
     /// <summary>
-    /// How often nodes diverged in the scenario's cached runs; null without an upgrade, and with <c>rare-cause</c> or
+    /// How often nodes diverged in the cached runs. Null if the scenario has no upgrade, or uses <c>rare-cause</c> or
     /// <c>orderings</c>.
     /// </summary>
     public DivergenceResult? Divergence { get; private init; }
@@ -201,7 +203,9 @@ public sealed record OnRecord(
 
     public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
 
-    /// <summary>The runs under those conditions that have a <c>chance</c>, which enter the expected downtime.</summary>
+    /// <summary>
+    /// The runs under conditions that have a probability (<c>chance</c>), and so enter the expected downtime.
+    /// </summary>
     internal IEnumerable<Measurement> RunsWithChance =>
         In([.. Scenario.Chances.WorldsUnder(Scenario.World)]).SelectMany(there => there.Measured);
 
@@ -217,8 +221,8 @@ public sealed record OnRecord(
             : run.Record.Measurement)];
 
     /// <summary>
-    /// This variant's measurements; without downtime if its condition has a <c>chance</c>, since the base case's
-    /// expected downtime includes it.
+    /// This variant's measurements. If its condition has a probability (<c>chance</c>), downtime is removed, because
+    /// the base case's expected downtime already includes it.
     /// </summary>
     private Measurement[] AsCondition =>
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
@@ -243,14 +247,15 @@ public sealed record OnRecord(
         Shortlist = Shortlist,
     };
 
-    /// <summary>The impact of the conditions on each primary metric; empty without conditions and limits.</summary>
+    /// <summary>How each scenario condition changes each primary metric; empty without conditions and limits.</summary>
     public IReadOnlyList<CostStudy> Costs => UnderConditions.Count == 0 && Limits.Count == 0 ? []
         : CostsOf([.. Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)]);
 
-    /// <summary>The impact of the conditions on the given metrics.</summary>
+    /// <summary>How each scenario condition changes the given metrics.</summary>
     public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
     [
-        // Show halts instead of a weighted downtime, which has no value per condition; medians would hide halts.
+        // Expected downtime is weighted over all conditions, so it has no value for a single one. Show halts instead,
+        // which a median downtime would hide.
         .. metrics.Select(one => Scenario.IsWeighted && one == WindowMetrics.Downtime ? WindowMetrics.Halted : one)
             .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
     ];
@@ -262,7 +267,7 @@ public sealed record OnRecord(
             .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
 
     /// <summary>
-    /// The criteria for judging this model variant alone. A condition with a <c>chance</c> omits downtime.
+    /// The criteria for judging this model variant alone; without downtime if its condition has a probability.
     /// </summary>
     private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {

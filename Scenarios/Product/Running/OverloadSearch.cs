@@ -6,7 +6,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>
-/// Finds the pipeline overloads that no comparison of sets reports. They do not affect the exit code.
+/// Finds overloaded pipelines where no comparison of parameter sets would report them. Overloads do not affect the exit
+/// code.
 /// </summary>
 internal static class OverloadSearch
 {
@@ -26,7 +27,8 @@ internal static class OverloadSearch
                    Set = arm.Set,
                    Detail = FormattableString.Invariant(
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
-                   // A rare-cause study's divergence report omits the rollout's impact, so it lacks this problem.
+                   // Whether the divergence report shows this problem too. With 'rare-cause' it omits the rollout's
+                   // impact, so it does not.
                    IsInDivergence = records.Scenario.Strata is null,
                },
         ];

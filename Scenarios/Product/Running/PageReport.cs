@@ -43,7 +43,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     /// </summary>
     internal IReadOnlyList<string> SavedKeys { get; init; } = [];
 
-    /// <summary>The comparisons made by earlier batches of this command.</summary>
+    /// <summary>The comparisons that this command has already reported for other batches of runs.</summary>
     internal IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Earlier { get; init; } = [];
 
     internal IReadOnlyList<ScenarioResult> EarlierResults { get; init; } = [];
@@ -52,9 +52,9 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
 
     void IExporter.Export(ScenarioOutcome outcome) => Add(outcome);
 
-    /// <summary>Adds a scenario.</summary>
-    /// <param name="search">An earlier search whose section of the report is kept if it still exists; null for none.
-    /// </param>
+    /// <summary>Adds a scenario's section to the report.</summary>
+    /// <param name="search">The scenario's saved <c>tune</c> search, if any. If the existing report has a section for
+    /// that search, it is kept instead of the new one.</param>
     internal void Add(ScenarioOutcome outcome, SavedSearch? search = null)
     {
         if (outcome.Judged is { } study) judged.Add((study, outcome.Runs));
@@ -78,11 +78,11 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             .OfType<PageBlock>();
     }
 
-    /// <summary>Builds a scenario's report section with its charts, but without its answer.</summary>
+    /// <summary>Builds a scenario's report section with its charts; the caller adds the conclusion.</summary>
     private PageScenario PageOf(ScenarioOutcome outcome)
     {
         (OnRecord on, IReadOnlyList<Measurement> runs) = (outcome.On!, outcome.Runs);
-        // An upgrade study shows its verdicts in the overview instead.
+        // Omit the comparison charts for an upgrade study, whose verdicts are in the report's overview.
         JudgedStudy? study = outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
         Panel?[] pictures = outcome switch
         {

@@ -109,7 +109,8 @@ internal static class ProblemSearch
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
             records.OfAsked.Measured)];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
-        // Prefer the divergence result's halts: it finds more, such as a stall that began during a rollout.
+        // Where a set has a divergence result, take its halts from there. That result detects more, such as a stall
+        // that began during a rollout.
         return
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),

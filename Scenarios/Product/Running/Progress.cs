@@ -34,7 +34,6 @@ public sealed class Progress : IDisposable
     private string? held;
 
     /// <summary>Starts showing progress.</summary>
-    /// <param name="total">Number of runs.</param>
     /// <param name="isTerminal">Whether a line can be rewritten.</param>
     /// <param name="workers">Number of concurrent runs.</param>
     /// <param name="told">Optional callback that also receives each line.</param>

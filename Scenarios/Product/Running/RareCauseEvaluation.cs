@@ -45,9 +45,9 @@ internal static class RareCauseEvaluation
     }
 
     /// <summary>
-    /// Whether the rare event's risk period extends beyond the divergence window. The period lasts from the first image
-    /// change until activation. If nodes are restored and the event is not a restart, it lasts until no backup predates
-    /// activation.
+    /// Whether the rare event can cause a divergence outside the window in which divergences count. The risk lasts from
+    /// the first image change until activation. If nodes are restored and the event is not a restart, it lasts until no
+    /// backup predates activation.
     /// </summary>
     private static bool ExceedsWindow(WrittenRareCause cause, PlannedRun run)
     {

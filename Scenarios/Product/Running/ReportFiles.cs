@@ -11,12 +11,13 @@ namespace FlowSim.Scenarios.Running;
 internal static class ReportFiles
 {
     /// <summary>
-    /// The reports that count node starts. They depend on run length, so a time-compressed scenario omits them.
+    /// The reports that count process starts. The counts depend on run length, so time compression omits these reports.
     /// </summary>
     private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
 
     /// <summary>
-    /// The reports that assume random seeds. Writing the results of a <c>rare-cause</c> study deletes them.
+    /// The reports that assume a random sample of seeds. A <c>rare-cause</c> study selects its seeds, so it deletes
+    /// them.
     /// </summary>
     private static readonly string[] Unweighted =
     [
@@ -84,7 +85,7 @@ internal static class ReportFiles
 
         reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : OfStarts]);
         if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", text => files.Views(text, runs));
-        // Also write compare.csv for another build's runs, which 'compare' cannot read.
+        // Also write compare.csv for another build's runs, because the 'compare' command cannot read those runs.
         if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
             and { Judged: { } judged })
             reports.Text("compare.csv", text => files.Compare(text, judged, runs));

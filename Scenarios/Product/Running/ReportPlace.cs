@@ -18,7 +18,9 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="Own">This file's own folder; equals <paramref name="Newest"/> while its name is unique.</param>
 public sealed record ReportPlace(string Newest, string Own)
 {
-    /// <summary>The name of the scenario file's copy that a passing check keeps in the report folder.</summary>
+    /// <summary>
+    /// The file name under which a passing <c>check</c> copies the scenario file into the report folder.
+    /// </summary>
     internal const string Accepted = "accepted.yaml";
 
     /// <summary>The marker file that names the scenario file owning a folder.</summary>
@@ -110,10 +112,11 @@ public sealed record ReportPlace(string Newest, string Own)
         return Is(name, RecordStore.Name) ? $"{name}-2" : name;
     }
 
-    /// <summary>The path under which the results folder knows a file: its current path, or its path before a move.
+    /// <summary>
+    /// The path under which the results folder knows a scenario file: its current path, or its path before a move.
     /// </summary>
-    /// <remarks>A file counts as moved if a file of the same name has disappeared and had identical content at its last
-    /// passing check.</remarks>
+    /// <remarks>A move is assumed if a known file of the same name is gone, and the copy from its last passing
+    /// <c>check</c> equals this file.</remarks>
     private static string KnownAs(string root, string scenarioFile)
     {
         string owner = OwnerOf(root, scenarioFile);
@@ -211,7 +214,9 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>The time compression of the scenario; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
-    /// <summary>The results that supply the qualifiers of estimates in this folder's tables.</summary>
+    /// <summary>
+    /// The scenario results from which CSV rows get their caveats, such as bias from time compression.
+    /// </summary>
     internal IReadOnlyList<ScenarioResult> Results { get; set; } = [];
 
     /// <summary>
@@ -239,7 +244,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Writes Markdown paragraphs, and then tables.</summary>
     internal void Page(string name, string head, IReadOnlyList<SummaryTable> tables) => Text(name, text =>
     {
-        // A non-empty head already includes the notes on missing data.
+        // If there are opening paragraphs, they already include the notes on missing data.
         foreach (string gap in NotStoredText.Lines(head.Length == 0 ? text.NotStored : [])) text.Write($"{gap}\n\n");
         text.Write(tables.Count == 0 && head.Length > 0 ? head.TrimEnd() + "\n" : head);
         foreach (SummaryTable table in tables)

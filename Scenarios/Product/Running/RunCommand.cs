@@ -119,7 +119,9 @@ public sealed record RunOptions(
     /// <summary>Where progress is shown; null for the command's output.</summary>
     public ProgressOutput? ProgressOutput { get; init; }
 
-    /// <summary>This command's reports so far. A <c>tune</c> search runs last and extends their CSV file.</summary>
+    /// <summary>
+    /// This command's HTML reports so far, kept because a <c>tune</c> search runs last and extends their CSV file.
+    /// </summary>
     internal List<PageReport> Reports { get; } = [];
 
     /// <summary>Whether the output ends with the number of runs and their CPU time.</summary>

@@ -10,7 +10,9 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The saved result of a <c>tune</c> search, for commands that do not search.</summary>
+/// <summary>
+/// The saved result of a <c>tune</c> parameter search, so that other commands can report it without searching again.
+/// </summary>
 /// <remarks>Stored as <c>SCENARIO-search.txt</c> next to the proposals. Line 1 has the format version and a hash of the
 /// search's inputs, line 2 its HTML report key; each further line is a run id.</remarks>
 /// <param name="Name">The scenario.</param>
@@ -24,7 +26,8 @@ internal sealed record SavedSearch(
     private const string Format = "flowsim-search/1";
 
     /// <summary>
-    /// Collects the run ids of the current search; complete, as all its stages use <see cref="Execution"/>.
+    /// The run ids used by the current <c>tune</c> search. None is missed, as all its stages use
+    /// <see cref="Execution"/>.
     /// </summary>
     private static readonly AsyncLocal<HashSet<string>?> Used = new();
 
@@ -60,14 +63,14 @@ internal sealed record SavedSearch(
         return folder.HasFailed ? ExitCode.InputOutputFailure : code;
     }
 
-    /// <summary>Notes runs as used, if the caller is part of a search.</summary>
+    /// <summary>Records that the current <c>tune</c> search, if any, used these runs.</summary>
     public static void Note(IEnumerable<PlannedRun> runs) => Used.Value?.UnionWith(runs.Select(run => run.Id));
 
-    /// <summary>The scenarios of a file that have a search.</summary>
+    /// <summary>The scenarios of a file that have a <c>tune</c> section, excluding their model variants.</summary>
     public static IEnumerable<Scenario> Scenarios(ScenarioFile file) =>
         file.Scenarios.Where(scenario => scenario is { Tune: not null, World: null });
 
-    /// <summary>The saved search for the current scenario text and build; null if there is none.</summary>
+    /// <summary>The saved <c>tune</c> search for the current scenario text and build; null if there is none.</summary>
     public static SavedSearch? Find(string results, ScenarioFile file, Scenario scenario)
     {
         if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
@@ -93,7 +96,7 @@ internal sealed record SavedSearch(
         + $"included. To search: {CommandHint.Program} run {Quote.Argument(file.Name)}"
         + CommandHint.Options(new Selection(scenario.Name, null, null), results);
 
-    /// <summary>The cached runs of the proposals, as the search reported them.</summary>
+    /// <summary>Loads the cached runs of the proposed and original parameter sets.</summary>
     public OnRecord In(RecordStore store) =>
         OnRecord.Of(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find, [], null);
 

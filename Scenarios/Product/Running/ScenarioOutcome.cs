@@ -28,7 +28,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
 
     public RobustnessStudy? Robustness { get; init; }
 
-    /// <summary>The impact of the conditions on each primary metric.</summary>
+    /// <summary>How each scenario condition changes each primary metric.</summary>
     public IReadOnlyList<CostStudy> Costs { get; init; } = [];
 
     /// <summary>The inputs of divergence.md: its result (null without an upgrade) and the runs of all sets.</summary>
@@ -40,7 +40,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>Tables that replace the whole content of the main Markdown report; null for none.</summary>
     public IReadOnlyList<SummaryTable>? Tables { get; init; }
 
-    /// <summary>A line printed after the answer; empty for none.</summary>
+    /// <summary>A line printed after the scenario's conclusion; empty for none.</summary>
     public string Remark { get; init; } = "";
 
     /// <summary>

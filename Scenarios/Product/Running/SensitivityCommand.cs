@@ -18,7 +18,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Whether to stop after the schedule-based estimates, without simulating.</summary>
+    /// <summary>Whether to only estimate divergence from the rollout schedule, without simulating.</summary>
     public bool OnlyEstimates { get; init; }
 
     /// <summary>Simulates the missing runs and analyses each scenario.</summary>
@@ -151,7 +151,7 @@ internal sealed class VariedWorlds
     }
 
     /// <summary>
-    /// The model variants of a scenario's assumptions, plus the varied study inputs that need simulation.
+    /// The model variants for a scenario's assumptions, and for those upgrade-study inputs that need simulation.
     /// </summary>
     public static VariedWorlds Of(ScenarioFile file, Scenario scenario, InputSensitivity? inputs)
     {
@@ -228,7 +228,7 @@ internal sealed class VariedWorlds
         world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
 
     /// <summary>
-    /// Drops the variants of study inputs that <c>assumed</c> does not list, so that they cannot affect the exit code.
+    /// Keeps only variants that may affect the exit code: drops those of study inputs not listed under <c>assumed</c>.
     /// </summary>
     public SensitivityStudy Listed(SensitivityStudy study) => study with
     {

@@ -6,15 +6,14 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Prints the answers of a command.</summary>
-/// <param name="output">Standard output.</param>
+/// <summary>Prints each scenario's result to the terminal.</summary>
 /// <param name="columns">Terminal width; null if output is redirected.</param>
 internal sealed class TerminalExporter(TextWriter output, int? columns) : IExporter
 {
     private readonly List<ScenarioResult> results = [];
     private readonly Dictionary<string, RunKey> examples = new(StringComparer.Ordinal);
 
-    /// <summary>Whether each answer is printed with a few key numbers, instead of its tables and notes.</summary>
+    /// <summary>Whether each result is printed with a few key numbers, instead of its tables and notes.</summary>
     public bool IsShort { get; init; }
 
     /// <summary>The results so far, which determine the exit code.</summary>
@@ -35,7 +34,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         output.Write(outcome.Remark);
     }
 
-    /// <summary>Prints the question and the problems, for a command that formats its own answer.</summary>
+    /// <summary>Prints the scenario's question and problems, for a command that prints its own conclusion.</summary>
     public Statement Head(ScenarioResult frame)
     {
         frame = frame with { Problems = [.. frame.Problems.Where(one => one.Kind != ProblemKind.ExpectationMissed)] };
@@ -53,8 +52,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     }
 
     /// <summary>
-    /// Prints the closing lines of <c>run</c>. After several full answers, lists the scenarios, most severe first. Then
-    /// prints the report's path and a suggested command for the most severe scenario.
+    /// Prints the closing lines of <c>run</c>. If several scenarios were printed in full, lists them, most severe
+    /// first. Then prints the report's path and a suggested command for the most severe scenario.
     /// </summary>
     /// <param name="report">The line that names the report; empty for none.</param>
     public void Summarize(string report, RunOptions options)
@@ -76,7 +75,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
 
     private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
     {
-        // Separate full answers by a blank line. Short answers are set apart by their indentation.
+        // Separate full results by a blank line. Short results are set apart by their indentation.
         if (results.Count > 0 && !IsShort) output.Write("\n");
         results.Add(result);
         if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);

@@ -53,7 +53,7 @@ internal static class VariantEvaluation
             RobustnessResult.Of(study.Worlds, result.Decision) with { NotVaried = varied.NotVaried };
         ResultProblem[] reversals =
         [
-            // A single set has no verdict to reverse.
+            // Report reversals only if no set is robust and there is a verdict; a single set has none.
             .. from set in robustness.Tested
                where robustness.Robust.Count == 0 && result.Decision is not null
                // A variant in which all sets halt is no reversal; the scenario decides whether halts fail the command.
@@ -77,7 +77,7 @@ internal static class VariantEvaluation
     }
 
     /// <summary>
-    /// The outcome under the assumed model, including the problems and run counts of all model variants.
+    /// The outcome with no assumption varied, but with the problems and run counts of all model variants.
     /// </summary>
     private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged, StudyKind kind)
     {

@@ -23,8 +23,8 @@ public sealed class ShardedStudy
     private readonly RunOptions options;
 
     /// <summary>Loads and plans the study.</summary>
-    /// <param name="parts">The number of shards; null to use the cached count, or else one that suits a
-    /// scheduler.</param>
+    /// <param name="parts">The number of shards. If null, uses that of the study's cached shard files, or else a
+    /// default that suits a scheduler.</param>
     /// <exception cref="ScenarioException">The cache has this study with several shard counts.</exception>
     public ShardedStudy(RunOptions options, int? parts)
     {
@@ -44,7 +44,7 @@ public sealed class ShardedStudy
     internal bool ExceedsUsualArray => Parts > UsualMost;
 
     /// <summary>All runs, each once.</summary>
-    /// <remarks>This plans the whole study in memory, which no command does.</remarks>
+    /// <remarks>This holds the whole plan in memory, so commands avoid it.</remarks>
     public IReadOnlyList<PlannedRun> Runs => field ??= [.. Distinct.Select(one => one.Run)];
 
     /// <summary>A sample of every set's runs, enough to print the warnings about the plan.</summary>

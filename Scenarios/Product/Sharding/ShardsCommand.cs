@@ -49,8 +49,8 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Verify(int count, CancellationToken cancel)
     {
-        // Ids are hashes, so the lowest are a random sample. Runs verified earlier have standalone records and are
-        // skipped.
+        // Run ids are hashes, so the lowest ids are a random sample. Skip runs verified earlier, which have their own
+        // record files.
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         PlannedRun[] some =
         [

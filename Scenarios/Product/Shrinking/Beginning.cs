@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <summary>The shrinker's starting point: one run as a standalone scenario with explicit sizes.</summary>
 public static class Beginning
 {
-    /// <summary>Keys that add or compare runs, which a single run does not need.</summary>
+    /// <summary>Scenario keys that add or compare runs; removed because the shrinker needs only one run.</summary>
     private static readonly string[] OfReports =
         ["decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep"];
 

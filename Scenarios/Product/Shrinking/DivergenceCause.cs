@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <summary>Why a node diverged, in terms that are independent of the network's size.</summary>
 /// <param name="Role">The node's role.</param>
 /// <param name="Kind">What happened to it.</param>
-/// <param name="Group">Whether its image is new, and whether its state predates the activation.</param>
+/// <param name="Group">Whether its image is new, and whether its execution state predates the activation.</param>
 internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Group)
 {
     private const string CrashRate = "crash-every";
@@ -42,8 +42,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// Candidate scenarios that replace random restores and restarts with scripted operator actions. Each scripts the
     /// action behind one divergence with this cause. Later candidates also script the node's previous action.
     /// </summary>
-    /// <remarks>Random events depend on the names of nodes and on every duration, so they would hardly survive any
-    /// other reduction.</remarks>
+    /// <remarks>Random events change with node names and with every duration, so almost any other shrinking step would
+    /// lose the failure.</remarks>
     public IEnumerable<YamlMapping> Scripted(Attempt attempt)
     {
         if (attempt.Scenario.Find("upgrade") is not YamlMapping upgrade
@@ -70,7 +70,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     }
 
     /// <summary>
-    /// The restore or crash that opened a case, as a scripted action timed in whole seconds; null if there was neither.
+    /// Scripts the restore or crash that gave a node its occasion to diverge, in whole seconds; null if there was
+    /// neither.
     /// </summary>
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {

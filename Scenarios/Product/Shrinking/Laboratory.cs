@@ -28,7 +28,6 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
     public int Runs { get; private set; }
 
     /// <summary>Simulates a scenario, or reuses its outcome.</summary>
-    /// <param name="scenario">The scenario as written.</param>
     /// <param name="most">The event budget.</param>
     /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
@@ -114,7 +113,7 @@ internal sealed class MeteredQueue(IEventQueue queue, long most, CancellationTok
 }
 
 /// <summary>Records which nodes exit on their own, and whether their software was outdated.</summary>
-/// <remarks>Two scenarios can stall alike for different reasons: failing verifiers, or no node with the new software. A
+/// <remarks>The shrinker uses this to tell similar stalls apart: failing verifiers, or no node with the new software. A
 /// node that exits emits a notice at the same instant; one stopped by a fault does not.</remarks>
 /// <param name="nodes">The population.</param>
 internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe

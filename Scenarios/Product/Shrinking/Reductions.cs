@@ -20,9 +20,7 @@ internal static class Reductions
     /// </summary>
     private static readonly Regex Bound = new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
-    /// <summary>
-    /// Matches the YAML paths of values that are not sizes, so that reducing them simplifies nothing.
-    /// </summary>
+    /// <summary>Matches the YAML paths of values that the shrinker never reduces, because they are not sizes.</summary>
     private static readonly Regex NoSize = new(
         @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
         + @"|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");

@@ -117,18 +117,18 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
 }
 
 /// <summary>Minimizes a failing run while preserving its failure.</summary>
-/// <remarks><para>Phase one removes everything the failure does not need, at full size; what remains are its causes.
-/// Phase two shrinks the scenario. A small scenario may fail for unrelated reasons, so every cause must stay
-/// necessary.</para> <para>Invariant violations skip that test: an invariant holds at any size, so every violation
-/// shows the same bug.</para></remarks>
+/// <remarks><para>Phase one keeps the scenario's size and removes every fault or setting that the failure does not
+/// need; the rest are its causes. Phase two shrinks the scenario. A small scenario may fail for unrelated reasons, so a
+/// step is accepted only if removing any cause still removes the failure.</para> <para>Invariant violations skip that
+/// test: an invariant holds at any size, so every violation shows the same bug.</para></remarks>
 /// <param name="laboratory">Simulates the candidates.</param>
 /// <param name="first">The original failing run.</param>
 /// <param name="progressed">Called with each smaller run.</param>
 public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attempt> progressed)
 {
     /// <summary>
-    /// The event budget for testing causes, as a multiple of the original run's events: a live chain costs more than a
-    /// halted one.
+    /// The event budget when a possible cause is removed, as a multiple of the original run's events. It exceeds 1
+    /// because a live chain has more events than a halted one.
     /// </summary>
     private const long MostTimesDearer = 4;
 
@@ -204,8 +204,10 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
         || run.Set.Timeline.PlannedViews > than.Set.Timeline.PlannedViews;
 }
 
-/// <summary>Tests whether a run fails like a reference run, not merely because its scenario is infeasible.</summary>
-/// <param name="first">The reference run.</param>
+/// <summary>
+/// Tests whether a shrunk run fails like an earlier run, and not merely because its scenario became infeasible.
+/// </summary>
+/// <param name="first">The earlier run.</param>
 internal sealed class Likeness(Attempt first)
 {
     /// <summary>The smallest committee that tolerates a fault.</summary>
@@ -223,7 +225,7 @@ internal sealed class Likeness(Attempt first)
     /// <summary>The divergence cause that shrinking must preserve; null if the run has none.</summary>
     public DivergenceCause? Cause { get; init; } = CausesOf(first).FirstOrDefault();
 
-    /// <summary>Whether a run fails like the reference.</summary>
+    /// <summary>Whether a candidate fails in the same way as the earlier run.</summary>
     public bool Has(Attempt attempt) => attempt.Symptom == symptom && StillOf(attempt) >= still
         && CommitteeOf(attempt) >= committee && (tellsNothing || !TellsNothing(attempt))
         && InTrouble(attempt).Zip(trouble).All(one => IsNoMore(one.First, one.Second))
@@ -238,8 +240,10 @@ internal sealed class Likeness(Attempt first)
     private static IEnumerable<DivergenceCause> CausesOf(Attempt attempt) =>
         DivergenceCause.CasesOf(attempt).Select(DivergenceCause.Of);
 
-    /// <summary>The fraction of the run spent in its final stall of finalization or sealing. A short stall may be
-    /// chance.</summary>
+    /// <summary>
+    /// The fraction of the run spent in its final stall of finalization or sealing. A candidate must keep at least half
+    /// of this fraction, because a short stall may be chance.
+    /// </summary>
     private static double StillOf(Attempt attempt) =>
         attempt.Ending.Record is { Measurement: { Halted: var halt, UnsealedSince: var unsealed } } record
         && (halt?.Since ?? unsealed) is { } since

@@ -1,7 +1,8 @@
 namespace FlowSim.Scenarios.Tuning;
 
 /// <summary>
-/// Searches for parameter sets to propose: first varying only flags, then also the constants that need a release.
+/// Searches for parameter sets to propose: first varying only node flags, then also the constants that only a flow-go
+/// release can change.
 /// </summary>
 /// <remarks>The flags-only search keeps every constant at the reference set's value. Its proposals are found
 /// separately, never by taking the flags of a set that also changes a constant.</remarks>
@@ -80,7 +81,8 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
                 pruned.Add(pruner.Pruned(set, () => Left >= sample.Count));
         }
 
-        // Keep proposals with and without changed constants; the confirmation runs decide whether a release pays off.
+        // Keep both flags-only proposals and those that change constants. The later runs with fresh seeds decide
+        // whether a flow-go release pays off.
         return pruned.Distinct().GroupBy(tuned.NeedsRelease).OrderBy(track => track.Key).SelectMany(track =>
             pruner.Merged(track.OrderBy(pruner.Changes)).OrderBy(pruned.IndexOf).Take(TuneBudget.Found / tracks.Count));
     }

@@ -23,12 +23,12 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
 
     /// <summary>The set without its unnecessary changes; the reference set if none is necessary.</summary>
     /// <remarks>Each step is compared with the original set too, so small losses cannot add up.</remarks>
-    /// <param name="set">The candidate.</param>
     /// <param name="canAfford">Whether the budget allows one more set to be tried.</param>
     public Point Pruned(Point set, Func<bool> canAfford)
     {
         if (!Gains(set, home)) return home;
-        // Cap the noise allowance, so that pruning cannot discard the gain for which the candidate was selected.
+        // Cap the loss that may pass as noise, so that pruning cannot discard the gain for which the candidate was
+        // selected.
         double noise = Math.Clamp(Differences(set, home).Max(gain => gain.Mean) / 2, 1, LargeLoss);
         Point kept = set;
         for (Point? before = null; !kept.Equals(before);)
@@ -59,10 +59,10 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     }
 
     /// <summary>
-    /// Whether a set meets the limits much more often than another, or is better by more than the margin in some metric
-    /// under some condition.
+    /// Whether a set beats another: it violates the scenario's limits much less often, or gains more than the
+    /// equivalence margin in some metric under some condition.
     /// </summary>
-    /// <param name="noise">Gains within two standard errors are ignored, up to this many margins.</param>
+    /// <param name="noise">The largest gain, in margins, that is ignored if it is within two standard errors.</param>
     private bool Gains(Point set, Point other, double noise = 1)
     {
         int ownOut = TrialsOf(set).Count(trial => trial.IsOut), otherOut = TrialsOf(other).Count(trial => trial.IsOut);

@@ -27,7 +27,9 @@ public sealed record Space(IReadOnlyList<int> Levels, Point Home, Predicate<Poin
 /// <param name="Aims">The value of each objective, in equivalence margins; lower is better.</param>
 public sealed record Trial(bool IsOut, IReadOnlyList<double> Aims)
 {
-    /// <summary>The objectives under each condition in turn; <see cref="Aims"/> has their means.</summary>
+    /// <summary>
+    /// The objective values for each scenario condition; <see cref="Aims"/> averages over the conditions.
+    /// </summary>
     internal IReadOnlyList<double> ByCondition { get; init; } = Aims;
 
     /// <summary>Whether every objective is a measured value rather than the penalty of a failed run.</summary>

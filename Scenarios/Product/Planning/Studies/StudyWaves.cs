@@ -3,10 +3,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The waves of an upgrade study as one rollout per role.</summary>
-/// <remarks>All waves have slots of equal length, and every node is back online within its slot. Roles are independent,
-/// so a strategy that skips a role changes no other node's wave or time. Canaries get an extra slot before the waves,
-/// which keep their nodes and times.</remarks>
+/// <summary>Turns the waves of an upgrade study into one rollout per node role.</summary>
+/// <remarks>Each wave gets a time slot of equal length, within which its nodes are back online. Roles are independent,
+/// so a strategy that skips a role changes no other node's wave or time. Canaries get an extra slot before the waves;
+/// this changes no wave's nodes or time.</remarks>
 internal sealed class StudyWaves
 {
     private const long Everything = StudyFormat.Everything;
@@ -84,8 +84,8 @@ internal sealed class StudyWaves
         SimDuration skipped = Slot.Times(used.Count > 0 ? used[0] : 0);
         PlannedRollout waves = new("new", FoundersOf(role), from + skipped,
             Slot - world.Downtime.Times(batches), limit, rollout.Never, WaveTime: used.Count > 1 ? Slot : null,
-            // With staging, list even a single wave. Validation takes a rollout without waves as instant, and would
-            // reject the staging as redundant.
+            // If the study stages the image on disk, list even a single wave. Otherwise validation would take the
+            // rollout as instant, and reject the staging as redundant.
             Waves: used.Count == 1 && rollout.Staged is null ? null : [.. used.SkipLast(1).Select(Wave)]);
         return canaries == 0 ? waves : waves with
         {

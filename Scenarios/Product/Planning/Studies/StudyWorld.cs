@@ -53,7 +53,9 @@ internal sealed class StudyWorld
     /// <summary>The nodes that are not members of the first epoch.</summary>
     public IReadOnlyList<NodeSpec> Joiners { get; }
 
-    /// <summary>The nodes that get the new image before the upgrade height under <c>hcu</c>.</summary>
+    /// <summary>
+    /// The nodes that get the new image before the upgrade height of a height-coordinated upgrade (HCU).
+    /// </summary>
     public IReadOnlyList<NodeSpec> Early { get; }
 
     /// <summary>The nodes that start with an older image, and that no rollout reaches.</summary>
@@ -69,7 +71,7 @@ internal sealed class StudyWorld
 
     public PipelineSpec PipelineSpec { get; }
 
-    /// <summary>The new image's start-up time, which the downtime and the swap delay below include.</summary>
+    /// <summary>The new image's start-up time; included in <c>Downtime</c> and <c>SwapDelay</c>.</summary>
     public SimDuration StartUp { get; }
 
     /// <summary>The downtime that the schedule allows for: the 99th percentile, plus start-up.</summary>
@@ -113,7 +115,7 @@ internal sealed class StudyWorld
     private static T Read<T>(Shape<T> shape, Field field, WrittenScenario text, Profile profile) =>
         Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
 
-    /// <summary>Picks a role's first members by name as early upgraders and its last as outdated.</summary>
+    /// <summary>Picks a role's first members by name to upgrade early, and its last to stay outdated.</summary>
     private (NodeSpec[], NodeSpec[]) EarlyAndOutdated(StudyProcedure procedure)
     {
         (List<NodeSpec> early, List<NodeSpec> outdated) = ([], []);
