@@ -29,7 +29,7 @@ public sealed class DkgPart : IEpochPart
     /// <summary>Sets up a node's DKG participation from its persisted keys.</summary>
     /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
     /// <param name="spec">The DKG settings.</param>
-    /// <param name="contracts">Reads the contracts.</param>
+    /// <param name="contracts">Reads the DKG contract.</param>
     /// <param name="keys">The last value of <see cref="Saved"/>; at the first start <see cref="BeaconKeys.AtRoot"/>,
     /// and for a node that joins a running chain <see cref="BeaconKeys.None"/>.</param>
     public DkgPart(EngineStart start, DkgSpec spec, IContractReader contracts, BeaconKeys keys)
@@ -201,8 +201,8 @@ public sealed record DkgSpec
 }
 
 /// <summary>A running DKG at one node, held only in memory (module/dkg/controller.go).</summary>
-/// <remarks>Polls and phase transitions run sequentially, in the order in which they became due; so do the node's
-/// broadcasts (broker.go, broadcastLock).</remarks>
+/// <remarks>Polls and phase transitions run one at a time, in the order in which they became due. The node's broadcasts
+/// are also sent one at a time (broker.go, broadcastLock).</remarks>
 internal sealed class DkgRun
 {
     private readonly DkgSpec spec;

@@ -100,8 +100,8 @@ public sealed class Evolutions
 }
 
 /// <summary>When nodes start to ignore an ejected node.</summary>
-/// <remarks>Under every rule, all nodes ignore its receipts, and its approvals for blocks above the one that seals the
-/// ejection.</remarks>
+/// <remarks>Under every rule, all nodes ignore the ejected node's receipts. They also ignore its approvals for blocks
+/// above the block that seals the ejection.</remarks>
 public enum EjectionRule : byte
 {
     /// <summary>As in flow-go: an ejected node's proposals get no votes from the block that seals the ejection on. Its

@@ -24,7 +24,7 @@ internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal S
     /// <summary>The execution nodes to query, ascending: those with a receipt for the last sealed result.</summary>
     /// <remarks>flow-go takes those with matching receipts for the queried block
     /// (engine/common/rpc/execution_node_identities_provider.go). A node here knows only the receipts on the chain, so
-    /// it avoids an offline execution node a few blocks later.</remarks>
+    /// it stops querying an offline execution node a few blocks later than flow-go.</remarks>
     public IReadOnlyList<NodeId> Executors()
     {
         HashSet<NodeId> signers = [];

@@ -12,9 +12,9 @@ public readonly record struct DkgOutcome(ulong GroupKey, bool HasShare);
 /// <remarks>
 /// No participant is Byzantine: a dealer's messages are correct or lost. As in flow-go, a participant applies its own
 /// broadcasts locally, so one whose broadcasts never reach the whiteboard (broadcast log) computes a different key from
-/// all others. So does one that lost its disk and deals again, as only a dealer's first vector counts. Two cases are
-/// not distinguished: a share from the second dealing that is received instead of the first, and the two dealings of a
-/// node that joined from a snapshot twice.
+/// all others. So does one that lost its disk and deals again, as only a dealer's first vector counts. The model has
+/// two limits. A share from a second dealing counts as one from the first. A node that joined from a snapshot twice
+/// deals the same secret both times.
 /// </remarks>
 public sealed class JointFeldman
 {

@@ -116,8 +116,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         if (payloads is null && !Commits(block, into))
         {
-            // The block's protocol state does not match this node's. If an unsupported version has already caused an
-            // exit, that one takes precedence.
+            // Exit, as the block's protocol state does not match this node's. If the node has already exited on an
+            // unsupported version, that exit cause is kept.
             into.Exit();
             return;
         }
@@ -158,7 +158,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 
     public bool IsAccepted(Block block, Effects into) => IsValid(block) && Commits(block, into);
 
-    /// <summary>Whether a node is ejected as of the last finalized block or a later one.</summary>
+    /// <summary>Whether a node is ejected as of a block, which is the last finalized block or a later one.</summary>
     public bool IsEjected(NodeId node, Block asOf) =>
         ejection != EjectionRule.AtSwitchover && StateOf(asOf).IsEjected(node);
 
@@ -223,9 +223,10 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         return false;
     }
 
-    /// <summary>Whether the node can start: its software must be able to compute and finalize the protocol states of
-    /// the blocks on disk.</summary>
-    /// <remarks>flow-go does not persist the block that caused an exit, but receives it again at once.</remarks>
+    /// <summary>Whether a starting node can continue from the blocks on its disk. It exits if its software cannot
+    /// process their protocol states, for example because of an unsupported version.</summary>
+    /// <remarks>flow-go does not persist the block that caused an exit, but exits too, as it receives that block again
+    /// at once.</remarks>
     private bool CanGoOn(Effects into)
     {
         var last = (KeyValueSnapshot)states.Final;
@@ -365,7 +366,7 @@ internal sealed class KnownPeers
     private readonly EjectionRule rule;
     private readonly HashSet<NodeId> ejected = [];
 
-    /// <param name="rule">When an ejection enters the list.</param>
+    /// <param name="rule">When nodes start to drop an ejected node's messages.</param>
     /// <param name="atStart">The epochs as of the last final block.</param>
     public KnownPeers(EjectionRule rule, EpochState atStart)
     {

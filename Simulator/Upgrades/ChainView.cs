@@ -4,8 +4,8 @@ namespace FlowSim.Upgrades;
 /// <param name="chainOf">A node's finalized chain; null until it is bootstrapped.</param>
 internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
 {
-    /// <summary>Sealing counts as late with more unsealed finalized blocks than this. flow-go's emergency sealing would
-    /// begin there (approvals/verifying_assignment_collector.go).</summary>
+    /// <summary>Sealing counts as late if more than this many finalized blocks are unsealed. flow-go's emergency
+    /// sealing would begin there (approvals/verifying_assignment_collector.go).</summary>
     private const ulong LongestLag = 100;
 
     public bool IsSealingLate => Final.Value > Sealed.Value + LongestLag;

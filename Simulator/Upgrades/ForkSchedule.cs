@@ -4,9 +4,9 @@ namespace FlowSim.Upgrades;
 /// <remarks>
 /// Releases apply in version order; among images with equal versions, only the first counts. A release adds its new
 /// forks. It moves or withdraws an earlier release's fork only if it reaches a node before both the old and the new
-/// activation, because it cannot change the rules of blocks already executed. An old activation that reached no node in
-/// time, nor before this release, is revised too. A position is a height, or a timestamp in nanoseconds. Only observers
-/// and plans read this; nodes follow their own image.
+/// activation, because it cannot change the rules of blocks already executed. The revision also holds if no image with
+/// the old activation reached a node before that activation or before this release. A position is a height, or a
+/// timestamp in nanoseconds. Only observers and plans read this; nodes follow their own image.
 /// </remarks>
 public sealed class ForkSchedule
 {
@@ -96,7 +96,9 @@ public sealed class ForkSchedule
         return sum;
     }
 
-    /// <summary>Whether an image activates exactly the forks that should be active at a change.</summary>
+    /// <summary>
+    /// Whether an image activates exactly the forks that should be active at a change's height or timestamp.
+    /// </summary>
     public bool IsReadyFor(SpecifiedChange change, int image) => IsRightAt(PositionOf(change), image);
 
     private static SimTime? FirstGiven(UpgradeSpec upgrade, int image)
@@ -123,8 +125,8 @@ public sealed class ForkSchedule
             // Neither keeping the activation point nor applying the fork to all blocks (0) is a revision.
             if (to == from || to == 0) continue;
             long announced = Enumerable.Range(0, images.Count).Where(one => PositionIn(one, fork) == from).Min(outAt);
-            // A revision is also in time if the old activation point reached nodes too late, and no earlier than this
-            // release.
+            // A revision is also in time if no image with the old activation point reached a node before that point or
+            // before this release.
             bool isInTime = outAt(release) < long.Min(from, to ?? from)
                 || (announced >= from && outAt(release) <= announced);
             revisions.Add(new ForkRevision(release, fork, from, to, isInTime));

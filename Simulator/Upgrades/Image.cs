@@ -8,7 +8,7 @@ namespace FlowSim.Upgrades;
 /// <param name="Version">The build's version; if null, version beacons do not constrain it.</param>
 /// <param name="Protocol">The protocol state versions that it can read and produce.</param>
 /// <param name="Behaviours">Its execution rules. The first matching entry applies, but compiled-in forks accumulate.
-/// Without a match it follows the reference behaviour.</param>
+/// Without a match it follows the default rules, <c>Behaviour.Specified</c>.</param>
 /// <param name="Schema">Its database schema version; it cannot start on a newer one.</param>
 public sealed record Image(string Name, SemanticVersion? Version, VersionSupport Protocol,
     IReadOnlyList<ImageBehaviour> Behaviours, int Schema = 0)
@@ -62,7 +62,7 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     public Behaviour BehaviourFor(ulong protocolVersion) =>
         FirstOf(entry => entry.ProtocolVersion is not { } version || version == protocolVersion);
 
-    /// <summary>The image's first execution rules that match, or else the reference rules.</summary>
+    /// <summary>The image's first execution rules that match, or else the default rules.</summary>
     public Behaviour FirstOf(Predicate<ImageBehaviour> applies)
     {
         foreach (ImageBehaviour entry in Behaviours)
@@ -131,7 +131,9 @@ public sealed class ImageBehaviours(Image image) : IBehaviours
         image.BehaviourFor((state as KeyValueSnapshot)?.Version ?? 0);
 }
 
-/// <summary>An execution bug: an image deviates from its own rules. The reference behaviour has no bugs.</summary>
+/// <summary>
+/// An execution bug: an image deviates from its own rules. The rules that define correct execution have no bugs.
+/// </summary>
 /// <param name="Key">Identifies the bug: images with the same key fail on the same chunks.</param>
 /// <param name="ChancePerBillion">Probability that it affects a chunk, in parts per billion.</param>
 public abstract record Bug(ulong Key, long ChancePerBillion)
@@ -150,7 +152,7 @@ public abstract record Bug(ulong Key, long ChancePerBillion)
     /// <summary>How an affected chunk's outcome differs.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>Whether the bug affects a chunk, which is the same on every node.</summary>
+    /// <summary>Whether the bug affects a chunk. The answer does not depend on the node.</summary>
     /// <param name="chance">The random stream that selects the affected chunks.</param>
     /// <param name="state">The protocol state that the block commits to; null if not simulated.</param>
     /// <param name="content">Identifies the chunk's content.</param>

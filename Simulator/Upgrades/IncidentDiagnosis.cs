@@ -18,8 +18,8 @@ internal interface IExecutionDatabase
 internal sealed class IncidentDiagnosis(
     OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
 {
-    /// <summary>Operators resort to a spork after this many repairs without a new seal, or this many outage repairs in
-    /// total.</summary>
+    /// <summary>Operators resort to a spork after <c>FruitlessRepairs</c> repairs without a new seal, or after
+    /// <c>MostRepairs</c> repairs of outages in total.</summary>
     private const int FruitlessRepairs = 2, MostRepairs = 6;
 
     private Height stalledAt;

@@ -2,8 +2,9 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Detects incidents and starts their recovery.</summary>
 /// <remarks>
-/// Further alerts are suppressed for the usual repair time, which does not allow for unavailable operators. If the
-/// chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and ends earlier ones.
+/// After an alert, further alerts are suppressed for the usual repair time. That time assumes that operators are
+/// available. If the chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and
+/// ends any open incident.
 /// </remarks>
 internal sealed class Incidents
 {
@@ -16,8 +17,8 @@ internal sealed class Incidents
     private readonly ChainView chain;
     private readonly Reactions reactions;
 
-    /// <summary>Whether each node needs a rollback: since its last one, it failed or got another image in a
-    /// recovery.</summary>
+    /// <summary>Whether each node needs a rollback: it failed, or got another image in a recovery, after its last
+    /// rollback.</summary>
     private readonly bool[] isSuspect;
 
     private readonly bool[] isSeenTo;
@@ -77,8 +78,8 @@ internal sealed class Incidents
         context.Attend(now + Interval, 0, Look);
     }
 
-    /// <summary>Polls the runbook, and opens an incident on an alert. If a stall outlasts an incident, the alert delay
-    /// starts over.</summary>
+    /// <summary>Runs the runbook's periodic check, and opens an incident on an alert. If a stall outlasts an incident,
+    /// the alert delay starts over.</summary>
     private void Follow(SimTime now, Watch watch, RunbookRun operators, bool isStalled)
     {
         bool wasOpen = operators.IsOpen;

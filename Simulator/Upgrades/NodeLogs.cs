@@ -101,8 +101,8 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
             || (kind == ImageKind.Previous && other.IsByRelease);
     }
 
-    /// <summary>One node's log since its last repair. The heights are the last that it executed: overall, and with the
-    /// previous, the released or a wrong version.</summary>
+    /// <summary>One node's log since its last repair. Each height is that of the last block executed: with any version,
+    /// with the previous version, with the new release, and with a version not allowed for the block.</summary>
     internal sealed class Log
     {
         public Height Executed { get; set; }
@@ -128,8 +128,8 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
         public bool HasFailed => HasDiverged || HasCrashed || HasForkEvidence;
     }
 
-    /// <summary>An execution result, and which versions produced it: previous or release. Only versions allowed for its
-    /// block count.</summary>
+    /// <summary>An execution result, and whether the previous version or the new release produced it. Only versions
+    /// allowed for its block count.</summary>
     private sealed class Signed(ExecutionResult result)
     {
         public ExecutionResult Result => result;

@@ -2,9 +2,9 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Models all node operators, who follow their plans and react to process starts and exits.</summary>
 /// <remarks>
-/// Of the protocol, operators see only the finalized chain. An order replaces the node's pending start. A node skips a
-/// rollout step if it already follows a newer rollout or release; only a later one, or a scripted action, downgrades
-/// it. Every action is carried out, or reported as <see cref="Notice.Skipped"/>.
+/// Of the protocol, operators see only the finalized chain. A newly scheduled start replaces the node's pending start.
+/// A node skips a rollout step if it already follows a newer rollout or release, so only a later rollout or release, or
+/// a scripted action, downgrades a node. Every action is carried out, or reported as <see cref="Notice.Skipped"/>.
 /// </remarks>
 internal sealed class Operations
 {

@@ -43,7 +43,7 @@ public sealed record OperatorSpec
     /// <summary>How often nodes are restored from backups; null for never.</summary>
     public RestoreRate? Restores { get; init; }
 
-    /// <summary>Whether random crashes and restores are suspended around each DKG, for the roles that it depends
+    /// <summary>Whether random crashes and restores are suspended around each DKG, for the roles that the DKG depends
     /// on.</summary>
     public bool QuietDkg { get; init; }
 
@@ -161,8 +161,8 @@ public sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Steps)
 public sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image, Remedy? What);
 
 /// <summary>An operation on a node, caused by a fault or by its operator.</summary>
-/// <param name="Number">Identifies the order type in the digest; a new type takes the next number.</param>
-/// <param name="Image">The image index or remedy, also for the digest.</param>
+/// <param name="Number">Identifies the order type in the trace digest; a new type takes the next number.</param>
+/// <param name="Image">The order's image index or remedy; it also enters the trace digest.</param>
 internal abstract record Order(ulong Number, int Image = 0)
 {
     /// <summary>Starts the process, unless it is running.</summary>

@@ -14,8 +14,8 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     /// <summary>For each node left stopped without a suitable image, the version range that it needs.</summary>
     private readonly VersionBoundary?[] stranded = new VersionBoundary?[context.Nodes.Count];
 
-    /// <summary>The image that this class is installing on each node. Such an install does not count as a newly
-    /// available image.</summary>
+    /// <summary>The image that this class is installing on each node. Such installs are not added to the operator's
+    /// <c>AvailableImages</c>.</summary>
     private readonly int?[] installing = new int?[context.Nodes.Count];
 
     /// <summary>The skipped releases already reported, so that a node that stops repeatedly reports each
@@ -94,8 +94,8 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     {
         if (swap.Open is null) return;
         Close(swap);
-        // A swap that a version range requires, or one under a runbook, ignores newer announcements. It is skipped only
-        // if its start does not take place.
+        // A newer announcement normally cancels the swap, but not if a version range requires the swap or the run has a
+        // runbook. Any swap is skipped if the node's start does not take place.
         if (starts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
         {
             installing[swap.Node] = swap.Image;

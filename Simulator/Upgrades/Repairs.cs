@@ -131,8 +131,8 @@ internal sealed class Repairs(
         || (context.Restarts.DueAt(node) < now && context.Restarts.IsStuck(node, now))
         || context.Restarts.IsAbandoned(node);
 
-    /// <summary>Whether the runbook must upgrade a node now. False for a node that a height-coordinated upgrade stops
-    /// at its height: it gets the release then.</summary>
+    /// <summary>Whether the runbook must upgrade a node now. False for a node that stops by itself at the height of a
+    /// height-coordinated upgrade, because it gets the release at that stop.</summary>
     private bool IsDue(SimTime now, int node)
     {
         Strategy strategy = context.Spec.Strategy;
@@ -189,8 +189,9 @@ internal sealed class Repairs(
     private Order[] RollBack(SimTime now, int node) =>
         [new Order.Mend(Remedy.RollBack), new Order.Install(plan.ImageFor(diagnosis.AfterRollBack(node), now))];
 
-    /// <summary>After the operator's response time, stops a node, applies the orders chosen then, and restarts it
-    /// unless it is held. Null orders leave the node untouched.</summary>
+    /// <summary>After the operator's response time, stops a node, applies the operations that <c>orders</c> returns at
+    /// that time, and restarts it unless <c>isHeld</c>. If <c>orders</c> returns null, the node is left
+    /// untouched.</summary>
     private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false)
     {
         SimTime at = now + context.Reactions.Response(node, occasion);

@@ -115,7 +115,7 @@ internal sealed class Announcements(Installations installations, int nodes)
     }
 
     /// <summary>Makes a node follow an upgrade announcement; false if it already follows a newer one.</summary>
-    /// <remarks>An older announcement of the installed image is still followed, and only causes a restart.</remarks>
+    /// <remarks>An older announcement of the installed image is still followed, as it causes only a restart.</remarks>
     public bool TryFollow(int node, int image, SimTime announced)
     {
         if (announced < followed[node] && image != (pending[node] ?? installations.OnDisk(node))) return false;

@@ -163,8 +163,8 @@ public readonly record struct RolloutStep(
 /// <summary>A rollout's schedule: a pure function of the population and the seed.</summary>
 /// <remarks>
 /// Draws are keyed by image and by node or operator. Adding a node therefore changes no other node's adoption class,
-/// delay, downtime or mistake, and at most one member per wave and role. An offline limit postpones restarts. Each
-/// database is assumed to have the node's initial schema.
+/// delay, downtime or mistake. It changes at most one member of each wave per role. An offline limit postpones
+/// restarts. Each database is assumed to have the node's initial schema.
 /// </remarks>
 public sealed class RolloutPlan
 {

@@ -26,7 +26,7 @@ internal sealed class RolloutRun
     /// <summary>When the wave's last node is expected back.</summary>
     private SimTime waveEnd;
 
-    /// <summary>Whether the wave's final review is waiting for queued restarts.</summary>
+    /// <summary>Whether the wave's closing check is waiting for queued restarts.</summary>
     private bool isReviewDue;
 
     private bool isClosed;
@@ -79,7 +79,7 @@ internal sealed class RolloutRun
         else if (!isClosed) context.Pause.Attend(now + LookInterval, Speaker, AwaitHeight);
     }
 
-    /// <summary>Schedules the current wave's installs, restarts and final review.</summary>
+    /// <summary>Schedules the current wave's installs, restarts and closing check.</summary>
     /// <param name="from">When the wave begins.</param>
     /// <param name="now">The current time.</param>
     private void BeginWave(SimTime from, SimTime now)

@@ -1,7 +1,7 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>A recovery in which operators diagnose each incident, repair its cause and finish the upgrade.</summary>
-/// <remarks>The upgrade leads from the first image to one release. All times are assumptions.</remarks>
+/// <remarks>The upgrade leads from the run's first image to a single new release. All times are assumptions.</remarks>
 /// <param name="Release">The release's image index.</param>
 public sealed record Runbook(int Release)
 {
@@ -42,9 +42,9 @@ public sealed record Runbook(int Release)
 /// <summary>A step of the runbook. It ends on all nodes before the next begins.</summary>
 public enum RunbookStep : byte
 {
-    /// <summary>Withdraws a faulty release: a rolling upgrade is called off, and any other continues with a fix.
-    /// Recovery waits for the fix, unless the previous version can still execute new blocks and stops before the
-    /// activation.</summary>
+    /// <summary>Withdraws a faulty release: a rolling upgrade is called off, and any other upgrade continues with a
+    /// fixed release. Recovery waits for that fix if the upgrade has already activated, or if its activation is
+    /// compiled in.</summary>
     WithdrawRelease,
 
     /// <summary>Execution nodes that diverged or ran a wrong version stop, roll back to the last height at which their
@@ -62,8 +62,9 @@ public enum RunbookStep : byte
 
     /// <summary>The nodes that were rolled back start. One that diverges again gets a copy of the state of a node that
     /// matches the seal.</summary>
-    /// <remarks>They start after the consensus nodes' restart, which would lose their receipts. Consensus nodes request
-    /// no receipts while another result of the block has two (engine/consensus/matching/core.go).</remarks>
+    /// <remarks>They start after the consensus nodes' restart, because that restart would lose their new receipts.
+    /// Consensus nodes would not request those while another result of the block has two receipts
+    /// (engine/consensus/matching/core.go).</remarks>
     Reexecute,
 
     /// <summary>Offline nodes start with the version for their next block, and so do nodes that stop as outdated later.

@@ -32,8 +32,9 @@ public readonly record struct StopStep(StopControl Control, StopEffect Effect);
 /// <para>Immutable: each step returns a new value. It does not survive a restart; the beacons do.</para>
 /// <para>Only a minimum version is enforced: the node stops at the first boundary above its version. Nothing keeps it
 /// from executing heights for which it is too new.</para>
-/// <para>As in flow-go, if finalization is already past the stop height, it checks whether the finalized block's parent
-/// is executed, not the last block to execute. The node may then neither stop nor execute.</para>
+/// <para>As in flow-go, if finalization is already past the stop height, the node checks the wrong block: it stops if
+/// the finalized block's parent is executed, not if the last block below the stop height is. The node may then neither
+/// stop nor execute.</para>
 /// </remarks>
 /// <param name="NodeVersion">The software version; if null, beacons are ignored.</param>
 /// <param name="ExitsAtBoundary">Whether the process exits at a beacon's stop height; always true in flow-go.</param>

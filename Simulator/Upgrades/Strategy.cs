@@ -11,8 +11,8 @@ public abstract record Strategy
     /// <param name="known">The node's version beacon index, which keeps growing.</param>
     public abstract IBehaviours BehavioursOf(Image image, SealedBeacons known);
 
-    /// <summary>The points, in order, at which the reference image changes: the one that defines correct execution,
-    /// initially the first. A scenario can override these points.</summary>
+    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
+    /// does. A scenario can override these points.</summary>
     /// <param name="asked">Governance's contract calls, in order.</param>
     public abstract IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked);
@@ -166,8 +166,8 @@ public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Str
         }
 
         /// <summary>The software version that selects a block's rules. <c>WhenKnown</c> reads only a beacon's first
-        /// entry, the last boundary passed at its emission. So the flag flips once the node learns that the beacon
-        /// emitted at the boundary is sealed.</summary>
+        /// entry: the last boundary that the chain had passed when the beacon was emitted. So the flag flips once the
+        /// node learns that the beacon emitted at the boundary is sealed.</summary>
         private SemanticVersion? VersionAt(Height height)
         {
             if (known.Highest(height)?.Beacon.Boundaries is not { } boundaries) return null;
@@ -292,8 +292,8 @@ public sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 {
     public override SporkPlan? Spork => Plan;
 
-    /// <summary>A block's state implies its version: all of a node's blocks belong to the spork that its root
-    /// identifies.</summary>
+    /// <summary>A block's version counts as recorded in its state, because all of a node's blocks belong to one spork,
+    /// which the node's root identifies.</summary>
     public override VersionRecord Record => VersionRecord.BlockState;
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;

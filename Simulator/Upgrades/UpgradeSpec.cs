@@ -45,8 +45,8 @@ public sealed record UpgradeSpec
 
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
-    /// <summary>The points, in order, at which the reference image changes: the one that defines correct execution,
-    /// initially the first.</summary>
+    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
+    /// does.</summary>
     /// <remarks>Only observers read it. If it is empty, they derive it from governance's calls.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
 
@@ -91,8 +91,8 @@ public abstract record SpecifiedChange(int Image)
 
     /// <summary>The changes of execution rules that governance's calls request: protocol versions, execution versions,
     /// then version boundaries.</summary>
-    /// <remarks>Every call is treated as successful: observers pass only the boundaries that the contract holds, and a
-    /// version applies only to blocks that have it.</remarks>
+    /// <remarks>Every call is treated as successful. This is safe because observers pass only the boundaries that the
+    /// contract holds, and a version change applies only to blocks whose state has that version.</remarks>
     /// <param name="asked">Governance's contract calls, in order.</param>
     public static IReadOnlyList<SpecifiedChange> AskedFor(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
@@ -130,9 +130,12 @@ public abstract record SpecifiedChange(int Image)
         ];
     }
 
-    /// <summary>The index of the reference image for a version boundary; null if none is new enough.</summary>
-    /// <remarks>A boundary is a minimum version. The first image stays the reference if it meets it; otherwise the
-    /// oldest image that does is chosen. Ties go to the lower index.</remarks>
+    /// <summary>
+    /// The index of the image that defines correct execution from a version boundary on; null if no image is new
+    /// enough.
+    /// </summary>
+    /// <remarks>A boundary is a minimum version. The first image is kept if it meets that minimum; otherwise the oldest
+    /// image that does is chosen. Ties go to the lower index.</remarks>
     /// <param name="minimum">The boundary's version.</param>
     public static int? ImageMeeting(IReadOnlyList<Image> images, string minimum)
     {
@@ -151,9 +154,11 @@ public abstract record SpecifiedChange(int Image)
         ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
             .Select(one => new FromVersion(one.Version, one.Image));
 
-    /// <summary>Each version's reference image: normally the first that supports it.</summary>
-    /// <remarks>The previous reference image may support the next version without having its rules. The first image
-    /// with a behaviour for that version, if any, is then chosen.</remarks>
+    /// <summary>
+    /// For each version, the image that defines correct execution: normally the first that supports the version.
+    /// </summary>
+    /// <remarks>The image chosen for one version may support the next version without having its execution rules. The
+    /// first supporting image with rules for that version, if any, is then chosen.</remarks>
     private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,
         IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> condition)
     {

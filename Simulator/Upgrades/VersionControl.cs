@@ -4,8 +4,8 @@ namespace FlowSim.Upgrades;
 /// (engine/common/version/version_control.go).</summary>
 /// <remarks>
 /// As in flow-go, the start height is set once, at process start, and never raised. A node upgraded before it learns of
-/// the boundary therefore answers for earlier blocks by the new rules. Past the range's end, a node ignores further
-/// beacons, and a newly started process is not notified of an end height.
+/// the boundary therefore executes scripts for earlier blocks by the new rules. Past the range's end, a node ignores
+/// further beacons, and a newly started process is not notified of an end height.
 /// </remarks>
 public sealed class VersionControl
 {

@@ -10,17 +10,17 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Tuning;
 
 /// <summary>
-/// Evaluates the confirmation runs of a parameter search. It also tests the chosen sets' robustness to one step in each
-/// parameter, and to the model variants.
+/// Evaluates the runs on fresh seeds that confirm the parameter sets proposed by <c>tune</c>. It also tests whether the
+/// chosen sets are robust to a one-step change of each parameter, and to other model assumptions.
 /// </summary>
 /// <param name="proposals">The scenario with the proposals as sets.</param>
 /// <param name="found">The proposals.</param>
-/// <param name="source">Supplies the runs of the tests.</param>
+/// <param name="source">Supplies the runs of the robustness tests.</param>
 /// <param name="isWatched">Whether invariant checks are on.</param>
 internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
     IReadOnlyList<(string Name, Point Set)> found, IRunSource source, bool isWatched, CancellationToken cancel)
 {
-    /// <summary>Searches, confirms and evaluates without reading or writing a file.</summary>
+    /// <summary>Runs a parameter search and evaluates its proposals, without file access.</summary>
     /// <exception cref="ScenarioException">The search cannot be run as written.</exception>
     public static ScenarioOutcome InMemory(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
@@ -55,7 +55,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         bool hasDefault = judged.Decisive == 0;
         judged = judged.WithDefaultMetric();
         ParameterSet today = on.Scenario.Sets[0];
-        // Without a run of the reference set there is nothing to compare with; the result's problems give the reason.
+        // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
         if (!Same(judged.Study.Sets[0], today.Name)) return result with { Kind = StudyKind.Tune };
         TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
@@ -104,7 +104,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     private Point? PointOf(string set) => found.FirstOrDefault(one => Same(one.Name, set)).Set;
 
     /// <summary>
-    /// Evaluates sets without the scenario's conditions, under the assumed model and each model variant.
+    /// Evaluates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
+    /// left out.
     /// </summary>
     private IReadOnlyList<JudgedThere> UnderVariants(string[] sets)
     {
@@ -123,7 +124,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     }
 
     /// <summary>
-    /// The one-step change of a parameter that harms a set most. A step back to the reference set is skipped as
+    /// The one-step change of a parameter that harms a set most. A step back to the baseline set is skipped as
     /// uninformative.
     /// </summary>
     private ParameterStep? WorstStep(Point set, JudgedStudy judged)

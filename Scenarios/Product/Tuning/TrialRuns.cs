@@ -10,7 +10,10 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Simulates a search's trials as ordinary runs, in the base case and under every condition.</summary>
+/// <summary>
+/// Simulates the trials of a parameter search. A trial runs one parameter set with one seed, in the base case and under
+/// each of the scenario's <c>conditions</c>.
+/// </summary>
 /// <remarks>Cached runs are reused, so an interrupted search resumes.</remarks>
 public sealed partial class TrialRuns
 {
@@ -68,7 +71,7 @@ public sealed partial class TrialRuns
             [.. asked.Select(one => (NameOf(Array.IndexOf(sets, one.Set)), SeedOf(one.Seed)))];
         ILookup<(string Set, ulong Seed), PlannedRun> plan = Plan.Of(file, isWatched)
             .ToLookup(run => (run.Set.Name, run.Spec.Seed));
-        // Also simulate the reference set and the sets that limits refer to; these runs are mostly cached.
+        // Also simulate the baseline set and the sets that `limits` compare with; these runs are mostly cached.
         string[] others = [.. tuned.Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
             .Append(tuned.Scenario.Sets[0].Name).Distinct(StringComparer.Ordinal)];
         Simulate(file, [.. wanted.Concat(others.SelectMany(set => seeds.Select(seed => (set, seed))))
@@ -81,7 +84,9 @@ public sealed partial class TrialRuns
         string NameOf(int set) => file.Scenarios[0].Sets[own + set].Name;
     }
 
-    /// <summary>Caches the runs of a search in the results folder, so that an interrupted one resumes.</summary>
+    /// <summary>
+    /// Caches the runs of a parameter search in the results folder, so that an interrupted one resumes.
+    /// </summary>
     internal static CachedRuns Cached(RunOptions options, Progress? progress) =>
         new(RecordStore.In(options.Out, _ => { }), options with { Engine = QueueKind.Wheel }, progress);
 

@@ -10,19 +10,19 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
 
-/// <summary>Divides a search's budget of runs among its stages.</summary>
+/// <summary>Divides a parameter search's budget of runs among its stages.</summary>
 public sealed record TuneBudget(Scenario Scenario)
 {
-    /// <summary>The maximum number of proposals.</summary>
+    /// <summary>The maximum number of parameter sets that the search proposes.</summary>
     public const int Found = 4;
 
     /// <summary>
-    /// The most sets that run under model variants: the reference set, and one each from the flags-only and full
-    /// searches.
+    /// The most sets that run under model variants: the baseline set, one proposal that changes only command-line
+    /// flags, and one that may change constants too.
     /// </summary>
     public const int Closer = 3;
 
-    /// <summary>Seeds for comparing a set with its neighbours.</summary>
+    /// <summary>Seeds for comparing a parameter set with those one step away in one parameter.</summary>
     public const int StepSeeds = 4;
 
     /// <summary>Seeds per model variant.</summary>
@@ -39,13 +39,13 @@ public sealed record TuneBudget(Scenario Scenario)
         + Math.Min(Closer, Tracks.Count + Scenario.Sets.Count)
             * Scenario.Assumed.Sum(one => one.Instead.Count) * Math.Min(WorldSeeds, Scenario.Seeds.Count);
 
-    /// <summary>Trials for searching and pruning. A trial is one set with one seed, in the base case and all
-    /// conditions.</summary>
+    /// <summary>The trials available for finding candidates and for reverting their unnecessary changes. A trial is one
+    /// set with one seed, in the base case and all conditions.</summary>
     public int Trials => Math.Max(FewestTrials, (Scenario.Tune!.Runs - Fresh - Doubts) / Worlds);
 
     /// <summary>
-    /// The smallest accepted budget, in runs. It excludes the runs for the scenario's <c>challenge</c> key, which
-    /// released versions did not count.
+    /// The smallest accepted budget, in runs. Runs for the scenario's <c>challenge</c> key are not counted, so that
+    /// budgets accepted by earlier releases stay valid.
     /// </summary>
     public int Fewest => (Math.Max(Search.Fewest, Tracks.Count * Search.Smallest + PrunedSets * StepSeeds) + Confirmed)
         * Worlds + Doubts;
@@ -59,8 +59,8 @@ public sealed record TuneBudget(Scenario Scenario)
         + FormattableString.Invariant($"{Scenario.Seeds.Count} fresh seeds, {Doubts:N0} for robustness");
 
     /// <summary>
-    /// The number of parameters varied in each track (separate search). One track varies the flags; if there are
-    /// constants, another varies all parameters.
+    /// The number of parameters varied in each track (separate search). One track varies the command-line flags; if
+    /// there are constants, another varies all parameters.
     /// </summary>
     internal IReadOnlyList<int> Tracks => [.. ((int[])[Scenario.Tune!.Ranges.Count(range => range.IsFlag),
         Scenario.Tune.Ranges.Count]).Where(varied => varied > 0).Distinct()];
@@ -72,24 +72,30 @@ public sealed record TuneBudget(Scenario Scenario)
     internal int References => Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
         .Except([Scenario.Sets[0].Name], StringComparer.Ordinal).Count();
 
-    /// <summary>The trials of the smallest generation, including those of the sets that limits compare with.</summary>
+    /// <summary>
+    /// The trials of the search's smallest generation of candidates, plus those of the sets that the scenario's
+    /// <c>limits</c> compare with.
+    /// </summary>
     internal int Generation => Search.Smallest + References * Search.Block;
 
     /// <summary>
-    /// The trials reserved for reverting unnecessary changes: enough for two candidates per search, if the budget
-    /// allows.
+    /// The trials reserved for reverting a candidate's unnecessary parameter changes: enough for two candidates per
+    /// track, if the budget allows.
     /// </summary>
     internal int Pruning => Math.Clamp(Math.Min(Trials / 4, 2 * PrunedSets * Search.Block), PrunedSets * StepSeeds,
         Trials - Tracks.Count * Generation);
 
     private int Confirmed => (Scenario.Sets.Count + Found) * Scenario.Seeds.Count;
 
-    /// <summary>The number of sets tried to revert the unnecessary changes of each search's best candidate.</summary>
+    /// <summary>The number of sets tried to revert the unnecessary changes of each track's best candidate.</summary>
     private int PrunedSets => Tracks.Sum(varied => varied + 1);
 
     private int FewestTrials => Tracks.Count * Generation + PrunedSets * StepSeeds;
 
-    /// <summary>How many of the given trials remain for candidates after those of <see cref="References"/>.</summary>
+    /// <summary>
+    /// How many of the given trials remain for candidates once the sets that the scenario's <c>limits</c> compare with
+    /// have had their share.
+    /// </summary>
     internal int WithoutReferences(int trials) => (int)((long)trials * Search.Smallest / Generation);
 
     /// <summary>Estimates the search's duration on this machine, and the budgets that fit other durations.</summary>

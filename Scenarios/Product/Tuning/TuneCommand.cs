@@ -53,7 +53,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
             + $"{ScenarioException.OneLine(Quote.Argument(Path.GetFileName(options.File)))}\n"
             + "# Each search overwrites this file; edit a copy.\n"
             + tuned.Proposing(found, options.File, path))));
-        // If the write failed, the file may still contain an earlier search's proposals.
+        // Stop if the write failed, as the file may still contain an earlier search's proposals.
         if (folder.HasFailed) return ExitCode.InputOutputFailure;
         var proposals = ScenarioFile.Load(path);
         Batch batch = new(proposals, options with { File = path }, output, error, columns)
@@ -106,7 +106,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
     {
         batch.Export(outcome);
         if (outcome.Runs.Count == 0) return;
-        // Also write the result to the search's own folder, as later commands on the proposals overwrite their reports.
+        // Also save the result under the user's scenario file, as a later command on the proposals file overwrites the
+        // report folder of that file.
         string own = batch.Folder.Write(
             options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json);
         output.Write($"Results: {own} (summary.md, result.json); all runs: {batch.Files.Last}\n"

@@ -43,14 +43,15 @@ public sealed partial class TunedScenario
     public Space Space { get; }
 
     /// <summary>
-    /// The indexes of the parameters that are flags; the others are constants, which only a release changes.
+    /// The indexes of the parameters that are command-line flags. The others are constants, which only a flow-go
+    /// release changes.
     /// </summary>
     internal IReadOnlyList<int> Flags { get; }
 
-    /// <summary>The error of the most recently rejected set; null if none was rejected.</summary>
+    /// <summary>Why the most recent invalid parameter set was rejected; null if none was.</summary>
     public ScenarioException? Refusal => refusal;
 
-    /// <summary>What a set changes, for instance <c>KI 0.06 (now 0.6)</c>.</summary>
+    /// <summary>How a parameter set differs from the baseline set, for instance <c>KI 0.06 (now 0.6)</c>.</summary>
     public IReadOnlyList<string> Changes(Point set) =>
     [
         .. from at in Enumerable.Range(0, parameters.Count)
@@ -62,8 +63,8 @@ public sealed partial class TunedScenario
     internal IReadOnlyList<string> NamesAtEnds(Point set) => [.. Ends(set).Select(NameOf)];
 
     /// <summary>
-    /// The sets that differ from this one by one step in one parameter. Constants are varied only if the set already
-    /// changes one.
+    /// The sets that differ from this one by one step in one parameter. flow-go's constants are varied only if the set
+    /// already changes a constant.
     /// </summary>
     internal IEnumerable<(string Parameter, string Value, Point Set)> Steps(Point set) =>
         from at in NeedsRelease(set) ? Enumerable.Range(0, parameters.Count) : Flags
@@ -78,7 +79,7 @@ public sealed partial class TunedScenario
     internal ScenarioFile WithProposals(IReadOnlyList<(string Name, Point Set)> sets) => FileOf(Extended(sets));
 
     /// <summary>
-    /// Whether a set differs from the reference set in a section besides its parameters, such as its epoch.
+    /// Whether a set differs from the baseline set in a section besides its parameters, such as its epoch.
     /// </summary>
     internal bool ChangesMoreThanParameters(string set)
     {
@@ -133,7 +134,7 @@ public sealed partial class TunedScenario
         Root = Encoding.UTF8.GetBytes(LoneScenario.TextOf(scenario)),
     }));
 
-    /// <summary>A copy of the reference set with a candidate's values.</summary>
+    /// <summary>A copy of the baseline set with a candidate's values.</summary>
     private YamlMapping SetOf(string name, Point set)
     {
         YamlMapping made = BesideParameters(home, Yaml.Mapping(("name", Yaml.Word(name))));
@@ -151,7 +152,7 @@ public sealed partial class TunedScenario
         return made;
     }
 
-    /// <summary>Whether the search may try a set. Only the reference set may have values outside the ranges.</summary>
+    /// <summary>Whether the search may try a set. Only the baseline set may have values outside the ranges.</summary>
     private bool IsAllowed(Point set) => IsAllowed(set, Enumerable.Range(0, parameters.Count));
 
     /// <summary>Whether the parameters that vary are within their ranges, and a node starts with the set.</summary>

@@ -33,7 +33,9 @@ public sealed partial record Bundle(string Scenario, int Runs, int Planned, stri
     /// <summary>The default results folder, beside the scenario file.</summary>
     public string Results => Beside(Scenario, ResultsFolder.Usual);
 
-    /// <summary>Whether the bundle includes a baseline file, which any build can check against.</summary>
+    /// <summary>
+    /// Whether the bundle includes a baseline file: accepted results, with which any FlowSim build can compare its own.
+    /// </summary>
     public bool HasBaseline => Sums.ContainsKey(Baseline.PathOf(Scenario));
 
     public string RunsText => FormattableString.Invariant($"{Runs} of {Planned} runs");

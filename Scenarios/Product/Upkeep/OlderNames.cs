@@ -6,9 +6,9 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>Finds the scenario, set and seed of another build's runs.</summary>
-/// <remarks>The sources, in this order: tables and baseline files, by digest; the names that builds since 0.3.0 store;
-/// and scenario files, by run id.</remarks>
+/// <summary>Finds the scenario, set and seed of runs cached by another FlowSim build.</summary>
+/// <remarks>It first looks up a run's trace digest in exported tables and baseline files. It then reads the run names
+/// that builds since 0.3.0 store. Last, it matches run ids with the runs that scenario files plan.</remarks>
 internal sealed class OlderNames
 {
     private readonly string results;
@@ -44,8 +44,8 @@ internal sealed class OlderNames
     }
 
     /// <summary>
-    /// The runs with a known name (scenario, set and seed), once per name, sorted by set and seed. Two runs may share a
-    /// name.
+    /// The runs whose name (scenario, set and seed) is known, sorted by set and seed. A run with several names is
+    /// listed under each, and different runs may share a name.
     /// </summary>
     public IReadOnlyList<Measurement> Named => [.. build.Records
         .SelectMany(Of, (record, key) => record.Measurement with { Key = key })
@@ -72,7 +72,7 @@ internal sealed class OlderNames
 
     /// <summary>
     /// Whether the runs are the stratified sample of a <c>rare-cause</c> study, judging by the scenario file, its
-    /// reports or the seeds' form.
+    /// reports or whether a seed has the form that such a study generates.
     /// </summary>
     public bool IsScreened(string scenario, IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
         || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))

@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>Shows, compares and exports another build's runs. They are attributed to that build and never mixed with
-/// others.</summary>
+/// <summary>Shows, compares and exports runs cached by another FlowSim build. They are attributed to that build and
+/// never mixed with other builds' runs.</summary>
 /// <param name="results">The results folder.</param>
 /// <param name="output">Receives the tables.</param>
 /// <param name="error">Receives warnings about unreadable records.</param>

@@ -71,7 +71,10 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         return ExitCode.Ok;
     }
 
-    /// <summary>The saved searches in the file's report folder, with paths rebased to the bundle.</summary>
+    /// <summary>
+    /// The files of the saved <c>tune</c> searches in the scenario file's report folder, with paths rebased to the
+    /// bundle.
+    /// </summary>
     private IEnumerable<(string, Func<byte[]>)> FilesOf(SavedSearch[] searches, Bundle bundle)
     {
         if (searches.Length == 0) yield break;

@@ -34,7 +34,7 @@ public sealed class RecordsCommand(
     /// <param name="isPruned">Whether to prune.</param>
     /// <param name="shown">The fingerprint prefix of a build whose runs to show instead; null for none.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    /// <exception cref="ScenarioException">A named build has no records; nothing was deleted.</exception>
+    /// <exception cref="ScenarioException">A requested build has no records; nothing was deleted.</exception>
     public int Run(bool isPruned, string? shown = null)
     {
         if (Source is not null && shown is null) throw new ScenarioException("--file requires --program");
@@ -56,7 +56,7 @@ public sealed class RecordsCommand(
         Table(programs, recent).WriteText(output);
         ProgramRecords[] going = [.. programs.Where(program => WhyKept(program, recent) is null)];
         StoredFile[] pruned = [.. going.SelectMany(program => program.Files)];
-        // Counting reads shard files, so it comes before they are deleted.
+        // Read the run ids before deleting the files, as they are needed to count the runs.
         Dictionary<StoredFile, UInt128[]> ids = pruned.ToDictionary(file => file, file => file.ShortIds.ToArray());
         if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
         foreach (ProgramRecords gone in going.Where(one => isPruned && one.Build.Length > 0

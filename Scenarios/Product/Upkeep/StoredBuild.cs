@@ -60,7 +60,9 @@ internal sealed class StoredBuild
     public Violation? ViolationOf(PlannedRun run) => violations.Count == 0 ? null
         : IdsOf(run).Select(violations.GetValueOrDefault).FirstOrDefault(one => one is not null);
 
-    /// <summary>The ids that this build may have given a run, with and without invariant checks.</summary>
+    /// <summary>
+    /// The ids that the stored build may have given a planned run, with and without invariant checks.
+    /// </summary>
     public IEnumerable<UInt128> IdsOf(PlannedRun run) =>
         from asked in run.AskedByAnyRelease
         from isWatched in (bool[])[true, false]

@@ -8,13 +8,13 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>Prints and writes the reports on another build's runs.</summary>
-/// <remarks>Each scenario and variant gets tables of all its named runs, which need no plan. A scenario whose plan is
-/// known also gets the reports that <c>run</c> writes.</remarks>
+/// <summary>Prints and writes the reports on runs cached by another FlowSim build.</summary>
+/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose file is found and
+/// matches the runs also gets the reports that <c>run</c> writes.</remarks>
 /// <param name="results">The results folder.</param>
 /// <param name="build">The build's stored records.</param>
-/// <param name="names">The names of its runs.</param>
-/// <param name="output">Receives the answers.</param>
+/// <param name="names">The scenario, set and seed of its runs.</param>
+/// <param name="output">Receives the printed reports.</param>
 /// <param name="error">Receives write errors.</param>
 internal sealed class StoredReports(
     string results, StoredBuild build, OlderNames names, TextWriter output, TextWriter error)
@@ -46,7 +46,7 @@ internal sealed class StoredReports(
         ScenarioOutcome? own = scenario is { Runs: var on } && on.Runs.Count + on.Failures.Count > 0
             ? Evaluation.Of(on)
             : null;
-        // Prefer the runs evaluated with their scenario, as they have its divergence-window metrics.
+        // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
         Dictionary<RunKey, Measurement> evaluated = (own?.On!.Others.Prepend(own.On) ?? [])
             .SelectMany(there => there.Measured).ToDictionary(run => run.Key);
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
@@ -65,8 +65,8 @@ internal sealed class StoredReports(
     }
 
     /// <summary>
-    /// Reports the remaining runs, which no scenario's report covers. Runs with unknown names are exported without set,
-    /// seed or comparison.
+    /// Reports the remaining runs, which no scenario's report covers. Runs whose scenario, set and seed are unknown are
+    /// exported, but not compared.
     /// </summary>
     public void WriteRest()
     {
@@ -176,8 +176,8 @@ internal sealed class StoredReports(
         string.Concat(NotStoredText.Lines(gaps).Select(line => line + "\n"));
 
     /// <summary>
-    /// Columns for unnamed runs: no set or seed, but a prefix of the record's id, which
-    /// <see cref="Records.StoredFile.Read"/> stores as the set name.
+    /// The CSV columns for runs whose set and seed are unknown. An extra column holds a prefix of the record's id,
+    /// which <see cref="Records.StoredFile.Read"/> stores as the set name.
     /// </summary>
     private static Column<TRow>[] Anonymous<TRow>(IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
     [

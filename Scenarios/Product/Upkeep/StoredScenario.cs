@@ -11,8 +11,9 @@ namespace FlowSim.Scenarios.Upkeep;
 /// <summary>
 /// A scenario whose planned run ids match another build's stored runs, so that those can be evaluated as usual.
 /// </summary>
-/// <remarks>An id is the hash of all inputs of a run. A file that was edited since, or that this build plans
-/// differently, therefore matches no run, so its window and time compression are never misapplied.</remarks>
+/// <remarks>An id is the hash of all inputs of a run. A scenario file that was edited after the runs, or that this
+/// build plans differently, therefore matches none of them. So no run is evaluated with the wrong time window or time
+/// compression.</remarks>
 internal sealed class StoredScenario
 {
     private readonly StoredBuild build;
@@ -126,7 +127,7 @@ internal sealed class StoredScenario
         if (others.Length > 0) file = files.With(file, others) ?? file;
         RunLimits.RefusePlan(file);
         Scenario[] variants = VariantsIn(file, name);
-        // With --seed, all runs may have seeds that the file does not list.
+        // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
         ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
         if (variants[0].Strata is null && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
             variants = [.. variants.Select(one => one with { Seeds = seeds })];

@@ -13,7 +13,7 @@ internal sealed class StoredScenarioFiles
     /// <param name="results">The results folder.</param>
     /// <param name="build">The build.</param>
     /// <param name="given">The scenario file that the user named; null to look beside the results folder too.</param>
-    /// <exception cref="ScenarioException">The named file cannot be read.</exception>
+    /// <exception cref="ScenarioException">The user's file cannot be read.</exception>
     public StoredScenarioFiles(string results, StoredBuild build, string? given)
     {
         isOfRelease020 = build.IsRelease020;
@@ -32,7 +32,8 @@ internal sealed class StoredScenarioFiles
     public ScenarioFile? Given { get; }
 
     /// <summary>
-    /// The paths of the user's scenario file, and of those that the results folder or its bundle refers to.
+    /// The paths of the user's scenario file, of the unpacked bundle's, and of those with reports in the results
+    /// folder.
     /// </summary>
     public IReadOnlyList<string> Owners { get; }
 
@@ -44,7 +45,7 @@ internal sealed class StoredScenarioFiles
         .Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
 
     /// <summary>
-    /// Reads a scenario file again with the named scenario variants added; null if they do not exist.
+    /// Reads a scenario file again with the given scenario variants added; null if they do not exist.
     /// </summary>
     public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
         OrNothing(() => Read(file.Files, others));

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Upkeep;
 
 /// <summary>The stored runs of one version of a scenario, in the base case and in its variants. Two files, or two
-/// states of one file, can use the same name, and their runs must not be compared as one sample.</summary>
+/// revisions of one file, can use the same scenario name, and their runs must not be compared as one sample.</summary>
 /// <param name="Runs">The runs, with their time compression where it is known.</param>
 /// <param name="Scenario">The scenario that plans all of them; null if no file does.</param>
 /// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
@@ -17,7 +17,8 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
             .SelectMany(runs => Of(build, files, runs.Key, [.. runs]));
 
     /// <summary>
-    /// Whether a run may have time compression: only if it has a divergence log, as release 0.2.0 introduced both.
+    /// Whether a run may have used time compression. Release 0.2.0 introduced it together with the divergence log, so a
+    /// run without that log did not.
     /// </summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
@@ -41,7 +42,8 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
         }
 
         if (left.Length == 0) return versions;
-        // If a set of a plain comparison was edited or removed later, keep its old runs with the other sets' runs.
+        // If the remaining runs belong to sets that were edited or removed later, report them together with the other
+        // sets' runs, unless the scenario has a map or an upgrade.
         if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
             && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set), StringComparer.Ordinal)
                 .Any())

@@ -29,7 +29,7 @@ internal sealed class FileReports(
         int all = scenarios.Max(scenario => scenario.Seeds);
         try
         {
-            // With a single scenario, the live page already shows interim results.
+            // A single scenario needs no interim reports, as the live page already shows its interim results.
             foreach (int seeds in Steps.Where(step => step < all && scenarios.Count > 1).Append(all))
             {
                 if (seeds > reported && (cancel.IsCancellationRequested || !Write(seeds, all, warn, cancel))) return;

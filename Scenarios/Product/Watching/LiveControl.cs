@@ -4,9 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>The scenario and parameter set from which a control of the live page reads its value.</summary>
-/// <param name="Written">The scenario's keys.</param>
-/// <param name="Scenario">The scenario as the reader resolved it.</param>
-/// <param name="Set">One of its parameter sets; in an upgrade study, the first arm.</param>
+/// <param name="Written">The scenario's YAML keys.</param>
+/// <param name="Scenario">The scenario as parsed.</param>
+/// <param name="Set">One of its parameter sets; in an upgrade study, the first arm (compared alternative).</param>
 /// <param name="Own">The name and keys of the set that the controls show.</param>
 internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own);
 
@@ -18,7 +18,9 @@ internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, Par
 internal sealed record LiveControl(
     string Id, string Label, Func<ControlSource, string> Read, Func<YamlMapping, string, YamlMapping> Write)
 {
-    /// <summary>Whether the control changes the candidate set rather than the whole scenario.</summary>
+    /// <summary>
+    /// Whether the control changes the candidate (the parameter set being edited) rather than the whole scenario.
+    /// </summary>
     public bool IsOfSet { get; init; }
 
     /// <summary>Slider positions in ascending order; empty for no slider.</summary>

@@ -44,7 +44,9 @@ internal sealed class LiveScenario
 
     public int Seeds => scenario.Seeds.Count;
 
-    /// <summary>The seeds in the file. A rare-cause study derives its simulated seeds from them.</summary>
+    /// <summary>
+    /// The seeds listed in the file. A <c>rare-cause</c> study simulates other seeds, derived from these.
+    /// </summary>
     public IReadOnlyList<ulong> WrittenSeeds { get; }
 
     /// <summary>The name of the download.</summary>
@@ -58,9 +60,9 @@ internal sealed class LiveScenario
     private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
     /// <summary>
-    /// Whether the controls add a candidate set for comparison. False for a <c>grid</c>, and for a <c>map</c> without a
-    /// sets axis, which have only one set. Also false with <c>orderings</c>, and with <c>rare-cause</c>, whose
-    /// stratified seeds allow no paired verdict.
+    /// Whether the controls add a candidate set for comparison. False if the scenario has only one set: a <c>grid</c>,
+    /// or a <c>map</c> without a sets axis. Also false for <c>orderings</c>, which has no controls, and for
+    /// <c>rare-cause</c>, whose stratified seeds allow no paired comparison.
     /// </summary>
     public bool AddsSets { get; }
 
@@ -127,7 +129,8 @@ internal sealed class LiveScenario
     /// <exception cref="ScenarioException">A value is invalid.</exception>
     public LiveDraft Draft(LiveEdits edits)
     {
-        // `flowsim run` would start the search of `tune`, so such a scenario is rewritten even without edits.
+        // A scenario with `tune` is rewritten even without edits, or `flowsim run` would start a parameter search on
+        // the download.
         if (edits is { Values: [], Pins: [], FirstFreshSeed: null } && scenario.Tune is null)
         {
             ControlSource start = new(written, scenario, Find(scenario, StartOf(edits).Name)!, StartOf(edits));
@@ -212,7 +215,9 @@ internal sealed class LiveScenario
         return changes.Length == 0 ? null : $"Changed scenario. {string.Join("; ", changes)}";
     }
 
-    /// <summary>Whether the edits change the run of an upgrade study's baseline set for the same seed.</summary>
+    /// <summary>
+    /// Whether the edits also change the inputs of an upgrade study's baseline runs, apart from the seeds.
+    /// </summary>
     private bool MovesBaseline(Scenario now)
     {
         if (!IsStudy || !AddsSets) return false;
@@ -235,13 +240,15 @@ internal sealed class LiveScenario
 
         if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
             return keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]));
-        // Outside an upgrade study, swept sets follow listed ones. List them explicitly to keep them first.
+        // Outside an upgrade study, sets from `sweep` come after those under `sets`. So list the swept sets under
+        // `sets`, to keep them ahead of the added ones.
         return (IsStudy ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
             .With(Sets, WrittenOut([.. sets, .. more]));
     }
 
     /// <summary>
-    /// Prefixes a reference to an upgrade study's arm with the first set's name, as required once the study has sets.
+    /// Rewrites an arm's name under <c>expect</c> or <c>limits</c> to begin with the first set's name. An upgrade study
+    /// requires this form once it has <c>sets</c>.
     /// </summary>
     private string InFirstSet(string path, string word)
     {

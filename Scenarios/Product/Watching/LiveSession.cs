@@ -313,8 +313,8 @@ internal sealed class LiveSession : IDisposable
     }
 
     /// <summary>
-    /// Reserves a seed range above all seeds used so far, so that seeds are also fresh when a downloaded scenario is
-    /// watched.
+    /// Reserves a range of unused seeds. It lies above the seeds used so far, so a later session on the downloaded
+    /// scenario also confirms on fresh seeds.
     /// </summary>
     private ulong FreshSeeds(int count)
     {

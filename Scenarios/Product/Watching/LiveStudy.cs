@@ -25,7 +25,8 @@ internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds,
 
 /// <summary>Progress of a draft's runs.</summary>
 /// <param name="Share">The finished fraction of the uncached runs.</param>
-/// <param name="LaterHalts">Finished runs that halted or failed, and whose seed is not on the screen yet.</param>
+/// <param name="LaterHalts">Finished runs that halted or failed, and whose seed the displayed result does not include
+/// yet.</param>
 internal sealed record LiveProgress(double Share, int LaterHalts);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>

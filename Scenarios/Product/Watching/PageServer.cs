@@ -101,7 +101,9 @@ public sealed class PageServer : IDisposable
         return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
-    /// <summary>Whether to register <see cref="HostName"/>, which must not open a second socket.</summary>
+    /// <summary>
+    /// Whether to add a listener prefix for <see cref="HostName"/>. It is added only if it opens no second socket.
+    /// </summary>
     /// <remarks>
     /// On Windows, the IP address's prefix accepts any Host header, and a host name would listen on all interfaces.
     /// Elsewhere a prefix accepts one Host and binds its first address, which Scenarios.csproj forces to IPv4.

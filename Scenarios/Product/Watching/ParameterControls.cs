@@ -27,7 +27,7 @@ internal static class ParameterControls
         {
             IsOfSet = true,
             Most = LongestView,
-            // An epoch's target duration must be whole seconds.
+            // Choose the slider's step so that the epoch's target duration is whole seconds, as required.
             Stops = at => Milliseconds(at.Set.Epoch.TargetView, 2_000,
                 1_000 / (long)BigInteger.GreatestCommonDivisor(at.Set.Epoch.Views, 100)),
             Caveat = at => ((string[])["target-view-time", "target-duration"])

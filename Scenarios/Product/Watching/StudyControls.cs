@@ -5,8 +5,8 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The controls of an <c>upgrade-study</c>: safeguards, waves and rates of the candidate, and the
-/// strategies of all sets.</summary>
+/// <summary>The controls of an <c>upgrade-study</c>. Safeguards, rollout waves and rates apply to the parameter set
+/// being edited; the upgrade strategies apply to all sets.</summary>
 internal static class StudyControls
 {
     private const string None = "none";
