@@ -57,7 +57,6 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
         slot.ErrorMax = Math.Max(slot.ErrorMax, observation.ErrorSeconds);
     }
 
-    /// <summary>Adds a completed view.</summary>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0 || slot.View < committee.FirstCounted) return;
@@ -98,7 +97,7 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
     }
 
     /// <summary>
-    /// Whether the run ended off schedule with its error at this extreme, so that it may still be growing.
+    /// Whether this extreme is the run's last error and is off schedule, so the true extreme may be larger.
     /// </summary>
     private bool IsLeaving(double extreme) =>
         Math.Abs(extreme) > Recovery.BandSeconds && extreme.Equals(previousError);
@@ -145,7 +144,7 @@ public sealed class ControllerLimits(ObservedCommittee committee)
         if (observation.View.Value < committee.FirstCounted) return;
         observations++;
         targetSeconds += observation.Target.TotalSeconds;
-        // Nodes may have their own limits, so detect saturation from the clamping.
+        // Nodes may have different limits, so detect saturation by comparing the clamped and unclamped targets.
         if (observation.Target < observation.Unconstrained) atMax++;
         if (observation.Target > observation.Unconstrained) atMin++;
     }
@@ -221,8 +220,8 @@ public sealed class PublicationDelays(ObservedCommittee committee)
 /// <remarks>
 /// Recovery is the first observed view from which the mean error over nodes stays small for <see cref="HoldViews"/>
 /// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the value does not
-/// depend on when the run ends. A run that ends earlier gives a censored value: its time off schedule. Permanent faults
-/// count as part of the environment.
+/// depend on when the run ends. A run that ends before recovery gives a censored value: its time off schedule.
+/// Permanent faults count as part of the environment.
 /// </remarks>
 public sealed class Recovery(ObservedCommittee committee)
 {

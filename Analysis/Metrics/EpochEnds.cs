@@ -47,8 +47,8 @@ public sealed class EpochEnds(ObservedCommittee committee)
     }
 
     /// <summary>
-    /// Handles a node that bootstraps mid-chain. If its root is below its earlier progress, it still counts only once
-    /// per epoch end.
+    /// Handles a node that bootstraps mid-chain. Its epoch never moves back, so a node that restarts from an older root
+    /// counts only once per epoch end.
     /// </summary>
     public void Joined(int node, Block head)
     {
@@ -103,7 +103,10 @@ public sealed class Joins
     private readonly RunSpec spec;
     private readonly double[] readyAt;
 
-    /// <summary>When each node's first epoch as a member began; later than planned after a recovery.</summary>
+    /// <summary>
+    /// Per node, when its first epoch as a committee member began, in seconds. An epoch recovery makes this later than
+    /// planned.
+    /// </summary>
     private readonly double[] beganAt;
     private readonly List<int> joined = [];
     private ulong highest;

@@ -129,8 +129,8 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
     }
 
     /// <summary>
-    /// Counts key share holders. A node has no share if it lost it, or has not finished the DKG by now: a later key is
-    /// unsafe to use.
+    /// Counts the consensus nodes that hold a share of the DKG's group key. A node has no share if it lost it, or has
+    /// not finished the DKG by now: a share that comes later is unsafe to use.
     /// </summary>
     private void CountShares(ServiceEvent.EpochSetup setup, ulong key, SimTime now)
     {
@@ -215,7 +215,6 @@ public static class EpochMetrics
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, Label = "ejection delay" };
 
-    /// <summary>All metrics, in report order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
         Switchovers, ViewsWithoutLeader, FallbackTime, Extensions, DkgSuccess, DkgShares, JoinerMargin, LateJoiners,

@@ -167,7 +167,7 @@ public sealed class FinalityLag : IMeter
     private ulong final;
     private SimTime since;
 
-    /// <summary>The maximum lag since the latest finalized block; it may still grow.</summary>
+    /// <summary>The maximum lag since the latest finalized block; it may grow until the next finalization.</summary>
     private ulong open;
     private ulong longest;
 

@@ -23,7 +23,7 @@ internal sealed class GossipWatch : IMeter
     }
 
     /// <summary>
-    /// Marks a halt as permanent if the first oversized message was a proposal, as no timeout can end it.
+    /// Marks a halt as permanent if the first oversized message was a proposal, because no timeout can end such a halt.
     /// </summary>
     public Halt? Explain(Halt? halt) =>
         halt is { } known && Oversized?.Kind == MessageKind.Proposal ? known with { Timeout = null } : halt;

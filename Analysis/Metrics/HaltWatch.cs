@@ -9,15 +9,15 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>
 /// <para>A live chain may take long to finalize its next block: leaders are offline, and timeouts grow. Three signs
 /// indicate a permanent halt.</para>
-/// <para>First, no view ends, although an online quorum leaves a view within about two timeouts; or the nodes running
-/// at the end are no quorum, as they stop again after each start.</para>
-/// <para>Second, permanent faults leave no connected quorum. Nothing more can be finalized, so waiting three timeouts
-/// or ten seconds, whichever is shorter, suffices.</para>
+/// <para>First, no view ends, although an online quorum leaves a view within about two timeouts; or so many nodes exit
+/// after every start that the rest are no quorum.</para>
+/// <para>Second, permanent faults leave no connected quorum. Nothing more can be finalized, so a halt is reported after
+/// three timeouts or ten seconds, whichever is shorter.</para>
 /// <para>A run whose length is given in views ends early only if its chain has halted permanently.</para>
 /// <para>Third, views advance without finalization, which needs three consecutive successful leaders. If a share h of
 /// the leaders succeeds, that takes (1 + h + h²) / h³ views on average. A live chain takes over 9.2 times as long once
 /// in 10,000 times; h is the online share of the weight. If no block gets a QC meanwhile, the chain has halted.
-/// Otherwise it drew offline leaders: it is stalled, and may resume by itself.</para>
+/// Otherwise the chain drew offline leaders: it is stalled, and may resume by itself.</para>
 /// <para>To users, a live chain that waits for a day is stalled too, whatever the cause. So a stall is also reported if
 /// no block was finalized in the last half of the run, or if no view ended for three minutes, or for the last 10 % of a
 /// shorter run. Three minutes is three times flow-go's default maximum timeout.</para>
@@ -99,7 +99,8 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
             case Notice.Started:
                 if (isAwaited[node]) backAt = at;
                 isDown[node] = isAwaited[node] = false;
-                // Clear an execution fork that precedes the last finalization. An unrepaired node reports it again.
+                // Forget this node's exit over an execution fork if a block was finalized since. An unrepaired node
+                // reports the fork again.
                 if (forkedAt[node] < finalizedAt) forkedAt[node] = null;
                 break;
         }
@@ -162,7 +163,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     }
 
     /// <summary>
-    /// When the last fault ended that can block votes, among those that began by <c>begun</c> and are over.
+    /// When the last vote-blocking fault ended, among those that began by <c>begun</c> and ended by <c>end</c>.
     /// </summary>
     private SimTime HeldUpUntil(SimTime begun, SimTime end)
     {

@@ -27,7 +27,7 @@ public static class MetricCatalogue
     /// <summary>The metrics that a scenario can name: per-run metrics and <see cref="WindowMetrics"/>.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Known = [.. All, .. WindowMetrics.All];
 
-    /// <summary>A metric's requirement that a run does not meet; null if it meets all.</summary>
+    /// <summary>The first precondition for measuring a metric that the run lacks; null for none.</summary>
     public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
         [Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs])
         .FirstOrDefault(need => need?.IsMet(spec) == false);
@@ -72,7 +72,6 @@ public sealed class RunObserver : IProbe
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
     }
 
-    /// <summary>The newest view that any node entered.</summary>
     public ulong HighestView => consensus.HighestView;
 
     /// <inheritdoc cref="Cast.ToleratesFaults"/>
@@ -120,8 +119,10 @@ public sealed class RunObserver : IProbe
     }
 }
 
-/// <summary>The legacy codes for metrics and start classes from the first release. Files of format 1 are read and
-/// written with them.</summary>
+/// <summary>
+/// The first release's names for metrics and for classes of process start (how a node rejoined). Files of format 1 are
+/// read and written with them.
+/// </summary>
 public static class FirstNames
 {
     private static readonly Dictionary<string, string> Metrics = new(StringComparer.Ordinal)

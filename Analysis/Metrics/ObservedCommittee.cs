@@ -31,7 +31,6 @@ public sealed class ObservedCommittee
     /// <summary>Nodes in the run, followers included: the length of arrays by node index.</summary>
     public int Population => members.Length;
 
-    /// <summary>The number of committee members.</summary>
     public int Size { get; }
 
     /// <summary>How many epochs the run has at most.</summary>

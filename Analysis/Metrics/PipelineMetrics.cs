@@ -123,7 +123,6 @@ public static class PipelineMetrics
     private static readonly IReadOnlyList<MetricDefinition> ByKind =
         Array.ConvertAll(Enum.GetValues<MessageKind>(), DefinitionOf);
 
-    /// <summary>All pipeline metrics, in report order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
         .. TimeToSubmission, .. TimeToFinality, .. TimeToExecution, .. TimeToSoftFinality, .. TimeToSeal,

@@ -28,7 +28,7 @@ public static class RecoveryMetrics
     public static readonly IReadOnlyList<MetricDefinition> All =
         [Outages, OutageTime, RepairedNodes, Sporks, CalledOff];
 
-    /// <summary>Whether a run had an outage that needed a recovery, and was sealing again at its end.</summary>
+    /// <summary>Whether a run had an outage that operators had to repair, and was sealing again at its end.</summary>
     internal static bool HasRecovered(Measurement run) =>
         run[Outages.Name] > 0 && run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is Bound.None;
 

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Metrics.RecoveryMetrics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Measures the outages that needed the runbook, and the repairs, sporks and called-off upgrades.</summary>
+/// <summary>Measures the outages that needed the runbook, and the repairs, sporks and cancelled upgrades.</summary>
 /// <param name="alert">How long sealing stalls before operators are alerted.</param>
 internal sealed class RecoveryObserver(SimDuration alert) : IMeter
 {
@@ -56,8 +56,10 @@ internal sealed class RecoveryObserver(SimDuration alert) : IMeter
         sheet.Put(CalledOff, isCalledOff ? 1 : 0);
     }
 
-    /// <summary>Whether operators acted during a stall that they had detected. A stall that ends before any step, or
-    /// that a step itself causes, needed no recovery.</summary>
+    /// <summary>
+    /// Whether operators acted during a stall, after an alert or diagnosis. A stall that ends before any runbook step,
+    /// or that a step itself causes, needed no recovery.
+    /// </summary>
     private bool NeededSteps(Outage stall) => steps.Exists(step => !(stall.Until <= step) && (stall.From + alert < step
         || diagnoses.Exists(found => stall.From + Layer.Tolerance < found && found <= step)));
 }

@@ -6,7 +6,9 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Hashes each result of a user's rules, so that a repeated run can locate the first non-deterministic one.
+/// <summary>
+/// Hashes each result of user-written protocol rules, so that a repeated run can locate the first non-deterministic
+/// result.
 /// </summary>
 public sealed class RuleAnswers : IMeter, IProbe
 {

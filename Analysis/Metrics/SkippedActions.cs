@@ -20,10 +20,8 @@ public sealed class SkippedActions : IMeter
     private bool isDiagnosed;
 
     /// <summary>Counts a skipped action.</summary>
-    /// <remarks>
-    /// A version swap that is pending at the end does not count: a random restore may just have taken the node out of
-    /// its version range.
-    /// </remarks>
+    /// <remarks>A version swap that is pending at the end does not count: a random restore from a snapshot may just
+    /// have taken the node out of its version range.</remarks>
     public void On(in TraceEvent entry)
     {
         isDiagnosed |= entry.Notice is Notice.Diagnosed;

@@ -15,7 +15,6 @@ public sealed class StageLoads
     public static readonly MetricDefinition Sealing = DefinitionOf("sealing-load",
         "Load on verification and sealing");
 
-    /// <summary>All metrics, in pipeline order.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All = [Collection, Execution, Sealing];
 
     private readonly StageLoad[] loads = [new(), new(), new()];
@@ -63,7 +62,7 @@ public sealed class StageLoads
         }
     }
 
-    /// <summary>The metrics that a stage's backlog increases.</summary>
+    /// <summary>The metrics that grow with a stage's backlog.</summary>
     private static IEnumerable<MetricDefinition> WaitingFor(int stage)
     {
         MetricDefinition[] executing = [.. PipelineMetrics.TimeToExecution, .. PipelineMetrics.TimeToSoftFinality];

@@ -87,7 +87,9 @@ public sealed class TransactionTimes(StageLoads loads)
         sheet.Put(PipelineMetrics.Refused, refused / (double)counted);
     }
 
-    /// <summary>Counts sealed transactions that are old enough; unsealed ones stay queued.</summary>
+    /// <summary>
+    /// Adds sealed transactions that reached the age <c>Horizon</c> to the statistics; unsealed ones stay queued.
+    /// </summary>
     private void Ripen(SimTime now)
     {
         while (byAge.TryPeek(out Life? oldest) && oldest.At + Horizon <= now)

@@ -212,7 +212,9 @@ public struct ViewSlot
     private static double Mean(int count, long nanoseconds) =>
         count == 0 ? double.NaN : nanoseconds / (double)count / SimDuration.NanosecondsPerSecond;
 
-    /// <summary>Mean time in the view; NaN until all that entered have left, as early leavers would bias it.</summary>
+    /// <summary>
+    /// Mean time in the view; NaN until all nodes that entered have left, as early leavers would bias the mean.
+    /// </summary>
     private readonly double MeanStay => Stays == Entries ? Mean(Stays, StaySum) : double.NaN;
 }
 
@@ -232,7 +234,6 @@ public sealed class ViewWindow
     private ulong oldest;
     private ulong end;
 
-    /// <summary>A window that starts at a view.</summary>
     public ViewWindow(ulong firstView, ViewRetired retired, int capacity = DefaultCapacity)
     {
         ring = new ViewSlot[capacity];

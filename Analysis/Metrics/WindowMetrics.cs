@@ -5,7 +5,8 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>
-/// The decision metrics of an upgrade study, counted within its divergence window, except <c>Downtime</c>.
+/// The metrics that rank an upgrade study's arms. All but <c>Downtime</c> count only within the study's observation
+/// window.
 /// </summary>
 public static class WindowMetrics
 {
@@ -45,11 +46,13 @@ public static class WindowMetrics
         [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime];
 
     /// <summary>
-    /// The default primary metrics without a runbook, unless <c>PrimaryOfRules</c> applies.
+    /// The default primary metrics of a study without a recovery runbook, unless <c>PrimaryOfRules</c> applies.
     /// </summary>
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
-    /// <summary>The default primary metrics without a runbook, if the release changes only consensus rules.</summary>
+    /// <summary>
+    /// The default primary metrics of a study without a recovery runbook, if the release changes only consensus rules.
+    /// </summary>
     public static IReadOnlyList<string> PrimaryOfRules => [Divergence.LeaderDispute.Kind.Name, Halted.Name];
 
     private static MetricDefinition Share(string name, string label, string meaning) =>

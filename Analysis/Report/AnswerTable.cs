@@ -5,10 +5,12 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table that accompanies a comparison's answer.</summary>
+/// <summary>The table that accompanies the conclusion of a comparison of parameter sets.</summary>
 public static partial class AnswerTable
 {
-    /// <summary>The metrics in the two-set table: primary, then named, then headline metrics.</summary>
+    /// <summary>
+    /// The metrics in the table for two sets: primary metrics, others that the scenario names, then headline metrics.
+    /// </summary>
     public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
         [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];
 }
@@ -43,7 +45,8 @@ public static class StackedTable
     }
 
     /// <summary>
-    /// The heading of the value column, which names the statistic. Failure counts are means, not medians.
+    /// The heading of the value column, which names the statistic. It is the mean for failure counts, otherwise the
+    /// median.
     /// </summary>
     internal static string Statistic(IReadOnlyList<JudgedMetric> shown) =>
         !shown.Any(metric => metric.Metric.CountsCases) ? "median"

@@ -27,8 +27,8 @@ internal sealed class ArmLabels
     }
 
     /// <summary>
-    /// The labelled result with <see cref="NotInFlowGo"/> after each set that flow-go lacks. Null if there is no such
-    /// set, or the answer compares no sets.
+    /// The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null if there
+    /// is no such set, or the report's conclusion compares no sets.
     /// </summary>
     public ScenarioResult? Marked() =>
         result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, Committees: null }

@@ -64,14 +64,15 @@ internal static class ArmTable
                 ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 
-    /// <summary>An asterisk if halts make an observation-window metric a lower bound; otherwise empty.</summary>
+    /// <summary>
+    /// An asterisk if halts cut the observation window short, so the estimate is a lower bound; otherwise empty.
+    /// </summary>
     public static string Mark(MetricEstimate? one) =>
         one?.Estimate?.Censoring is Bound.AtLeast && MetricCatalogue.Named(one.Metric).IsOfWindow ? "*" : "";
 
     /// <summary>
     /// Formats an arm's estimate as a cell, marked if censored. A share of nodes or runs includes its counts.
     /// </summary>
-    /// <param name="set">The arm.</param>
     /// <param name="condition">The condition; null for the base case.</param>
     /// <param name="isStarred">Whether a note explains <see cref="Mark"/>.</param>
     public static string Cell(

@@ -18,7 +18,7 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
-    /// <summary>Whether an answer without a verdict states each strategy's divergence rate.</summary>
+    /// <summary>Whether the report states each strategy's divergence rate when no difference is significant.</summary>
     private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
 
     public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
@@ -83,8 +83,8 @@ internal sealed class ArmText(ScenarioResult result)
     }
 
     /// <summary>
-    /// Whether to show rows per condition. Short output omits them if the weighted downtime table covers every primary
-    /// metric and condition.
+    /// Whether to show rows per condition. Short output omits them if the table of expected downtime already covers
+    /// every primary metric and condition.
     /// </summary>
     private bool HasRowsByCondition(bool isShort) =>
         !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric))
@@ -116,14 +116,14 @@ internal sealed class ArmText(ScenarioResult result)
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether to report a drawback. In an observation-window metric other than halts and incorrect seals, the
-    /// difference's CI must be above 0.
+    /// Whether to report a drawback. A metric of the upgrade's observation window needs a CI of the difference above 0.
+    /// Halts and incorrect seals are exempt.
     /// </summary>
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
 
-    /// <summary>Whether no arm leads, so that the wording of an ordinary comparison applies.</summary>
+    /// <summary>Whether the decision has no leading arm, so it is worded like an ordinary comparison of sets.</summary>
     private static bool IsRankedAsUsual(Decision decision) =>
         decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
         || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0;
@@ -149,7 +149,7 @@ internal sealed class ArmText(ScenarioResult result)
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
             : Same(gain.Metric, WindowMetrics.Downtime.Name) ? "of downtime per upgrade"
             : null;
-        // The primary metrics may leave out halts, which the answer must not hide.
+        // Halts need not be a primary metric, so say if the leading arm halts more often.
         string halts = result.Conditions.Where(one => HaltShare(leader, one) > HaltShare(gain.Reference, one))
             .MaxBy(one => HaltShare(leader, one)) is { } worst
             ? $", but halts in {ArmTable.Cell(result, WindowMetrics.Halted.Name, leader, worst)} runs"

@@ -144,7 +144,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     }
 
     /// <summary>
-    /// The answer if the scenario has no limits: any halts, otherwise the first metric by committee size.
+    /// The report's conclusion if the scenario has no limits: any halts, otherwise the first metric by committee size.
     /// </summary>
     private string Trend()
     {

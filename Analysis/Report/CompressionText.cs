@@ -27,7 +27,9 @@ public static class CompressionText
             + Number(until) + (inHours ? " h" : " s");
     }
 
-    /// <summary>The suffix of the study-size line; empty without compression.</summary>
+    /// <summary>
+    /// The note on time compression that ends the line on the study's size; empty without compression.
+    /// </summary>
     internal static string Size(DivergenceResult result) =>
         result.Compression is { Factor: var factor } ? Invariant($", time compressed {factor}x") : "";
 

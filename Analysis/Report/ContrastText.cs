@@ -68,9 +68,10 @@ internal static class ContrastText
         contrast.MeanDifference ?? 0, count: "");
 
     /// <summary>
-    /// Says how many pairs contradict a verdict, with an upper bound. If none do, says what so few seeds can miss.
+    /// Says how many pairs contradict a verdict, with an upper bound. If none or all do, says how frequent an outcome
+    /// this many seeds can miss.
     /// </summary>
-    /// <param name="contrast">The comparison behind the answer; null for none.</param>
+    /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
     public static string Evidence(Contrast? contrast, int seeds)
     {
         string means = contrast is { IsOfMostRuns: true }
@@ -84,7 +85,7 @@ internal static class ContrastText
             + $"(95% upper bound: {Digits.Percent(bound)} of runs).{means}";
     }
 
-    /// <summary>The typical difference, or the mean where most pairs are equal.</summary>
+    /// <summary>The paired difference, or the mean where most pairs are equal.</summary>
     private static double ValueOf(Contrast contrast) =>
         contrast.Difference?.Value is { } typical and not 0 ? typical : contrast.MeanDifference ?? 0;
 

@@ -107,7 +107,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     private IEnumerable<FaultSpan> Injected()
     {
         if (spec is null) return [];
-        // A run that stays live ends in its last view.
+        // Unless the chain halted, omit faults that begin after the run's last view entry.
         double end = run.Halted is not null ? double.PositiveInfinity
             : Rows.LastOrDefault(row => double.IsFinite(row.EnteredSeconds)).EnteredSeconds;
         Window always = new(SimTime.Zero, SimTime.Never);

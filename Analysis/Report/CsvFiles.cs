@@ -12,7 +12,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Writes a scenario's CSV files, whose columns are a stable interface.</summary>
 public class CsvFiles
 {
-    /// <summary>The writers of the current format.</summary>
     public static readonly CsvFiles Today = new();
 
     /// <summary>Writes <c>runs.csv</c>.</summary>
@@ -128,7 +127,7 @@ public static class CsvFormat
     };
 }
 
-/// <summary>The properties of a row's estimate that determine its qualifiers.</summary>
+/// <summary>The properties of a row's estimate that determine its caveats in the CSV file.</summary>
 /// <param name="Condition">Null for the base case.</param>
 /// <param name="Metric">Null for a rate.</param>
 internal readonly record struct Estimated(string Set, string? Condition, Bound? Censoring, MetricDefinition? Metric)
@@ -148,8 +147,8 @@ internal readonly record struct Estimated(string Set, string? Condition, Bound? 
 public sealed class Column<TRow>
 {
     /// <param name="name">The heading, with the unit in brackets.</param>
-    /// <param name="meaning">The description for the reference page; empty if the name and the previous column suffice.
-    /// </param>
+    /// <param name="meaning">The description for the reference page; empty if the name and the previous column's
+    /// description suffice.</param>
     /// <param name="text">A row's cell; null for an empty one.</param>
     public Column(string name, string meaning, Func<TRow, string?> text) =>
         (Name, Meaning, Text) = (name, meaning, row => text(row) ?? "");

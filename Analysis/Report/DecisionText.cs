@@ -14,7 +14,7 @@ internal static class DecisionText
     {
         Decision? decision = result.Decision;
         string own = decision is null ? Undecided(result) : Answer(result, decision);
-        // Without 'decides', the scenario asks whether its expectations or limits hold.
+        // Without a primary metric ('decides'), the conclusion is whether the expectations or limits hold.
         string? asked = ExpectationText.Answer(result)
             ?? (result.HasDefaultMetric && decision is not null ? LimitText.Answer(result, decision) : null);
         Contrast? basis = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
@@ -31,7 +31,7 @@ internal static class DecisionText
         };
     }
 
-    /// <summary>The sets that the answer names as better or best.</summary>
+    /// <summary>The sets that the report's conclusion names as better or best.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
         .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
@@ -42,7 +42,9 @@ internal static class DecisionText
     public static string Answer(ScenarioResult result, Decision decision) =>
         OutageText.LeavingRoom(result, VersusBaseline(result, decision) ?? WithBaseline(result, decision));
 
-    /// <summary>A second sentence that ranks the sets, when the answer only compares with the baseline.</summary>
+    /// <summary>
+    /// A second sentence that ranks the sets, when the report's conclusion only compares with the baseline.
+    /// </summary>
     public static IEnumerable<string> Second(ScenarioResult result, Decision decision) =>
         decision.Winners.Count > 1 || VersusBaseline(result, decision) is null ? []
         : decision.Outcome is DecisionOutcome.Inconclusive
@@ -80,8 +82,8 @@ internal static class DecisionText
     ];
 
     /// <summary>
-    /// Wordings of an answer that compares the sets with the baseline; null if the ranking's wording does so, or no
-    /// comparison exists.
+    /// Alternative conclusions that compare the sets with the baseline. Null if <c>Ranking</c> already makes that
+    /// comparison, or none exists.
     /// </summary>
     private static string[]? VersusBaseline(ScenarioResult result, Decision decision)
     {
@@ -119,7 +121,7 @@ internal static class DecisionText
     }
 
     /// <summary>
-    /// Wordings of the answer when the baseline breaks or may break a limit, and no eligible set beats it.
+    /// Wordings of the report's conclusion when the baseline breaks or may break a limit, and no eligible set beats it.
     /// </summary>
     private static string[]? VersusIneligible(ScenarioResult result, Decision decision)
     {
@@ -140,7 +142,8 @@ internal static class DecisionText
         Same(decision.Leader, set) || Same(decision.Reference, set);
 
     /// <summary>
-    /// Wordings of the ranking, adding that the baseline halts or breaks a limit where they would omit it.
+    /// Alternative wordings of the ranking. Adds that the baseline halts or breaks a limit, if the wording would omit
+    /// that.
     /// </summary>
     private static string[] WithBaseline(ScenarioResult result, Decision decision)
     {
@@ -171,8 +174,8 @@ internal static class DecisionText
     };
 
     /// <summary>
-    /// Alternative sentences for a verdict and its evidence. If outages are rare and seeds too few to compare means,
-    /// they state the effect without calling a set better.
+    /// Alternative sentences for a verdict and its evidence. Typical runs miss rare outages, so with too few seeds to
+    /// compare means the sentences call no set better.
     /// </summary>
     private static string[] Compared(
         ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
@@ -216,7 +219,7 @@ internal static class DecisionText
                 + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
 
-    /// <summary>Whether the answer states the winner's base-case value instead of a difference.</summary>
+    /// <summary>Whether the report's conclusion states the winner's base-case value instead of a difference.</summary>
     public static bool GivesValue(Decision decision) => decision.Winners.Count == 1
         && (Rivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0 || decision.Gains.Count == 0);
 

@@ -13,7 +13,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Whether the answer already reports this finding, which demotes it to a note.</summary>
+    /// <summary>
+    /// Whether the report's conclusion already states this finding. If so, the finding is printed only as a note.
+    /// </summary>
     public bool IsInAnswer { get; init; }
 }
 
@@ -30,7 +32,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
     /// <summary>Whether it affects the exit code.</summary>
     public bool Fails => Occurrences.Any(one => one.Status is not ResultStatus.Ok);
 
-    /// <summary>Whether the answer already reports this finding.</summary>
+    /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
 
     /// <summary>The severity prefix.</summary>
@@ -52,7 +54,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
         Occurrences = found,
     };
 
-    /// <summary>This diagnostic as data, one finding per occurrence.</summary>
+    /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="setOf">Maps a label to its set.</param>
     public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
@@ -67,13 +69,14 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
 }
 
 /// <summary>A result's diagnostics, split by their position in the summary.</summary>
-/// <param name="Errors">Printed before the answer.</param>
-/// <param name="First">Printed after the answer.</param>
+/// <param name="Errors">Printed before the report's conclusion.</param>
+/// <param name="First">Printed after the conclusion.</param>
 /// <param name="Rest">Counted in the summary, and listed with the details.</param>
 internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diagnostic[] Rest)
 {
     /// <summary>
-    /// The maximum number of warnings shown after the answer; enough for every critical finding code.
+    /// The maximum number of warnings shown after the report's conclusion. It leaves room for every critical kind of
+    /// warning.
     /// </summary>
     public const int MostWarnings = 3;
 

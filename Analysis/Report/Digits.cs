@@ -148,7 +148,8 @@ internal sealed class Digits
         : result.Conditions.Contains(condition, StringComparer.Ordinal) ? $" under condition '{condition}'"
         : $" under {condition}";
 
-    /// <summary>The condition phrase for a metric. Probability-weighted downtime spans conditions and gets none.
+    /// <summary>
+    /// The phrase that names a value's condition. Empty for expected downtime, which averages over conditions.
     /// </summary>
     public static string Under(string? condition, ScenarioResult result, string metric) =>
         IsWeighted(result, metric) && condition is JudgedThere.Calm ? "" : Under(condition, result);

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Summarizes a divergence result: study size, failures, answer, table, drawbacks and caveats.</summary>
+/// <summary>Summarizes a divergence result: study size, failures, conclusion, table, drawbacks and caveats.</summary>
 public static class DivergenceAnswer
 {
     /// <summary>Builds the summary with errors and warnings.</summary>
@@ -10,7 +10,9 @@ public static class DivergenceAnswer
     public static Statement Of(DivergenceResult result, bool isShort) =>
         Of(result) with { Diagnostics = DiagnosticsOf(result, isShort) };
 
-    /// <summary>The findings of a standalone divergence result, except those that the answer already reports.</summary>
+    /// <summary>
+    /// The findings of a standalone divergence result, except those that the report's conclusion already states.
+    /// </summary>
     internal static Diagnostic[] DiagnosticsOf(DivergenceResult result, bool isShort) =>
     [
         .. FindingCatalogue.Of(ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result },

@@ -76,7 +76,8 @@ public static class DivergenceCasesCsv
 public static class DivergenceRatesCsv
 {
     /// <summary>
-    /// The file of divergence rates by image and state. It is separate, so that no script counts them twice.
+    /// The file of divergence rates by software image and node state (old or new). A separate file keeps scripts from
+    /// counting a case twice.
     /// </summary>
     public const string GroupsFile = "divergence-groups.csv";
 
@@ -156,7 +157,9 @@ public static class DivergenceRatesCsv
     public sealed record RateRow(DivergenceResult Result, DivergenceArm Arm, string Measure, Frequency Frequency,
         Role? Role = null, KindRate? Kind = null)
     {
-        /// <summary>The role's rates if this row counts cases or diverged nodes; otherwise null.</summary>
+        /// <summary>
+        /// The results of this row's node role, if the row counts cases or diverged nodes; otherwise null.
+        /// </summary>
         internal RoleDivergence? OfNodes => Measure is "cases" or "nodes" ? Arm.Of(Role!.Value) : null;
     }
 }

@@ -3,9 +3,12 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A table or chart row with the divergence rate of some kinds of case, such as restarts.</summary>
+/// <summary>
+/// A table or chart row with the divergence rate for some kinds of node event (cases), such as restarts.
+/// </summary>
 /// <param name="Kinds">The case kinds; several only if none has a divergence or a stuck node.</param>
-/// <param name="Groups">The groups covered within a single kind; empty for all cases.</param>
+/// <param name="Groups">The groups (old or new image and state) covered within a single kind; empty for all
+/// cases.</param>
 internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
 {
     /// <summary>Whether per-group rows follow this row.</summary>
@@ -49,7 +52,7 @@ internal static class DivergenceRows
 {
     public const string ByConstruction = "by construction";
 
-    /// <summary>The cell text for old-version cases that the upgrade row also counts.</summary>
+    /// <summary>The cell text for nodes on the old version whose rate would repeat the row for upgrades.</summary>
     public const string SeeUpgrade = "see upgrade";
 
     /// <summary>
@@ -71,7 +74,9 @@ internal static class DivergenceRows
     public static string Label(CaseGroup group) => $"{(group.IsImageNew ? "new" : "old")} image"
         + (group.IsStateOld is { } isOld ? $", {(isOld ? "old" : "new")} state" : "");
 
-    /// <summary>Explains the rates that are zero by construction, one sentence per reason.</summary>
+    /// <summary>
+    /// Explains the rates that are zero by construction (no node could diverge), one sentence per reason.
+    /// </summary>
     public static IEnumerable<string> Reasons(
         IReadOnlyList<CaseRow> rows, IReadOnlyList<DivergenceArm> arms, bool namesArms) =>
         from one in arms.SelectMany(arm => rows

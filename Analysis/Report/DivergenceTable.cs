@@ -48,7 +48,7 @@ public static class DivergenceTable
     /// <summary>Whether there are enough runs to print rates beside the counts.</summary>
     internal static bool HasRates(DivergenceResult result) => result.Arms.Max(arm => arm.Runs) >= FewestRuns;
 
-    /// <summary>The row label for a kind of case, such as <c>old version</c>.</summary>
+    /// <summary>The row label for a kind of node event, such as <c>old version</c>.</summary>
     internal static string Label(CaseKind kind) => DivergenceText.NameOf(kind).Replace('-', ' ');
 
     private static string Title(DivergenceResult result) => HasRates(result)
@@ -215,7 +215,8 @@ public static class DivergenceTable
         arm.Stalls.FirstOrDefault(stalls => string.Equals(stalls.Name, layer, StringComparison.Ordinal));
 
     /// <summary>
-    /// Whether to list the stalls of finality, execution or sealing. Finality stalls that are halts do not count.
+    /// Whether to list the stalls of finality, execution or sealing. Finality is listed only if it has stalls besides
+    /// the halts.
     /// </summary>
     private static bool IsNews(string layer, IReadOnlyList<DivergenceArm> arms) => layer switch
     {

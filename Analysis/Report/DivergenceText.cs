@@ -25,12 +25,12 @@ public static class DivergenceText
             + CompressionText.Size(result);
     }
 
-    /// <summary>The findings that the answer does not report, most severe first.</summary>
+    /// <summary>The findings that the report's conclusion does not state, most severe first.</summary>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
         [.. DivergenceAnswer.DiagnosticsOf(result, isShort).Select(one => one.Line)];
 
-    /// <summary>The answer in at most 25 words.</summary>
+    /// <summary>The report's conclusion in at most 25 words.</summary>
     public static string Answer(DivergenceResult result)
     {
         DivergenceArm[] counted = [.. result.Arms.Where(arm => arm.Runs > 0)];
@@ -194,8 +194,8 @@ public static class DivergenceText
     }
 
     /// <summary>
-    /// Whether the main role has counted restores, and all came before the activation, too early to re-execute old
-    /// blocks under new rules.
+    /// Whether the main node role had counted restores from snapshots, all before the upgrade activated. Those are too
+    /// early to re-execute old blocks under new rules.
     /// </summary>
     internal static bool LacksLateRestores(DivergenceResult result)
     {
@@ -231,7 +231,8 @@ public static class DivergenceText
     internal static string Seconds(SimTime at) => Invariant($"{at.TotalSeconds:0}");
 
     /// <summary>
-    /// Lists the main role's uncounted cases, as in <c>61 upgrades and 17 restores under rolling</c>; null for none.
+    /// Lists the main node role's events that no rate counts, as in <c>61 upgrades and 17 restores under rolling</c>;
+    /// null for none.
     /// </summary>
     private static string? Uncounted(DivergenceResult result, DivergenceArm arm) =>
         arm.Of(result.MainRole)?.Kinds.Where(kind => kind.Uncounted > 0).ToArray() is [_, ..] kinds

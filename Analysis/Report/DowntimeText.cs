@@ -82,7 +82,8 @@ internal sealed class DowntimeText(ScenarioResult result)
     }
 
     /// <summary>
-    /// Names the arms that cannot win because they more often cancel the upgrade or seal an incorrect result.
+    /// Names the arms that cannot win because they cancel the upgrade or seal an incorrect result more often than
+    /// another arm.
     /// </summary>
     public IEnumerable<string> Failures() =>
         from failure in result.Decision!.FailsMore.GroupBy(one => one.Metric, one => one.Set, StringComparer.Ordinal)
@@ -93,7 +94,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             + (Same(failure.Key, RecoveryMetrics.CalledOff.Name) ? "was called off" : "sealed an incorrect result")
             + " more often.";
 
-    /// <summary>For each condition, the probability at which the leader changes, if any.</summary>
+    /// <summary>For each condition, the probability at which another arm becomes best, if any.</summary>
     public IEnumerable<string> BreakEvens()
     {
         if (result.Downtime is not { } terms || !terms.Contests.Any(contest => contest.Arms.Count > 1)) yield break;

@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The drawbacks of the sets that an answer recommends, in one line.</summary>
+/// <summary>The drawbacks of the sets that the report's conclusion recommends, in one line.</summary>
 internal static class DrawbackSummary
 {
     /// <summary>As many drawbacks as fit the width (at least one), and a count of the rest; null for none.</summary>

@@ -18,11 +18,11 @@ public static class EstimateText
             var all => $" ({string.Join(", ", all.Select(one => $"{Events(one.Cause)} {Percent(one.Share)}"))}).",
         };
 
-    /// <summary>Names the most influential input, for the answer; empty without an estimate.</summary>
+    /// <summary>Names the most influential input, for the report's conclusion; empty without an estimate.</summary>
     internal static IEnumerable<string> Deciding(ScenarioResult result) =>
         InAnswer(result).Select(Deciding).OfType<string>();
 
-    /// <summary>Notes that state the estimates behind the answer.</summary>
+    /// <summary>Notes that state the estimates behind the report's conclusion.</summary>
     internal static IEnumerable<string> Notes(ScenarioResult result) =>
         from one in InAnswer(result)
         let rate = result.Divergence?.Arms
@@ -36,8 +36,8 @@ public static class EstimateText
             + " 'flowsim sensitivity --estimate' ranks its inputs.";
 
     /// <summary>
-    /// Names the most influential input that can lower the estimate, and the widest-ranging input if that only raises
-    /// it. Null if no input moves the estimate beyond its sampling error.
+    /// Names the study input that the estimate is most sensitive to, among those that can lower it. Also names the
+    /// input with the widest range, if different. Null if no input moves the estimate beyond its sampling error.
     /// </summary>
     internal static string? Deciding(ScheduleEstimate estimate)
     {

@@ -6,12 +6,14 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reports the scenario's <c>expect</c> entries. Without a primary metric they form the answer.</summary>
+/// <summary>
+/// Reports the scenario's <c>expect</c> entries. Without a primary metric they form the report's conclusion.
+/// </summary>
 internal static class ExpectationText
 {
     /// <summary>
-    /// A sentence on the first missed expectation, or on as many met ones as fit. Null if the scenario has a primary
-    /// metric, or the expectations hold only until a halt.
+    /// A sentence on the first missed expectation, or on as many satisfied expectations as fit. Null if the scenario
+    /// has a primary metric, or the expectations hold only until a halt.
     /// </summary>
     public static string? Answer(ScenarioResult result)
     {
@@ -41,7 +43,8 @@ internal static class ExpectationText
     }
 
     /// <summary>
-    /// A sentence on whether the expectations hold; none without any, or if the answer states the only one.
+    /// A sentence on whether the expectations hold; omitted if there are none, or if the report's conclusion already
+    /// states the only expectation.
     /// </summary>
     public static IEnumerable<string> Tally(ScenarioResult result)
     {

@@ -34,7 +34,8 @@ internal static class ImpactText
         && result.Arms.All(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow + arm.Halts.Count == 0);
 
     /// <summary>
-    /// The arm whose impact is reported: the one with the least divergence, which distorts the measures.
+    /// The arm whose impact is reported: the arm with the lowest share of diverged runs, because divergence distorts
+    /// the performance measures.
     /// </summary>
     public static DivergenceArm? Shown(IEnumerable<DivergenceArm> arms) =>
         arms.Where(arm => arm.Impact?.Measures.Count > 0)

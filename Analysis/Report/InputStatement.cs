@@ -28,11 +28,12 @@ internal static class InputStatement
     }
 
     /// <summary>Merges the summary of simulated variants with that of estimated inputs.</summary>
-    /// <param name="isUrgent">Whether the simulated answer reports a halt or a reversal, and so stays first.</param>
+    /// <param name="isUrgent">Whether the simulated variants' conclusion reports a halt or a reversed verdict, and so
+    /// stays first.</param>
     public static Statement Added(Statement simulated, ScenarioResult result, VariedInputs inputs, bool isUrgent)
     {
         Statement estimated = Of(result, inputs);
-        // Lead with the estimates, since the simulated answer does not cover the estimated inputs.
+        // Lead with the estimates, since the simulated variants do not cover the estimated inputs.
         return isUrgent || inputs.Estimated.Count == 0 || estimated.Answer.Length == 0 ? simulated.Then(estimated)
             : (estimated with { Size = simulated.Size })
                 .Then(simulated with { Answer = $"Among the simulated variants: {simulated.Answer}" });

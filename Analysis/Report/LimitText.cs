@@ -39,7 +39,8 @@ internal static class LimitText
     }
 
     /// <summary>
-    /// One line naming the sets that break a limit (unless all do) and, optionally, a leader's remaining rivals.
+    /// One line naming the sets that break a limit (unless all do) and, optionally, the sets that may still match the
+    /// leading set.
     /// </summary>
     public static IEnumerable<string> OthersOf(ScenarioResult result, bool namesRivals)
     {
@@ -74,7 +75,9 @@ internal static class LimitText
         }
     }
 
-    /// <summary>The limits that a set meets although single runs break them, the most often broken first.</summary>
+    /// <summary>
+    /// The limits that a set meets in the median although single runs break them, the most often broken first.
+    /// </summary>
     public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Of(result, set)
         .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
 

@@ -15,7 +15,7 @@ internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<
 /// <summary>The rows of the limitations table and of the lists of orderings, for all formats.</summary>
 internal static class LimitationsTables
 {
-    /// <summary>Each limitation, worded once as removed and once as present.</summary>
+    /// <summary>Each limitation of an upgrade mechanism, worded once as removed and once as present.</summary>
     public static readonly IReadOnlyList<(string Removed, string Present)> Limitations =
     [
         ("covers all roles", "nothing stops an outdated node of some role"),
@@ -52,7 +52,9 @@ internal static class LimitationsTables
         ];
     }
 
-    /// <summary>A row for each event ordering whose outcome matches the predicate under some mechanism.</summary>
+    /// <summary>
+    /// A row for each event ordering whose outcome satisfies <c>isWanted</c> under some upgrade mechanism.
+    /// </summary>
     public static IReadOnlyList<MechanismRow> Orderings(
         LimitationsResult result, Func<OrderingOutcome, bool> isWanted) =>
     [

@@ -75,7 +75,7 @@ internal static class LimitationsText
             .Select(one => Invariant($"{one.Number}")).Intersect(left, StringComparer.Ordinal)];
     }
 
-    /// <summary>The mechanisms, other than the report's subject, that remove every limitation.</summary>
+    /// <summary>The upgrade mechanisms, other than the one being assessed, that remove every limitation.</summary>
     private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
         .Where(one => !ReferenceEquals(one, result.Current) && one.Limitations.All(of => of.IsMet is true));
 

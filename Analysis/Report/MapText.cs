@@ -29,7 +29,9 @@ internal static class MapText
         };
     }
 
-    /// <summary>The cells with counted runs, grouped into series along the ordered factor.</summary>
+    /// <summary>
+    /// The cells that have counted runs, grouped into series. Each series fixes one factor and varies the other.
+    /// </summary>
     public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
 

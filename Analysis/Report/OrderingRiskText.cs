@@ -7,8 +7,8 @@ using static FlowSim.Analysis.Report.RareCauseText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>
-/// Reports the risks of a study stratified by unsafe orderings (event sequences that make a node diverge). The answer
-/// gives the total before any stratum.
+/// Reports the risks of a study stratified by unsafe orderings (event sequences that make a node diverge). The report's
+/// conclusion gives the total before any stratum.
 /// </summary>
 internal sealed class OrderingRiskText(RareCauseResult result)
 {
@@ -17,7 +17,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     private readonly OrderingScreening screening = result.Screening!;
 
-    /// <summary>The strategies with a result; first the one that defined the strata.</summary>
+    /// <summary>The strategies with a result; the strategy that defined the strata comes first.</summary>
     public string[] Strategies { get; } = [.. result.Risks.Select(risk => risk.Strategy)
         .Distinct(StringComparer.Ordinal)
         .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];
@@ -71,8 +71,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public string SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : Amount(total.Risk.Value);
 
     /// <summary>
-    /// The predicted node loss in the strata that had the outcome, such as <c>5 or more execution nodes</c>. Null if
-    /// they include upgrades that lose no node.
+    /// How many nodes the strata that had the outcome are predicted to lose, such as <c>5 or more execution nodes</c>.
+    /// Null if those strata include upgrades that lose no node.
     /// </summary>
     public string? Losing(StratumRisk total) =>
         Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost

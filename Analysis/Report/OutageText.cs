@@ -14,7 +14,9 @@ internal static class OutageText
     public static string LeavingRoom(ScenarioResult result, string[] wordings) =>
         wordings.FirstOrDefault(text => Statement.Fits(Extended(result, text))) ?? Statement.Fitting(wordings);
 
-    /// <summary>Appends the number of runs with outages to the answer, or adds it as the next sentence.</summary>
+    /// <summary>
+    /// Appends the number of runs with outages to the report's conclusion, or adds it as the next sentence.
+    /// </summary>
     public static Statement WithOutages(this Statement statement, ScenarioResult result)
     {
         if (result is not { SeedsWithOutage: not null, Runs: > 0 }) return statement;

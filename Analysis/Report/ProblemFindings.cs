@@ -29,7 +29,8 @@ internal static class ProblemFindings
     };
 
     /// <summary>
-    /// Detects forks in the problem list or, as a standalone divergence result has none, in the arms.
+    /// Detects forks in the result's problem list. A standalone divergence result has no such list, so its arms are
+    /// searched.
     /// </summary>
     public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
         ? Where(result, ProblemKind.Fork).Select(Of)

@@ -80,8 +80,8 @@ public static class RareCauseText
         + (kind == CaseKind.Restore ? "is restored" : "restarts");
 
     /// <summary>
-    /// States the risk per upgrade. Also mentions divergence without the rare event, so that a small risk does not read
-    /// as safety.
+    /// States the risk per upgrade. Also mentions divergence that occurs without the rare event, so that a small risk
+    /// does not read as safety.
     /// </summary>
     private static string Answer(RareCauseResult result, string[] strategies)
     {

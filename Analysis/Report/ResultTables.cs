@@ -6,7 +6,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The short tables that accompany an answer: a row per metric for up to two sets, otherwise a row per set.
+/// <summary>
+/// The short tables that accompany the report's conclusion: a row per metric for up to two sets, otherwise a row per
+/// set.
 /// </summary>
 internal static class ResultTables
 {
@@ -156,7 +158,9 @@ internal static class ResultTables
         }
     }
 
-    /// <summary>Replaces a signed estimate with its absolute version, where sets are compared by that.</summary>
+    /// <summary>
+    /// Replaces a signed estimate with the estimate of its absolute value, if sets are compared by absolute value.
+    /// </summary>
     public static MetricEstimate? AsCompared(MetricEstimate? one) => one is null || one.Compared == one.Estimate ? one
         : one with { Estimate = one.Compared, SkewedMean = null };
 

@@ -16,7 +16,7 @@ public static class ResultText
         ScenarioResult labelled = labels.Labelled();
         Diagnostic[] diagnostics = FindingCatalogue.Of(labelled, isShort);
         Statement statement = Body(labelled, isShort);
-        // The answer may be quoted alone, so mark each set in it that flow-go lacks.
+        // The report's conclusion may be quoted alone, so mark each set in it that flow-go lacks.
         if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
         statement = statement.WithOutages(labelled).WithRules(labelled);
         return statement with
@@ -32,7 +32,7 @@ public static class ResultText
         };
     }
 
-    /// <summary>A copy of the result with its answer, findings and qualifiers filled in.</summary>
+    /// <summary>A copy of the result with its conclusion, findings and qualifiers filled in.</summary>
     public static ScenarioResult WithAnswer(ScenarioResult result) =>
         Qualification.Applied(result) with { Answer = Of(result).Answer, Findings = FindingsOf(result) };
 
@@ -45,7 +45,7 @@ public static class ResultText
             .SelectMany(one => one.Findings(labelled, labels.SetOf))];
     }
 
-    /// <summary>One line for the summary of a file: the kinds of failure, then the answer.</summary>
+    /// <summary>One line for the summary of a file: the kinds of failure, then the report's conclusion.</summary>
     public static string Summary(ScenarioResult result) =>
         string.Concat(Triage.Of(result).Labels.Select(label => $"{label.Text}; "))
         + (result is { Divergence: { } divergence, PrimaryMetrics.Count: 0, Arms.Count: 0, Map: null }
@@ -53,18 +53,22 @@ public static class ResultText
             : Of(result).Answer);
 
     /// <summary>
-    /// A scenario's sort key, lowest first: failures, halts, divergence, use of wrong rules, the rest.
+    /// A scenario's sort key, lowest first: failures, halts, divergence, wrong software version without divergence, the
+    /// rest.
     /// </summary>
     public static int Rank(ScenarioResult result) => Triage.Of(result).Rank;
 
     /// <summary>
-    /// Whether the report leads with divergence: in an upgrade study, or an upgrade without a primary metric.
+    /// Whether the report leads with divergence: it does in an upgrade study, and in any other upgrade scenario without
+    /// a primary metric.
     /// </summary>
     internal static bool AsksForDivergence(ScenarioResult result) =>
         result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
             and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
 
-    /// <summary>An empty result, to which callers add the part that finding detectors should examine.</summary>
+    /// <summary>
+    /// An empty result. Callers fill in one part, so that the finding detectors can run on that part alone.
+    /// </summary>
     internal static ScenarioResult Frame(IReadOnlyList<string> sets) => new()
     {
         Scenario = "",
@@ -78,7 +82,8 @@ public static class ResultText
     };
 
     /// <summary>
-    /// Appends caveats to an answer: a single set's longest outage, absence from flow-go, and compression bias.
+    /// Appends caveats to the report's conclusion: a single set's longest outage, features that flow-go lacks, and bias
+    /// from time compression.
     /// </summary>
     private static string Qualified(ScenarioResult result, string answer, Diagnostic[] diagnostics)
     {

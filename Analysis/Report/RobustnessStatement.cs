@@ -35,7 +35,7 @@ internal static class RobustnessStatement
             ],
         };
 
-    /// <summary>The answer in at most 25 words.</summary>
+    /// <summary>The report's conclusion in at most 25 words.</summary>
     public static string Answer(RobustnessResult robustness, Decision? decision, int seeds)
     {
         string cases = $"{robustness.Cases.Count.ToString(CultureInfo.InvariantCulture)} combinations of condition "

@@ -13,8 +13,8 @@ internal static class RuleRolloutText
         + "message and reports its sender, so all nodes must know this one first.";
 
     /// <summary>
-    /// Adds the verdict on a consensus-rule rollout to a summary. It becomes the answer, unless the scenario asks about
-    /// a metric or has several rollouts of one kind (node by node, or by protocol version).
+    /// Adds the verdict on a consensus-rule rollout to a summary. The verdict becomes the report's conclusion, unless
+    /// the scenario asks about a metric or has several rollouts of one kind (node by node, or by protocol version).
     /// </summary>
     public static Statement WithRules(this Statement statement, ScenarioResult result)
     {

@@ -25,7 +25,7 @@ public static class RunFindings
     /// </summary>
     internal static (double? Finalization, double? Sealing, double? Open) OutagesOf(Measurement run)
     {
-        // An outage that needed a recovery is reported as a halt.
+        // An outage that operators had to repair is already reported as a halt.
         if (RecoveryMetrics.HasRecovered(run)) return default;
         (double finalization, double sealing) = run.Outages is { } stalls
             ? (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds)
@@ -38,9 +38,9 @@ public static class RunFindings
     private static double? AsOutage(double seconds) => seconds < EndedOutages.Shortest.TotalSeconds ? null : seconds;
 
     /// <summary>
-    /// The longest finalization and sealing stalls in a record before 0.4.0. Without an upgrade, such a record has only
-    /// the longest finalization gap. Sealing stalls whenever finalization does, so it counts only if it is longer by
-    /// the minimum outage length.
+    /// The longest finalization and sealing stalls in a run stored before version 0.4.0. Without an upgrade, such a
+    /// record has only the longest finalization gap. Sealing stalls whenever finalization does, so a sealing stall
+    /// counts only if it exceeds the finalization outage by the minimum outage length.
     /// </summary>
     private static (double, double) OfOlderRecord(Measurement run)
     {

@@ -139,7 +139,9 @@ public static class ViewsCsv
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
         CsvFormat.Write(text, Columns, ColumnsOf020, ColumnsOf020, Rows(runs));
 
-    /// <summary>Writes the file, letting <paramref name="replace"/> substitute the columns of 0.2.0.</summary>
+    /// <summary>
+    /// Writes the file, letting <paramref name="replace"/> rewrite the columns that version 0.2.0 had.
+    /// </summary>
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs,
         Func<IReadOnlyList<Column<(Measurement Run, ViewRow View)>>,
             IReadOnlyList<Column<(Measurement Run, ViewRow View)>>> replace)
@@ -150,7 +152,8 @@ public static class ViewsCsv
 }
 
 /// <summary>
-/// A CSV file with a row per process start. A node's first start is listed only if it ran the wrong rules or diverged.
+/// A CSV file with a row per process start. A node's first start is listed only if the process used the wrong version's
+/// rules or diverged.
 /// </summary>
 public static class DivergenceCsv
 {

@@ -68,7 +68,7 @@ internal static class SensitivityStatement
     public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) => assumptions.Count == 0 ? []
         : [$"Not varied, because the scenario sets or does not use them: {string.Join(", ", assumptions)}."];
 
-    /// <summary>The sensitivity of one metric and set, in at most 25 words.</summary>
+    /// <summary>How the model's assumptions affect one metric of one set, in at most 25 words.</summary>
     public static string Answer(SensitivityAnswer answer, bool isSeveral)
     {
         string metric = Called(answer);
@@ -153,7 +153,7 @@ internal static class SensitivityStatement
             + (amounts.Interval(assumed) is { } interval ? $" ({interval})" : "")
             + $" and ranges from {Range(answer, null)} over all variants.";
         if (answer.Reference is null) yield break;
-        // Variants that are conclusive where the assumed model is not, or vice versa.
+        // Variants that are conclusive where the scenario's own model is not, or vice versa.
         VariantEffect[] others = [.. answer.Variants.Where(one =>
             one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse)];
         if (others.Length == 0) yield break;

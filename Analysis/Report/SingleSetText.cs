@@ -22,7 +22,8 @@ internal static class SingleSetText
     }
 
     /// <summary>
-    /// The answer sentence if a limit is broken. Without <c>decides</c>, also for met or unconfirmed limits.
+    /// The report's conclusion if a limit is broken. In a scenario without <c>decides</c> and without halts, it also
+    /// covers limits that hold or are unconfirmed.
     /// </summary>
     private static string? Limits(ScenarioResult result, LimitResult? unmet) =>
         unmet is { State: LimitState.Broken }
@@ -35,7 +36,7 @@ internal static class SingleSetText
         : $"{result.Sets[0]} meets the limits.";
 
     /// <summary>
-    /// The answer sentence if the base case halted, since estimates then cover only the time before; else null.
+    /// The report's conclusion if the base case halted, since estimates then cover only the time before; else null.
     /// </summary>
     private static string? Halted(ScenarioResult result)
     {

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A result's summary in words and tables, in the order in which every format shows them.</summary>
-/// <param name="Answer">The answer in about 25 words; empty if no run has a result.</param>
+/// <param name="Answer">The report's conclusion in about 25 words; empty if no run has a result.</param>
 public sealed record Statement(string Answer)
 {
     internal const int MostWords = 25;
@@ -14,7 +14,7 @@ public sealed record Statement(string Answer)
     /// <summary>The size of the study.</summary>
     public string Size { get; init; } = "";
 
-    /// <summary>A line for each error and warning. Lines that a caller sets precede the answer.</summary>
+    /// <summary>A line for each error and warning. Lines that a caller sets precede the report's conclusion.</summary>
     public IReadOnlyList<string> Failures
     {
         get => [.. Diagnostics.Where(one => one.Severity is not FindingSeverity.Note).Select(one => one.Line)];
@@ -24,7 +24,7 @@ public sealed record Statement(string Answer)
     /// <summary>The findings, most severe first.</summary>
     internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
-    /// <summary>Sentences that complete the answer.</summary>
+    /// <summary>Sentences that complete the report's conclusion.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
@@ -34,7 +34,7 @@ public sealed record Statement(string Answer)
     /// </summary>
     internal IReadOnlyList<string>? Changes { get; init; }
 
-    /// <summary>Trade-offs of the answer, each naming its set.</summary>
+    /// <summary>Trade-offs of the report's conclusion, each naming its set.</summary>
     public IReadOnlyList<string> Drawbacks { get; init; } = [];
 
     /// <summary>Caveats about the evidence.</summary>
@@ -47,7 +47,7 @@ public sealed record Statement(string Answer)
 
     internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
 
-    /// <summary>Appends a second summary, whose answer becomes a detail sentence.</summary>
+    /// <summary>Appends a second summary, whose conclusion becomes a detail sentence.</summary>
     internal Statement Then(Statement next) => this with
     {
         Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],

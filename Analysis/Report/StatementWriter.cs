@@ -156,7 +156,7 @@ internal static class PlainTable
         string? group = null, whole = null;
         foreach ((int i, IReadOnlyList<string> row) in table.Rows.Index())
         {
-            // A row whose label extends a grouped row's label is nested under it.
+            // Indent a row whose label extends the label of the grouped row above it.
             if (whole is not null && row[0].StartsWith(whole, StringComparison.Ordinal))
             {
                 lines.Add(([$"    {row[0][whole.Length..]}", .. row.Skip(1)], table.ToneOf(i)));

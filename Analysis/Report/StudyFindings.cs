@@ -6,16 +6,18 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detectors of what weakens a study's answer: its limits, its sample, and gaps in stored runs.</summary>
+/// <summary>
+/// Detectors of what weakens a study's conclusion: broken limits, small samples, and gaps in stored runs.
+/// </summary>
 internal static class StudyFindings
 {
     /// <summary>The fewest seeds with a random outage that count as sufficient evidence.</summary>
     private const int FewestOutages = 5;
 
     /// <summary>
-    /// Reports each limit that an endorsed or remaining set breaks in some runs, or that a scenario's only set may
-    /// break, under its worst condition. The answer may omit such a limit: the median may meet it, or the question is
-    /// another.
+    /// Warns of each limit that a set in <c>Concerned</c> breaks in some runs, under its worst condition. For a
+    /// scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit,
+    /// because the median meets it or the scenario asks about something else.
     /// </summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
         Concerned(result).SelectMany(set => LimitText.Of(result, set))
@@ -57,8 +59,8 @@ internal static class StudyFindings
         : [];
 
     /// <summary>
-    /// Detects stored runs without their scenario file. This is an error, as even halt times may then be in compressed
-    /// time.
+    /// Detects stored runs without their scenario file. This is an error, as any time compression is then unknown, so
+    /// even halt times may be compressed.
     /// </summary>
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
         Gaps(result, gap => gap <= Result.NotStored.TimeCompression);
@@ -74,7 +76,7 @@ internal static class StudyFindings
         new(new FindingScope(), evidence) { Detail = sentence };
 
     /// <summary>
-    /// The sets whose limits get warnings: those that the answer endorses, or else those not ruled out.
+    /// The sets whose limits get warnings: those that the report's conclusion endorses, or else those not ruled out.
     /// </summary>
     private static IEnumerable<string> Concerned(ScenarioResult result) => result switch
     {

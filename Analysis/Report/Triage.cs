@@ -15,7 +15,7 @@ internal enum Concern
 
     Divergence,
 
-    /// <summary>Nodes ran the wrong rules, and none diverged.</summary>
+    /// <summary>Nodes processed blocks with the wrong software version, but by chance none diverged.</summary>
     Exposure,
 
     /// <summary>Any other warning.</summary>
@@ -35,8 +35,8 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<Tri
     public int Rank => -Findings.Sum(finding => 1 << (Concern.Other - finding));
 
     /// <summary>
-    /// Whether a check failed, or nodes diverged in an upgrade scenario that asks about something else. Any other
-    /// finding is part of the answer.
+    /// Whether the result is unexpected: a check failed, or nodes diverged in an upgrade scenario that asks about
+    /// something else. Any other finding belongs to what the scenario studies.
     /// </summary>
     public bool IsUnexpected { get; init; }
 

@@ -93,7 +93,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         [
             .. from name in names
                from detail in (int[])[2, 1, 0]
-               // To shorten, drop the current parameter values (the table has them) before the effect size.
+               // To shorten the sentence, drop the current parameter values (the table has them) before the effect
+               // size.
                where detail == 2 || warning.Length > 0 || !Same(name, names[0])
                select (choice.Advice is TuneAdvice.Change ? "Recommended: " : "")
                    + Sentence(choice, name, detail) + warning,
@@ -139,7 +140,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => "is ahead of today's values, but not significantly; add seeds.",
     };
 
-    /// <summary>The proposal's largest gain, taken from the base case if that metric gains there too.</summary>
+    /// <summary>
+    /// The proposed set's largest gain over the baseline. If that metric also gains in the base case, returns the
+    /// base-case contrast.
+    /// </summary>
     public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
             ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, JudgedThere.Calm), largest)
@@ -149,7 +153,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
 
     /// <summary>
-    /// A drawback serious enough for the answer sentence: more failures, or epochs that miss their schedule.
+    /// A drawback serious enough for the report's conclusion: more failures, or epochs that miss their schedule.
     /// </summary>
     private string Warning(ProposedSet set) => Harm(set.Set) switch
     {

@@ -28,7 +28,8 @@ internal static class UpgradeFindings
         InArms(result, arm => arm.Recovery?.Sporks ?? 0);
 
     /// <summary>
-    /// Finds arms whose verifiers stop at the upgrade height, unless already marked as not in flow-go.
+    /// Finds arms whose verification nodes stop at the upgrade height. Skips arms that the report already marks as not
+    /// in flow-go.
     /// </summary>
     public static IEnumerable<Occurrence> StoppingVerifiers(ScenarioResult result) =>
         result.Divergence?.PlannedActivation is null && result.RareCause is null ? []
@@ -62,7 +63,10 @@ internal static class UpgradeFindings
             Detail = Count(Unharmed(arm.Arm), "node"),
         };
 
-    /// <summary>Counts the nodes that ran the wrong rules in an arm where, by chance, none diverged.</summary>
+    /// <summary>
+    /// Counts the nodes that processed blocks with the wrong software version, in an arm where by chance no node
+    /// diverged.
+    /// </summary>
     public static int Unharmed(DivergenceArm arm) => arm is { HasHarmfulExposure: true, RunsWithDivergence.Events: 0 }
         ? arm.Roles.Sum(role => role.Exposed.Events)
         : 0;
@@ -139,7 +143,7 @@ internal static class UpgradeFindings
                 + (late > 0 ? Invariant($", {late} after the counted period") : ""),
         };
 
-    /// <summary>The detail text for events after the observation window, which no rate counts.</summary>
+    /// <summary>The finding's text for events after the observation window, which no rate counts.</summary>
     public static string Late(int runs) => $"after the counted period in {Count(runs, "run")}";
 
     private static Occurrence Late(Occurrence one, int runs) =>

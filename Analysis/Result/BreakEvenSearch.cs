@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>
 /// Finds the probabilities of one condition at which the best arm of an upgrade study changes. Expected downtime is
-/// linear in that probability, so they are the corners of the arms' lower envelope.
+/// linear in that probability, so these points are the corners of the arms' lower envelope.
 /// </summary>
 /// <param name="terms">Each arm's mean downtime by condition.</param>
 /// <param name="sets">The runs of each arm.</param>

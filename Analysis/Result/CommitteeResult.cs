@@ -3,7 +3,8 @@ using FlowSim.Analysis.Comparison;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>
-/// The result of one parameter set in a scenario that varies the committee size. Sizes are not paired, so none wins.
+/// The result of one parameter set in a scenario that varies the committee size. Runs of different sizes are not
+/// paired, so no size is declared the winner.
 /// </summary>
 /// <param name="Settings">A label for the set's other overrides; empty for none.</param>
 /// <param name="Exclusion">Why the set is ineligible; null if eligible.</param>

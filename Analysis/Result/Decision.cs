@@ -12,7 +12,8 @@ public enum DecisionOutcome
     Equivalent,
 
     /// <summary>
-    /// Between two of the best sets, primary metrics (possibly one) show both a gain and a loss.
+    /// Neither of two leading sets dominates: the primary metrics show both a gain and a loss. A single metric can show
+    /// both.
     /// </summary>
     TradeOff,
 
@@ -26,7 +27,7 @@ public enum DecisionOutcome
     Unranked,
 }
 
-/// <summary>A set's rank class in a decision, the best first.</summary>
+/// <summary>A set's standing in a decision, the best first.</summary>
 public enum SetPlace
 {
     Winner,
@@ -71,14 +72,16 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>The leader and the winners that are shown to be equivalent to it; empty without a winner.</summary>
     public IReadOnlyList<string> Best { get; init; } = [];
 
-    /// <summary>Unbeaten sets shown neither to be worse than the top-ranked set nor equivalent to it.</summary>
+    /// <summary>
+    /// Unbeaten sets that are neither significantly worse than the top-ranked set nor shown to be equivalent to it.
+    /// </summary>
     public IReadOnlyList<string> NotRuledOut { get; init; } = [];
 
     /// <summary>Total seeds that would likely separate <see cref="NotRuledOut"/> from the first set, at most 500; null
     /// if there is no such set, or more seeds cannot help.</summary>
     public int? SeedsNeeded { get; init; }
 
-    /// <summary>The leading set, which the report's answer describes; null if no set is eligible.</summary>
+    /// <summary>The leading set, which the report's conclusion describes; null if no set is eligible.</summary>
     public string? Leader { get; init; }
 
     /// <summary>The set that the leader is compared with; null if there is none.</summary>
@@ -97,13 +100,14 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
     /// <summary>
-    /// The unbeaten sets, except those that gain nothing over the best one and are suspected to be worse
-    /// (<see cref="Contrast.IsSuspect"/>).
+    /// The unbeaten sets, except those with no gain and a suspected loss against the best set (<see
+    /// cref="Contrast.IsSuspect"/>).
     /// </summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 
     /// <summary>
-    /// Sets that cannot win on downtime because they fail more often than another, with the failure's metric.
+    /// Sets that cannot win on downtime because they cancel the upgrade or seal an incorrect result more often than
+    /// another set, with the failure's metric.
     /// </summary>
     internal IReadOnlyList<(string Set, string Metric)> FailsMore { get; init; } = [];
 

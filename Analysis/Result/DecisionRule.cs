@@ -51,7 +51,7 @@ internal sealed class DecisionRule
         var excluded = sets.ToDictionary(set => set, Exclusion, StringComparer.Ordinal);
         string[] eligible = [.. sets.Where(set => excluded[set] is null)];
         string[] front = [.. eligible.Where(set => !eligible.Any(other => beats.Contains((other, set))))];
-        // Verdicts need not be transitive: in a cycle no set is ruled out.
+        // Verdicts need not be transitive. If every eligible set is beaten, they form a cycle, so keep them all.
         if (front.Length == 0) front = eligible;
         (string Set, string Other, Contrast[] Aims)[] pairs =
         [
@@ -124,7 +124,9 @@ internal sealed class DecisionRule
             : DecisionOutcome.Inconclusive;
     }
 
-    /// <summary>A set's rank class, lowered if its censored values at their worst would rank it lower.</summary>
+    /// <summary>
+    /// A set's standing, lowered if worst-case values for its censored runs would break a limit or lose to another set.
+    /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
         set.Place is SetPlace.Winner or SetPlace.BreaksLimit or SetPlace.Halts ? set.Place
         : limits?.Sets.Any(one => Same(one.Set, set.Set) && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
@@ -132,7 +134,7 @@ internal sealed class DecisionRule
         : Trails(set.Set, eligible) ? SetPlace.Beaten
         : set.Place;
 
-    /// <summary>Whether a set has halted runs, and trails another set when those runs count at their worst.</summary>
+    /// <summary>Whether a set has halted runs, and trails another set when those runs get worst-case values.</summary>
     private bool Trails(string set, string[] eligible) => worlds.Any(there => IsCutShort(there, set))
         && eligible.Any(other => beats.Contains((other, set))
             || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
@@ -209,7 +211,9 @@ internal sealed class DecisionRule
             && (there.Judged.IsOfUpgrade ? broken.Forked > 0
                 : broken.All > 0 || there.Judged.Groups[at].Runs.Any(run => run.UnsealedSince is not null)));
 
-    /// <summary>A set's point estimates in margins, summed over primary metrics and conditions; lower is better.
+    /// <summary>
+    /// A set's ranking score: its point estimates in equivalence margins, summed over primary metrics and conditions;
+    /// lower is better.
     /// </summary>
     private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
         .Sum(metric => metric is { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }

@@ -15,7 +15,10 @@ namespace FlowSim.Analysis.Result;
 public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<ArmDowntime> Arms,
     double UnseenOutageSeconds, IReadOnlyList<BreakEven> BreakEvens)
 {
-    /// <summary>The groups of competing arms: per sweep point, the arms that flow-go supports, and all arms.</summary>
+    /// <summary>
+    /// The groups of competing arms: each sweep point has a group of the arms that flow-go supports, and a group of all
+    /// arms.
+    /// </summary>
     internal IReadOnlyList<Contest> Contests { get; init; } = [];
 
     /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>

@@ -71,7 +71,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
                 : null;
         }
 
-        // Includes "worse" verdicts downgraded to "differs" because the reference set stalled longer.
+        // This test also catches "worse" verdicts downgraded to "differs" because the reference set stalled longer.
         if (contrast.IsSignificant && contrast.MedianGain <= 0 && contrast.MeanGain < 0) return DrawbackKind.Worse;
         if (-contrast.MedianGain > margin)
         {

@@ -28,7 +28,8 @@ internal sealed class ArmOverview(ScenarioResult result)
     }
 
     /// <summary>
-    /// Refocuses an overview on one set: shows its key numbers, and puts its rows first to survive truncation.
+    /// Refocuses an overview on one set: shows its key numbers, and puts its rows first so that a truncated chart keeps
+    /// them.
     /// </summary>
     public Overview About(string set, Overview overview, JudgedStudy judged)
     {
@@ -81,8 +82,8 @@ internal sealed class ArmOverview(ScenarioResult result)
     }
 
     /// <summary>
-    /// A set's key numbers. To isolate the set's effect, each arm is compared with the first of the same strategy and
-    /// sweep levels.
+    /// A set's key numbers. To isolate the set's effect, each arm is compared with the first arm that has the same
+    /// strategy and sweep levels.
     /// </summary>
     private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)
     {

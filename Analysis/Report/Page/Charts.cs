@@ -117,7 +117,7 @@ internal sealed record Heatmap(string Name, string Title, string XName, string Y
 /// <summary>A cell of a heatmap; its share is null without runs.</summary>
 internal sealed record HeatCell(double? Share, string Text, string Note, string Story);
 
-/// <summary>The parameter values that a search proposes, next to the baseline's.</summary>
+/// <summary>The parameter values that a tune search proposes, next to the baseline's.</summary>
 /// <param name="Table">A row per parameter, and a column per set.</param>
 /// <param name="Recommended">The index of the recommended column; null for none.</param>
 internal sealed record Settings(SummaryTable Table, int? Recommended) : Panel;

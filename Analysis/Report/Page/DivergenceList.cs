@@ -8,8 +8,8 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>Selects the divergences behind a rate.</summary>
 /// <param name="Arm">The index of the arm.</param>
 /// <param name="Role">Null for all roles.</param>
-/// <param name="Kind">The case kind, limited to counted cases; null for all.</param>
-/// <param name="Group">The image and state; null for all.</param>
+/// <param name="Kind">The kind of node event, limited to events that count in the rate; null for all.</param>
+/// <param name="Group">Old or new software image and node state; null for all.</param>
 internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? Group = null);
 
 /// <summary>
@@ -55,7 +55,9 @@ internal sealed record ListedArm(string Name, string Scenario, string Set, bool 
 /// <summary>A divergence, and whether it counts in the rate for its kind of event.</summary>
 internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence);
 
-/// <summary>A node's first wrong block. Times are in seconds, and null for what did not happen.</summary>
+/// <summary>
+/// A node's first block with an incorrect result. Times are in seconds, and null for what did not happen.
+/// </summary>
 internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
     double? Detected, string? By, double? Repaired)
 {
@@ -103,8 +105,8 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
     }
 
     /// <summary>
-    /// Each rollout's waves, with simultaneous rollouts merged. A role with few nodes skips waves, so it may start at a
-    /// later one.
+    /// Each rollout's waves, with simultaneous rollouts merged. A role with few nodes skips waves, so its rollout may
+    /// start at a later wave.
     /// </summary>
     private static IEnumerable<IReadOnlyList<Period>> RolloutsOf(DivergenceLog log, SimTime end)
     {

@@ -70,7 +70,9 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             Invariant($"{ranked.Sum(arm => arm.RunsWithDivergence.Events)} of {runs}"), all);
     }
 
-    /// <summary>The key numbers on performance after the rollout, for the arm that the answer names.</summary>
+    /// <summary>
+    /// The key numbers on performance after the rollout, for the arm that the report's conclusion names.
+    /// </summary>
     public IEnumerable<KeyNumber> ImpactNumbers()
     {
         if (ImpactText.Shown(result.Arms) is not { } arm) yield break;
@@ -112,7 +114,9 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 .Select(one => row(one.Item, one.Index))]);
     }
 
-    /// <summary>The impact chart for a release with its own processing times; otherwise null.</summary>
+    /// <summary>
+    /// The chart of performance changes after the rollout; null unless the release has its own processing times.
+    /// </summary>
     public Intervals? Impact()
     {
         Facet[] facets =
@@ -227,7 +231,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             : new ChartRow(label, least + DivergenceTable.Counts(frequency), [mark]);
     }
 
-    /// <summary>The role that the answer names for an arm.</summary>
+    /// <summary>The role that the report's conclusion names for an arm.</summary>
     private RoleDivergence RoleOf(DivergenceArm arm) =>
         arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main : Leading(result, arm);
 

@@ -64,7 +64,7 @@ public sealed record HistoryMark(
 /// <param name="Seeds">The seeds of this check in words; empty for none.</param>
 /// <param name="Findings">The new-seed runs with a finding.</param>
 /// <param name="Pools">The pool of each scenario.</param>
-/// <param name="Notes">What the pools lack.</param>
+/// <param name="Notes">Notes on data missing from the pooled results.</param>
 public sealed record SeedPools(
     string Seeds, IReadOnlyList<SeedFinding> Findings, IReadOnlyList<SeedPool> Pools, IReadOnlyList<string> Notes)
     : Panel;

@@ -64,7 +64,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
         .Select(run => run.Max(view => view.Row.EnteredSeconds + view.Length)).Order()];
 
     /// <summary>
-    /// The runs' median end time, where the percentile band stops: later it would describe only the late runs.
+    /// The runs' median end time, where the percentile band stops: later it would describe only the longest runs.
     /// </summary>
     private static double MostEnded(double[] ends) => ends[ends.Length / 2];
 

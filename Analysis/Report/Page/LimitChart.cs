@@ -4,8 +4,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>
-/// Charts the values that limits test: absolute values for <c>within</c>, differences for <c>than</c>. A set can break
-/// such a limit although its plain median lies within it.
+/// Charts the values that a scenario's limits test: absolute values for a <c>within</c> limit, differences between sets
+/// for a <c>than</c> limit. A set can break such a limit although its plain median lies within it.
 /// </summary>
 internal static class LimitChart
 {

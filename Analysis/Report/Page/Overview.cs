@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A headline number on the first screen of a report.</summary>
+/// <summary>A headline number at the top of the HTML report.</summary>
 /// <param name="Value">The number with its unit.</param>
 /// <param name="Note">The confidence interval or the reference value.</param>
 public sealed record KeyNumber(string Label, string Value, string Note)
@@ -45,10 +45,12 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
         };
 }
 
-/// <summary>The key numbers and charts that accompany an answer, selected from the result without further analysis.
+/// <summary>
+/// The key numbers and charts that accompany the report's conclusion, selected from the result without further
+/// analysis.
 /// </summary>
 /// <param name="Numbers">At most three.</param>
-/// <param name="Charts">At most two, which support the answer.</param>
+/// <param name="Charts">At most two, which support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
 {
     public const int MostNumbers = 3;

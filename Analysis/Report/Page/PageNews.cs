@@ -36,7 +36,8 @@ public sealed record PageNews(string Answer, bool IsBad)
         + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
 
     /// <summary>
-    /// The check's key numbers and charts. If no run differs, the history replaces the difference charts.
+    /// The check's key numbers and charts. If no run differs, from the baseline, the history chart replaces the
+    /// difference charts.
     /// </summary>
     internal Overview Overview =>
         new(Numbers, Nights.Length > 0 && Sets.All(set => set.Changed == 0) ? Nights : Differences) { More = Nights };

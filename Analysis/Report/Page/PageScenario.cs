@@ -6,7 +6,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A scenario's data in the HTML report.</summary>
-/// <param name="Answer">The answer's sentences, the main one first.</param>
+/// <param name="Answer">The conclusion's sentences, the main one first.</param>
 /// <param name="Against">The first two drawbacks; null for none.</param>
 /// <param name="Sets">The compared sets, baseline first; empty for a map or grid.</param>
 /// <param name="Repeat">The arguments shared by all replay commands.</param>
@@ -16,14 +16,15 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
-    /// <summary>A line per error and warning. The page draws them only if <c>Warnings</c> is null.</summary>
+    /// <summary>A line per error and warning. The HTML report falls back on these if <c>Warnings</c> is null.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
-    /// <summary>The errors and warnings of the first screen.</summary>
+    /// <summary>The errors and warnings at the top of the scenario's report.</summary>
     [JsonInclude]
     internal PageWarnings? Warnings { get; init; }
 
-    /// <summary>The set that the key numbers of a comparison describe; null for the one that the answer names.
+    /// <summary>
+    /// The set that the key numbers of a comparison describe; null for the one that the report's conclusion names.
     /// </summary>
     [JsonIgnore]
     public string? Subject { get; init; }
@@ -32,15 +33,15 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal Triage? Triage { get; init; }
 
-    /// <summary>Notes below the answer in the file's overview.</summary>
+    /// <summary>Notes below the report's conclusion in the file's overview.</summary>
     [JsonInclude]
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
-    /// <summary>The full summary, shown below the answer.</summary>
+    /// <summary>The full summary, shown below the report's conclusion.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
 
-    /// <summary>The key numbers and the charts of the first screen.</summary>
+    /// <summary>The key numbers and the charts at the top of the scenario's report.</summary>
     [JsonInclude]
     internal Overview? Overview { get; init; }
 
@@ -52,7 +53,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal IReadOnlyList<SetBadge> Places { get; init; } = [];
 
-    /// <summary>A copy with the result's failures, answer, key numbers, charts and tables.</summary>
+    /// <summary>A copy with the result's failures, conclusion, key numbers, charts and tables.</summary>
     public PageScenario With(ScenarioResult result) => With(result, null);
 
     /// <summary>Adds a result, with individual runs and latency distributions in the charts.</summary>
@@ -106,13 +107,13 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             .OfType<Panel>()];
 }
 
-/// <summary>A result's full summary, except its answer sentence.</summary>
+/// <summary>A result's full summary, except its conclusion.</summary>
 internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
     IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<SummaryTable> Tables);
 
-/// <summary>The errors and warnings around the answer.</summary>
-/// <param name="Errors">Shown before the answer.</param>
-/// <param name="First">Shown after the answer.</param>
+/// <summary>The errors and warnings around the report's conclusion.</summary>
+/// <param name="Errors">Shown before the conclusion.</param>
+/// <param name="First">Shown after the conclusion.</param>
 /// <param name="More">How many further warnings the details list.</param>
 internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<string> First, int More)
 {

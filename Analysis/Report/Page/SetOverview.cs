@@ -20,14 +20,17 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private const int MostDots = 200;
 
     /// <summary>
-    /// Above this many sets, even a sweep is ordered by rank, since the first screen may drop the last ones.
+    /// Above this many sets, a sweep's rows are ordered by rank instead of value, since the overview may omit the last
+    /// rows.
     /// </summary>
     private const int MostUnranked = 9;
 
     /// <summary>The sweep that generated the sets; null for none.</summary>
     public Sliders? Sweep { get; init; }
 
-    /// <summary>The set that the answer describes. With two paired sets, it is the non-baseline one.</summary>
+    /// <summary>
+    /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
+    /// </summary>
     public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
@@ -38,7 +41,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private string BaseCase => result.Conditions[0];
 
-    /// <summary>The comparisons that the report's answer rests on, the largest effect first.</summary>
+    /// <summary>The comparisons that the report's conclusion rests on, the largest effect first.</summary>
     private Contrast[] Basis => result.Decision is not { } decision ? [] :
     [
         .. ((Contrast?[])[Improvement]).OfType<Contrast>()
@@ -48,8 +51,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     ];
 
     /// <summary>
-    /// The metrics in display order: the answer's, the scenario's, then those that users and operators notice. This
-    /// keeps the key numbers stable when results change.
+    /// The metrics in display order: the metric of the report's conclusion, those that the scenario names, then
+    /// finality latency, timeouts and the rest. A fixed order keeps the key numbers stable when results change.
     /// </summary>
     private string[] Metrics => field ??=
     [
@@ -95,8 +98,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     /// <summary>One key number per metric.</summary>
     /// <param name="basis">Contrasts to show rather than those of the base case.</param>
-    /// <remarks>All numbers share one reference: the baseline or, for the baseline itself, the answer's reference set.
-    /// </remarks>
+    /// <remarks>All numbers are compared with the baseline. The baseline itself is compared with
+    /// <c>Decision.Reference</c>.</remarks>
     public IEnumerable<KeyNumber> Numbers(string set, IReadOnlyList<Contrast> basis)
     {
         string? versus = Same(set, Baseline) ? result.Decision?.Reference : Baseline;
@@ -227,7 +230,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         static Func<Contrast, bool> Under(string condition) => one => Same(one.Condition, condition);
     }
 
-    /// <summary>Latency distributions by set under the answer's condition, or by condition for a single set.</summary>
+    /// <summary>
+    /// Latency distributions by set under the condition that the report's conclusion refers to, or by condition for a
+    /// single set.
+    /// </summary>
     /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
     public Distribution? Latency(string? only = null)
     {
@@ -251,8 +257,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         return new LatencyCurve(series, runs.Length == 0 ? []
             : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
 
-        // A censored quantile lies between the run's last known one and infinity. Report the median only if both
-        // extremes give the same value.
+        // A censored quantile lies between the run's last known quantile and infinity. Report the median over runs only
+        // if both extremes give the same value.
         double MedianAt(int at)
         {
             double least = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));

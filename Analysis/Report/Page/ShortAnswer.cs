@@ -5,8 +5,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>
-/// Prints a result in a few terminal lines: the question, the answer, the first warnings and the key numbers. The
-/// drawbacks of a recommended set replace the key numbers.
+/// Prints a result in a few terminal lines: the question, the report's conclusion, the first warnings and the key
+/// numbers. The drawbacks of a recommended set replace the key numbers.
 /// </summary>
 public static class ShortAnswer
 {
@@ -44,12 +44,13 @@ public static class ShortAnswer
         }
     }
 
-    /// <summary>The notes below the answer in the HTML report's overview.</summary>
+    /// <summary>The notes below the report's conclusion in the HTML report's overview.</summary>
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
         [.. Notes(result, statement).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
     /// <summary>
-    /// Notes on an answer: a legend, excluded sets and, with several seeds, the input that drives the rates.
+    /// Notes on the report's conclusion: a legend, excluded sets and, with several seeds, the study input that most
+    /// affects the estimated divergence.
     /// </summary>
     private static IEnumerable<string> Notes(ScenarioResult result, Statement statement) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)

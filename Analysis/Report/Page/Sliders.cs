@@ -40,7 +40,7 @@ public sealed record Sliders : Panel
         int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Stops, levels[i].Text);
     }
 
-    /// <summary>A copy with each point's results, starting at the set that the answer describes.</summary>
+    /// <summary>A copy with each point's results, starting at the set that the report's conclusion describes.</summary>
     internal Sliders With(ScenarioResult result, JudgedStudy judged)
     {
         SetOverview sets = new(result, judged);

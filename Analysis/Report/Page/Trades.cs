@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report.Page;
 public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?> Margins,
     IReadOnlyList<string> Conditions, IReadOnlyList<TradePoint> Points) : Panel
 {
-    /// <summary>The plot for a search, with each set's parameter values.</summary>
+    /// <summary>The plot for a tune search, with each set's parameter values.</summary>
     public static Trades? Of(JudgedStudy judged, TuneResult tune) => Of(judged, tune, set =>
         set.Equals(tune.Today, StringComparison.Ordinal) ? "today's values" : TuneText.Changes(tune.Find(set)));
 

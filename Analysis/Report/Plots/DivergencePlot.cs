@@ -6,8 +6,10 @@ using ScottPlot.TickGenerators;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Divergence rates with their confidence intervals, by kind of case and strategy. Markers differ in shape, so
-/// it prints without colour.</summary>
+/// <summary>
+/// Divergence rates with their confidence intervals, by kind of node event and upgrade strategy. Markers differ in
+/// shape, so the plot prints without colour.
+/// </summary>
 public sealed record DivergencePlot(DivergenceResult Result) : Picture
 {
     private const float TextSize = 22;

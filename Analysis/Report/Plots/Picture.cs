@@ -31,7 +31,6 @@ public abstract record Picture
     /// <summary>Draws the plot. SVG output loses line patterns, which <see cref="Mended"/> restores.</summary>
     protected abstract Plot Draw(bool isSvg);
 
-    /// <summary>Restores what ScottPlot omitted from an SVG.</summary>
     protected virtual string Mended(string svg) => svg;
 }
 

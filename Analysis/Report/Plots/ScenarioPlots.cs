@@ -129,7 +129,7 @@ public static class BinnedCurves
         var points = new List<CurvePoint>();
         for (int bin = 0; bin < bins; bin++)
         {
-            // Once most runs have ended, a mean would have survivorship bias.
+            // Stop the curve once most runs have ended, since a mean of the rest would have survivorship bias.
             ulong start = first + (ulong)bin * width;
             if (2 * set.Runs.Count(run => run.Views.Rows is [.., var end] && end.View >= start) < set.Runs.Count) break;
             var measured = new List<double>();
