@@ -100,8 +100,8 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
     /// <summary>
-    /// The unbeaten sets, except those with no gain and a suspected loss against the best set (<see
-    /// cref="Contrast.IsSuspect"/>).
+    /// The unbeaten sets, except those with no gain and a suspected loss against the best set
+    /// (<see cref="Contrast.IsSuspect"/>).
     /// </summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 
