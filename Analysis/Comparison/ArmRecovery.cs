@@ -5,8 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The outcome of runbook recoveries in one arm (strategy, cell or parameter set).</summary>
-/// <param name="Outages">For each run with an outage that needed a recovery, its total length in seconds.</param>
+/// <summary>The outcome of runbook recoveries in one arm (strategy, grid cell or parameter set).</summary>
+/// <param name="Outages">For each run with an outage that needed a recovery, the total outage in seconds.</param>
 /// <param name="Downtime">For each run, the seconds without a new seal, planned pauses included.</param>
 /// <param name="RepairedNodes">Execution nodes that were rolled back, over all runs.</param>
 /// <param name="Sporks">Runs in which repairs failed and the network sporked.</param>

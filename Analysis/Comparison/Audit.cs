@@ -15,7 +15,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Worst">The name of the interval with the lowest coverage.</param>
 public sealed record Coverage(int Seeds, int Printed, double Mean, double Least, string Worst);
 
-/// <summary>The false verdicts of studies that are evaluated after every seed.</summary>
+/// <summary>The false verdicts of an audit's subsamples (studies), each evaluated after every seed.</summary>
 /// <param name="Studies">Studies with at least one false verdict.</param>
 /// <param name="Example">The most frequent false verdict; null without any.</param>
 public sealed record FalseClaims(int Studies, string? Example);
@@ -66,7 +66,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         (string Kind, double Share)[] kinds = [.. found.SelectMany(of => of.Intervals)
             .Where(interval => interval.Seeds == size)
             .GroupBy(interval => interval.Kind, StringComparer.Ordinal)
-            // Skip rarely printed intervals: they have too few samples to estimate coverage.
+            // Skip intervals that at most half of the subsamples have: too few to estimate their coverage.
             .Where(kind => kind.Count() * 2 > found.Length)
             .Select(kind => (kind.Key, kind.Average(interval => interval.Holds ? 1.0 : 0.0)))];
         if (kinds.Length == 0) return new Coverage(size, 0, double.NaN, double.NaN, "");

@@ -16,8 +16,9 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
 {
     /// <summary>The p-value of a difference beyond the equivalence margin.</summary>
     /// <remarks>
-    /// For a window metric, it is the inverse of the mean of two e-values: the sequential test's and <see cref="Bet"/>.
-    /// The confidence interval must also be beyond the margin, as it allows for rare runs that the sample missed.
+    /// For a metric of an upgrade's observation window, the p-value is the inverse of the mean of two e-values: the
+    /// sequential test's and <see cref="Bet"/>. The confidence interval must also be beyond the margin, because the
+    /// interval allows for rare runs that the sample missed.
     /// </remarks>
     public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
         : IsBeyondMargin
@@ -29,7 +30,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
 
     /// <summary>
     /// The sample for the significance test. Where halts censored runs, the leading set gets worst-case values and the
-    /// other set keeps its observed ones.
+    /// other set keeps its observed ones, so that censoring cannot create a lead.
     /// </summary>
     internal PairedSample? Tested { get => field ?? Sample; private init; }
 
@@ -70,8 +71,8 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     }
 
     /// <summary>
-    /// The typical paired difference: the median. Window metrics use the mean, as do failure counts, whose median is
-    /// mostly 0.
+    /// The typical paired difference: the median, or the mean for metrics of an upgrade's observation window. Failure
+    /// counts also use the mean, because their median is mostly 0.
     /// </summary>
     public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
     {

@@ -6,7 +6,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>How often nodes diverged in a scenario with an upgrade. Every output format renders this.</summary>
+/// <summary>How often nodes diverged in a scenario with an upgrade.</summary>
 /// <param name="Window">The observation window, in which divergence is counted.</param>
 /// <param name="Nodes">The size of the network.</param>
 /// <param name="Arms">What is compared: strategies, cells or parameter sets. At least one.</param>
@@ -45,7 +45,7 @@ public sealed record DivergenceResult(
     }
 }
 
-/// <summary>The runs of one arm: a strategy, cell or parameter set under comparison.</summary>
+/// <summary>The runs of one arm: a strategy, grid cell or parameter set under comparison.</summary>
 /// <param name="Name">The arm's name in reports.</param>
 /// <param name="Runs">The runs that have a result.</param>
 /// <param name="Planned">The number of planned runs.</param>
@@ -59,7 +59,7 @@ public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int P
     public IReadOnlyList<RunSpec> Plans { get; init; } = [];
 }
 
-/// <summary>How often nodes diverged under one strategy, cell or parameter set.</summary>
+/// <summary>How often nodes diverged under one strategy, grid cell or parameter set.</summary>
 public sealed record DivergenceArm
 {
     public required string Name { get; init; }
@@ -108,7 +108,8 @@ public sealed record DivergenceArm
     public Bounded? MeanOutage => Recovery?.MeanOutage;
 
     /// <summary>
-    /// Whether verification nodes stop at the height of a height-coordinated upgrade (HCU), which flow-go's cannot.
+    /// Whether the arm makes verification nodes stop at the height of a height-coordinated upgrade (HCU). Reports flag
+    /// this, because flow-go's verification nodes cannot stop there by themselves.
     /// </summary>
     internal bool HasStoppingVerifiers { get; init; }
 
@@ -131,10 +132,15 @@ public sealed record DivergenceArm
     internal Frequency RunsWithUnplannedChange =>
         Frequency.OfRuns(Enumerable.Range(0, Runs).Select(run => run < UnplannedChanges.Count));
 
-    /// <summary>Whether nodes used wrong rules that could have changed a result.</summary>
+    /// <summary>
+    /// Whether nodes processed blocks under the wrong rules where that could have changed an execution result.
+    /// </summary>
     public required bool HasHarmfulExposure { get; init; }
 
-    /// <summary>Runs in which a planned rule change never took effect, without a halt or call-off.</summary>
+    /// <summary>
+    /// Runs in which a planned rule change never took effect, excluding runs that ended halted or whose upgrade was
+    /// called off.
+    /// </summary>
     public required int RunsNotActivated { get; init; }
 
     /// <summary>Runs in which a change of the rules was planned, and every planned one took effect.</summary>
@@ -159,8 +165,8 @@ public sealed record DivergenceArm
     internal IReadOnlyList<RunKey> RunsWithSkippedAction { get; init; } = [];
 
     /// <summary>
-    /// The release's performance impact. Null unless an image has its own processing or start-up times, and the rollout
-    /// ends before the last observed minute.
+    /// The release's performance impact. Null unless an image overrides the processing or start-up times, and the
+    /// rollout ends before the last observed minute.
     /// </summary>
     public RolloutImpact? Impact { get; init; }
 
@@ -168,10 +174,10 @@ public sealed record DivergenceArm
     public int NodesOutsideWindow => OutsideWindow.Count();
 
     /// <summary>
-    /// Whether nodes that diverged outside the observation window could change a conclusion. They could if no node
-    /// diverged inside it, or if they would raise a role's rate by more than the equivalence margin. If an old image
-    /// never stops, any window misses some divergences. Runs with a runbook recovery do not count: a recovery
-    /// downgrades verifiers, which then diverge on the newest blocks.
+    /// Whether nodes that diverged outside the observation window could change the report's conclusion. That is so if
+    /// no node diverged inside the window, or if counting them would raise a role's rate by more than the equivalence
+    /// margin. The margin is needed because any window misses some divergences if an old image never stops. Runs with a
+    /// runbook recovery are ignored: a recovery downgrades verifiers, which then diverge on the newest blocks.
     /// </summary>
     internal bool WindowMisleads => OutsideWindow
         .Where(one => !Halts.Any(halt => halt.Seed == one.Run.Seed && halt.Kind is HaltKind.Recovered))
@@ -245,7 +251,7 @@ public sealed record DivergenceArm
     }
 }
 
-/// <summary>A rate of events among cases, nodes or runs.</summary>
+/// <summary>A rate of events among divergence cases, nodes or runs.</summary>
 /// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
 public sealed record Frequency(int Events, int Total, Estimate? Rate)
 {
@@ -283,7 +289,9 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     /// </summary>
     internal Frequency? Stuck { get; init; }
 
-    /// <summary>Why no node of this role could diverge; null unless the plan rules out divergence.</summary>
+    /// <summary>
+    /// Why no node of this role could diverge; null unless the runs' configuration rules out divergence.
+    /// </summary>
     internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>

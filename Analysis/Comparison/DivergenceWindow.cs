@@ -18,7 +18,9 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// it, and the follow-up comes after the window. Otherwise a divergence counts by its time.</summary>
     public ulong? LastHeight { get; init; }
 
-    /// <summary>The latest time at which a counted restart, restore or copy begins.</summary>
+    /// <summary>
+    /// The latest time at which a node's restart, disk restore or disk copy may begin and still be counted.
+    /// </summary>
     public SimTime LastEntry => LastHeight is null ? Until - FollowUp.Times(Factor) : Until;
 
     /// <summary>The time compression factor, which converts the follow-up from simulated to real time.</summary>

@@ -4,9 +4,11 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The family of hypotheses in a comparison, which share one family-wise error rate.</summary>
-/// <remarks>It covers every metric of every set, displayed or not, so the choice of output changes no verdict.
-/// Duplicate hypotheses count once. Primary metrics get 80 % of the error rate, and pass it on once they are
-/// significant.</remarks>
+/// <remarks>
+/// It covers every metric of every set, displayed or not, so the choice of output changes no verdict. Duplicate
+/// hypotheses count once. Primary metrics get 80 % of the error rate; a significant hypothesis passes its share to the
+/// others.
+/// </remarks>
 public sealed class Family
 {
     private const double ShareOfDecisive = 0.8;
@@ -71,16 +73,16 @@ public sealed class Family
     private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
 
     /// <summary>
-    /// A hypothesis's relative weight. The few window metrics measure an upgrade's impact, so they outweigh the many
-    /// per-run metrics.
+    /// A hypothesis's relative weight. The few metrics of the observation window measure an upgrade's impact, so they
+    /// outweigh the many whole-run metrics.
     /// </summary>
     private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
 
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 
     /// <summary>
-    /// Whether the differences are tested. A window metric in which fewer than five pairs differ is not, and takes no
-    /// share of the error rate, as in Tarone's method (1990).
+    /// Whether the differences count as a hypothesis. A window metric needs at least five pairs that differ; with
+    /// fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
     /// </summary>
     private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
         && !(differences.IsOfWindow && sample.Above + sample.Below < 5);

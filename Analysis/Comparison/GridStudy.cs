@@ -6,7 +6,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A row of a <c>GridStudy</c>: an event to test, and which process starts are counted.</summary>
-/// <param name="Class">The class of process starts to count; null for all that are <c>IsNotable</c>.</param>
+/// <param name="Class">The category of process starts to count; null for all that are <c>IsNotable</c>.</param>
 /// <param name="Nodes">The nodes whose starts count; null for all.</param>
 public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
@@ -26,10 +26,12 @@ public sealed record GridStudy(
     IReadOnlyList<double> Sensitivities, Role? Role, int Seeds, IReadOnlyList<GridCell> Cells,
     IReadOnlyList<GridScore> Scoreboard)
 {
-    /// <summary>Placeholder for the sensitivity if each behaviour keeps its own value, and these differ.</summary>
+    /// <summary>
+    /// Stands for the fraction of affected chunks when each rule change keeps its own fraction, and these differ.
+    /// </summary>
     public const double AsWritten = double.NaN;
 
-    /// <summary>Formats a sensitivity for cell names and table titles.</summary>
+    /// <summary>Formats a fraction of affected chunks for cell names and table titles.</summary>
     public static string LabelOf(double sensitivity) =>
         double.IsNaN(sensitivity) ? "as-written" : FormattableString.Invariant($"{sensitivity:0.#########}");
 
@@ -57,7 +59,8 @@ public sealed record GridScore(
     string Criterion, IReadOnlyList<GridCondition> Conditions, string Strategy, int Met, int Seeds, int Planned)
 {
     /// <summary>
-    /// Seeds that meet the criterion only vacuously, because a grid row had no process start of the required class.
+    /// Seeds that satisfy the criterion only vacuously: it limits the outcomes of a category of process starts, and a
+    /// grid row's run had no such start. <c>Met</c> excludes these seeds.
     /// </summary>
     public int Idle { get; init; }
 
@@ -86,7 +89,7 @@ public sealed record GridScore(
         return new GridScore(criterion, conditions, strategy, met, known, seeds.Count) { Idle = idle };
     }
 
-    /// <summary>The scoreboard verdict. "met" requires every seed to meet the criterion.</summary>
+    /// <summary>The scoreboard's text for this score. It is "met" only if every seed satisfies the criterion.</summary>
     public string Verdict =>
         Seeds < Planned ? "incomplete"
         : Met == Seeds ? "met"
@@ -94,11 +97,11 @@ public sealed record GridScore(
         : Met == 0 ? "not met" : "not always";
 }
 
-/// <summary>The results of one strategy and case at one sensitivity.</summary>
-/// <param name="Sensitivity">The probability that a chunk's result differs under another behaviour.</param>
+/// <summary>The results of one strategy in one grid row, at one fraction of affected chunks.</summary>
+/// <param name="Sensitivity">The probability that a chunk's result differs under other execution rules.</param>
 /// <param name="Runs">Runs with a result.</param>
 /// <param name="Starts">Counted process starts.</param>
-/// <param name="Exposed">The share of starts that ran a behaviour other than the specified one.</param>
+/// <param name="Exposed">The share of starts that used rules other than the specified ones.</param>
 /// <param name="Manifest">The observed share of starts that diverged.</param>
 /// <param name="AfterAnHour">The probability of diverging within an hour of exposure: see <see cref="InAnHour"/>.
 /// </param>
@@ -117,11 +120,14 @@ public sealed record GridCell(
 
     public IReadOnlyList<Measurement> Measured { get; init; } = [];
 
-    /// <summary>The reference runs: this strategy's first grid row. Null in that row itself.</summary>
+    /// <summary>
+    /// The runs of this strategy's first grid row, with which time lost is compared; null in that row.
+    /// </summary>
     public IReadOnlyList<Measurement>? First { get; init; }
 
     /// <summary>
-    /// The runs that measure exposure to wrong rules: the same strategy and grid row at the lowest sensitivity.
+    /// The runs that measure exposure to wrong rules: the same strategy and grid row at the lowest fraction of affected
+    /// chunks.
     /// </summary>
     public IReadOnlyList<Measurement> Exposures { get; init; } = [];
 
@@ -131,10 +137,12 @@ public sealed record GridCell(
     /// <summary>The time lost to the upgrade, in one metric; null without runs.</summary>
     public GridLoss? LossOf(MetricDefinition metric) => LossOf(metric, Measured, First);
 
-    /// <summary>The predicted share of diverging starts: the mean over starts of 1 − (1 − s)^k, with sensitivity s and
-    /// the k exposed chunks in <see cref="Exposures"/>.</summary>
+    /// <summary>
+    /// The predicted share of diverging starts: the mean over starts of 1 − (1 − s)^k, where s is the fraction of
+    /// affected chunks, and k the chunks that a start in <see cref="Exposures"/> processed under the wrong rules.
+    /// </summary>
     /// <param name="role">The role whose starts count; null for all.</param>
-    /// <param name="theirs">The sensitivity of <see cref="Exposures"/>.</param>
+    /// <param name="theirs">The fraction of affected chunks in <see cref="Exposures"/>.</param>
     public Estimate? GivenExposure(Role? role, double theirs) => ClusteredProportion.OfChances(
     [
         .. Exposures.Select(run => run.Starts.Where(start => Counts(start, Case, role)).ToArray()).Select(starts =>
@@ -173,14 +181,18 @@ public sealed record GridCell(
         };
     }
 
-    /// <summary>The probability that a start diverges within an hour: the mean over starts of 1 − (1 − s)^k, where k is
-    /// the number of chunks in an hour if the start was exposed, otherwise 0.</summary>
-    /// <remarks>A fixed hour removes the dependence on how early or late the scenario upgrades a node. Use runs with a
-    /// sensitivity so low that divergence rarely stops a node, which would shorten its exposure. A chunk on which two
-    /// behaviours differ from each other counts twice in k.</remarks>
+    /// <summary>
+    /// The probability that a start diverges within an hour: the mean over starts of 1 − (1 − s)^k, where k is the
+    /// number of chunks in an hour if the process used the wrong rules, otherwise 0.
+    /// </summary>
+    /// <remarks>
+    /// A fixed hour removes the dependence on how early or late the scenario upgrades a node. Use runs with a fraction
+    /// of affected chunks so low that divergence rarely stops a node, which would shorten its exposure. A chunk on
+    /// which two behaviours differ from each other counts twice in k.
+    /// </remarks>
     /// <param name="role">The role whose starts count; null for all.</param>
-    /// <param name="theirs">The sensitivity of <paramref name="exposures"/>.</param>
-    /// <param name="sensitivity">The sensitivity s to predict for.</param>
+    /// <param name="theirs">The fraction of affected chunks in <paramref name="exposures"/>.</param>
+    /// <param name="sensitivity">The fraction s to predict for.</param>
     public static Estimate? InAnHour(
         GridCase one, Role? role, IReadOnlyList<Measurement> exposures, double theirs, double sensitivity)
     {

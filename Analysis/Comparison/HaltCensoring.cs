@@ -14,8 +14,8 @@ internal static class HaltCensoring
         .Where(metric => metric != WindowMetrics.Halted).ToDictionary(metric => metric.Name, StringComparer.Ordinal);
 
     /// <summary>
-    /// The direction in which a halt censors each non-window metric that has a preferred direction. Counts would have
-    /// grown, and latencies omit whatever never finished.
+    /// The direction in which a halt censors each non-window metric that has a preferred direction. Without the halt,
+    /// counts would have grown, and latencies omit whatever never finished.
     /// </summary>
     private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })

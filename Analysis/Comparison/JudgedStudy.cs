@@ -51,7 +51,7 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     /// null.</summary>
     public Bounded? MeanBeside { get; init; }
 
-    /// <summary>Whether the verdict holds only for most runs: rare outcomes may outweigh it.</summary>
+    /// <summary>Whether the verdict describes most runs only: rare outcomes may outweigh it in the mean.</summary>
     public bool IsOfMost => !IsOfWindow && Judgement.IsOfMost(Claim, Sample?.N ?? 0);
 
     internal bool IsOfWindow { get; init; }
@@ -149,7 +149,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
 
-    /// <summary>Whether the runs measure an upgrade with window metrics. A halt is then an ordinary metric.</summary>
+    /// <summary>
+    /// Whether the runs measure an upgrade within an observation window. If so, halts are compared like any other
+    /// metric.
+    /// </summary>
     internal bool IsOfUpgrade => Runs.Any(run => run.RuledOut is not null);
 
     /// <summary>Whether reports show a non-primary metric.</summary>
@@ -205,7 +208,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     public Shortlist? Shortlist { get; init; }
 
     /// <summary>
-    /// The sensitivity of the primary metrics to the model variants that the scenario lists under <c>challenge</c>.
+    /// How the primary metrics change under the model variants that the scenario lists under <c>challenge</c>.
     /// </summary>
     public IReadOnlyList<VariedAnswer> Challenged { get; init; } = [];
 
@@ -214,8 +217,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     /// <summary>The comparisons in primary metrics that more seeds may still decide.</summary>
     /// <remarks>
-    /// If halts differ in few pairs and there is another primary metric, they are ignored: a verdict would take
-    /// hundreds of seeds.
+    /// The halt metric is left out if few pairs of runs differ in it and there is another primary metric, because its
+    /// verdict would take hundreds of seeds.
     /// </remarks>
     public IReadOnlyList<Judged> Open =>
     [

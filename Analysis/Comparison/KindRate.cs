@@ -17,19 +17,20 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>
-    /// The image and state combination that this rate is restricted to; null for all cases of the kind.
+    /// The combination of old or new image and old or new node state to which this rate is restricted; null for all
+    /// cases of the kind.
     /// </summary>
     internal CaseGroup? Group { get; init; }
 
     /// <summary>
-    /// The rate split by image and state. Only restarts, restores, copies and joins are split. Empty for runs recorded
-    /// by FlowSim 0.2.0.
+    /// The rate split by whether the node's image and state were old or new. Only restarts, restores, copies and joins
+    /// are split. Empty for runs recorded by FlowSim 0.2.0.
     /// </summary>
     internal IReadOnlyList<KindRate> Groups { get; init; } = [];
 
     /// <summary>
-    /// Whether this rate of old-version nodes repeats the upgrade rate: the nodes were upgraded without harm, so both
-    /// count the same swaps.
+    /// Whether this rate, of nodes on the old version at activation, duplicates the rate of upgraded nodes. It does if
+    /// none used the wrong rules or diverged, and some were upgraded later. Reports then refer to the upgrade rate.
     /// </summary>
     internal bool RepeatsUpgrades { get; init; }
 
@@ -69,15 +70,18 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
 
     /// <summary>
-    /// Returns the reason why a rate is zero by construction, or null if an observed case refutes it. That can happen,
-    /// as the plan cannot tell whether a version boundary is announced in time.
+    /// Returns the reason why a rate is zero by construction, or null if an observed case refutes it. A refutation is
+    /// possible because the run's configuration cannot tell whether a version boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
         cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one))
             ? null
             : reason;
 
-    /// <summary>The sort key of a case group. Groups whose image does not match the state come first.</summary>
+    /// <summary>
+    /// The sort key for the rates in <c>Groups</c>. The risky combinations come first: a new image on an old node
+    /// state, then an old image on a new state.
+    /// </summary>
     internal static int Rank(CaseGroup group) => group switch
     {
         (true, not false) => 0,

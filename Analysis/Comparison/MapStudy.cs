@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="X">Level of the first factor.</param>
 /// <param name="Y">Level of the second factor.</param>
 /// <param name="Runs">Counted runs.</param>
-/// <param name="Met">Runs that met the outcome.</param>
+/// <param name="Met">Runs that satisfy the study's outcome, a limit on one metric.</param>
 /// <param name="Unmeasured">Runs without the metric; they count as not met.</param>
 /// <param name="LeftOut">Runs that are excluded as uninformative about the cell.</param>
 /// <param name="Probability">The share of runs that met the outcome; null without runs.</param>
@@ -19,7 +19,7 @@ public sealed record MapCell(
     /// <summary>Counted runs in which finalization or sealing halted.</summary>
     public int Stopped { get; init; }
 
-    /// <summary>Halted runs that met the outcome.</summary>
+    /// <summary>Halted runs that still satisfy the study's outcome (a limit on one metric).</summary>
     public int MetOfStopped { get; init; }
 
     /// <summary>Aggregates the runs of a cell.</summary>

@@ -12,13 +12,15 @@ namespace FlowSim.Analysis.Comparison;
 internal static class OutageLength
 {
     /// <summary>
-    /// The assumed outage length in seconds: the observed mean or, without any outage, the planned length.
+    /// The assumed outage length in seconds: the observed mean or, without any outage, the length that the runbook
+    /// implies.
     /// </summary>
     public static double Unseen(IReadOnlyList<Measurement> runs) =>
         Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
 
     /// <summary>
-    /// The mean outage in seconds, including the runs under weighted conditions; null without any outage.
+    /// The mean outage in seconds, including the runs under adverse conditions that have a probability; null without
+    /// any outage.
     /// </summary>
     public static double? Seen(IReadOnlyList<Measurement> runs) =>
         runs.SelectMany(WeightedDowntime.TermsOf, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)

@@ -38,7 +38,10 @@ public sealed record SetInWorlds(string Set, IReadOnlyList<SetThere> There, Crit
             ? (Criterion.IsHigherGood is true ? -1 : 1) * Criterion.Compared(new Bounded(known.Value)).Value
             : double.NegativeInfinity).First();
 
-    /// <summary>The results in which the set is beaten or breaks a limit, closest to the base case first.</summary>
+    /// <summary>
+    /// The conditions and model variants in which another set is better or this set breaks a limit, closest to the base
+    /// case first.
+    /// </summary>
     public IReadOnlyList<SetThere> Lost =>
         [.. There.Where(there => there.IsOut || there.Better is not null).OrderBy(there => there.World.Changes)];
 }

@@ -34,8 +34,9 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 /// <param name="Change">After minus before, paired by run.</param>
 public sealed record MeasureImpact(string Name, Estimate Before, Estimate After, Estimate Change);
 
-/// <summary>How a release with its own processing times changed finalization time and sealing lag in one arm.</summary>
-/// <param name="Measures">Empty if no run can be compared. Without a pipeline there is no sealing lag.</param>
+/// <summary>How a faster or slower release changed finalization time and sealing lag in one arm.</summary>
+/// <param name="Measures">Empty if no run can be compared. Sealing lag is omitted if execution and sealing are not
+/// simulated.</param>
 public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureImpact> Measures)
 {
     public const string Finality = "finalization-time";
@@ -43,8 +44,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     public const string SealingLag = "sealing-lag";
 
     /// <summary>
-    /// The name of the block interval measure. Finality takes two intervals, and cruise control shortens them after an
-    /// outage.
+    /// The name of the measure of time between blocks. It helps to explain a change in finality time: finality takes
+    /// two block intervals, and cruise control shortens the intervals after an outage.
     /// </summary>
     public const string BlockInterval = "block-interval";
 
@@ -62,8 +63,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     public int DivergedRuns { get; init; }
 
     /// <summary>
-    /// The sealing lag's trend after the rollout, in blocks per minute; null if steady. A trend censors the reported
-    /// lag: it is a lower bound while it grows, an upper bound while it shrinks.
+    /// The sealing lag's trend after the rollout, in blocks per minute; null if steady. A lag that still grows is
+    /// reported as a lower bound, and one that still shrinks as an upper bound.
     /// </summary>
     public double? LagTrend { get; init; }
 
@@ -108,7 +109,6 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         };
     }
 
-    /// <summary>The impact on the named measure; null if no run has it.</summary>
     public MeasureImpact? Of(string name) =>
         Measures.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal));
 

@@ -46,12 +46,12 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
 
     /// <summary>
-    /// Whether the halt was established when the observation window closed, or left the window's last block unsealed.
-    /// Only such halts count, so the halt rate is independent of the run's duration.
+    /// Whether the network was already halted when the observation window closed, or the halt left the window's last
+    /// block unsealed. Only such halts count, so the halt rate is independent of the run's duration.
     /// </summary>
     public bool IsInWindow { get; private init; }
 
-    /// <summary>Whether the halt ended the observation of the window. A recovered halt does not.</summary>
+    /// <summary>Whether the halt censors the observation window. A halt that operators repaired does not.</summary>
     internal bool CutsWindowShort => IsInWindow && Kind is not HaltKind.Recovered;
 
     /// <summary>
@@ -73,7 +73,8 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         RunHalt? atEnd = AtEnd(run);
         if (run[RecoveryMetrics.Outages.Name] is > 0 and { } outages)
         {
-            // The record has only the outages' total length, so pick the stalls closest to their mean.
+            // The run record has only the outages' count and total length. To find when they began, take the sealing
+            // stalls whose length is closest to the mean outage.
             double mean = run[RecoveryMetrics.OutageTime.Name]!.Value / outages;
             SimTime began = course.Layers.Single(layer => layer.Name is "sealing").Standstills
                 .OrderBy(stall => Math.Abs(((stall.Until ?? course.End) - stall.From).TotalSeconds - mean))

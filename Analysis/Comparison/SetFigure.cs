@@ -102,7 +102,9 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     }
 
     /// <summary>The mean failure count. Failures are so rare that the median is uninformative.</summary>
-    /// <remarks>Its interval remains for the released CSV columns. Reports print <see cref="Any"/> instead.</remarks>
+    /// <remarks>
+    /// The interval of the mean is kept because existing CSV columns need it. Reports print <see cref="Any"/> instead.
+    /// </remarks>
     private static Estimate? Cases(IReadOnlyList<Bounded> runs, string unit)
     {
         if (runs.Count > 0 && runs.All(run => run is { Value: 0 or 1, Bound: Bound.None }))
@@ -154,8 +156,8 @@ public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
 public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>
-    /// The pause assumed when a run's plan is unknown. It matches a height-coordinated upgrade with a study's default
-    /// swap delay and downtime.
+    /// The execution pause assumed when a run's configuration is unknown. It matches a height-coordinated upgrade with
+    /// a study's default swap delay and downtime.
     /// </summary>
     private const double UsualPauseSeconds = 30;
 
@@ -194,7 +196,8 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         return [.. names.Zip(groups, (name, own) => new SetOfRuns(name, own) { UnseenOutage = outage })];
     }
 
-    /// <summary>The assumed length of an outage that these runs missed, estimated from all sets of the scenario.
+    /// <summary>
+    /// The assumed length of an outage too rare to occur in these runs, estimated from all sets of the scenario.
     /// </summary>
     internal double? UnseenOutage { get; private init; }
 

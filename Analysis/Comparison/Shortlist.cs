@@ -11,7 +11,8 @@ namespace FlowSim.Analysis.Comparison;
 public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
 {
     /// <summary>
-    /// Conditions under which the limit does not apply, as the metric already includes them, weighted by probability.
+    /// Conditions under which the limit is not checked separately, because the metric is already a probability-weighted
+    /// sum over them.
     /// </summary>
     public IReadOnlyList<string> NotIn { get; init; } = [];
 

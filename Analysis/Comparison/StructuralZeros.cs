@@ -18,10 +18,12 @@ public enum StructuralZero : byte
     /// <summary>The new image applies the old rules to old blocks.</summary>
     NewImageHasBothRules,
 
-    /// <summary>A node gets the new image only after it has stopped at the version boundary.</summary>
+    /// <summary>A node gets the new image only after the node has stopped at the version boundary.</summary>
     SwapAtBoundary,
 
-    /// <summary>No image is installed ahead of its swap, so a restart keeps the node's image.</summary>
+    /// <summary>
+    /// No image is installed before the operator switches to it, so a restart keeps the node's image.
+    /// </summary>
     NotStaged,
 
     /// <summary>The old image stops at the boundary, and the new image has no old block left to process.</summary>
@@ -138,7 +140,7 @@ internal sealed class StructuralZeros
         {
             _ when swapsAtBoundary && !(IsStaged || IsRewound || Joins || StartsOnNewImage || IsDisturbed) =>
                 StructuralZero.SwapAtBoundary,
-            // An image that is staged while its node is offline makes the next start an upgrade.
+            // Installing an image while its node is offline turns the next start into an upgrade, which may diverge.
             CaseKind.Upgrade when swapsAtBoundary && !IsStaged && !IsSwappedBack => StructuralZero.SwapAtBoundary,
             CaseKind.OldVersion when swapsAtBoundary => StructuralZero.SwapAtBoundary,
             CaseKind.Restart when !IsStaged && !LosesDisk => StructuralZero.NotStaged,

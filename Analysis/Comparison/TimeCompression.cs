@@ -1,8 +1,9 @@
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>
-/// A part of a divergence result that time compression may bias. It either depends on protocol time, which is never
-/// compressed, or differed between factors in Library/Studies/time-compression.yaml.
+/// A part of a divergence result that time compression may bias. Compression shortens operators' time but not protocol
+/// time. Each listed part depends on protocol time, or varied with the compression factor in
+/// Library/Studies/time-compression.yaml.
 /// </summary>
 public enum TimedFigure : byte
 {
@@ -33,10 +34,10 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether the factor exceeds the study's limit for compression, so that any rate may be biased.</summary>
     public bool ExceedsRule { get; init; }
 
-    /// <summary>Values that are omitted, because they say nothing about real time.</summary>
+    /// <summary>The parts of the result that reports omit, because they say nothing about real time.</summary>
     public IReadOnlyList<TimedFigure> Withheld => ShortensDowntimes ? [TimedFigure.Stalls] : [];
 
-    /// <summary>Values that are reported as simulated, and may be biased.</summary>
+    /// <summary>The parts of the result that reports show as simulated, and mark as possibly biased.</summary>
     public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
 
     /// <summary>The real time that a simulated one stands for.</summary>
@@ -65,7 +66,7 @@ public sealed record TimeCompression(int Factor)
         ],
     };
 
-    /// <summary>Rounds to milliseconds, which restores a real time that was divided by the factor.</summary>
+    /// <summary>Rounds to milliseconds, to remove the rounding error from dividing a real time by the factor.</summary>
     private static SimTime Rounded(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
         (real.Nanoseconds + SimDuration.NanosecondsPerMillisecond / 2) / SimDuration.NanosecondsPerMillisecond);
 

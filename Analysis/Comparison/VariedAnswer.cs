@@ -8,7 +8,6 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Baseline">The baseline; null if there is one set only.</param>
 public sealed record VariedQuestion(MetricDefinition Metric, string Set, string? Baseline)
 {
-    /// <summary>The column heading.</summary>
     public string Text => Baseline is null ? Set : $"{Set} − {Baseline}";
 
     public bool IsOf(MetricDefinition metric, string set) => Metric == metric && IsCalled(Set, set);
@@ -73,7 +72,7 @@ public sealed record AnswerThere(
         : Assumption is VariedAnswer.Together ? $"{Assumption}, {Instead}"
         : $"{Assumption}={Instead}";
 
-    /// <summary>Whether the verdict holds for most runs only.</summary>
+    /// <summary>Whether the verdict describes most runs rather than the mean.</summary>
     public bool IsOfMost => Claim is { } claim && Judgement.IsOfMost(claim, Figure?.N ?? 0);
 
     /// <summary>
@@ -82,7 +81,7 @@ public sealed record AnswerThere(
     /// </summary>
     public bool IsMoved => Moved is { Value: not 0 } moved && !(moved.Low <= 0 && moved.High >= 0);
 
-    /// <summary>Whether both results have verdicts, and these differ.</summary>
+    /// <summary>Whether this result and the other both have a verdict, and the verdicts differ.</summary>
     public bool Contradicts(AnswerThere other) =>
         IsDecided && other.IsDecided && (Verdict != other.Verdict || Sign != other.Sign);
 
@@ -136,7 +135,7 @@ public sealed record VariedAnswer(
 
     /// <summary>
     /// The combinations of model variants that should give the lowest and the highest result. Each takes, per
-    /// assumption, the variant with the largest shift in that direction. Combinations of a single variant are omitted.
+    /// assumption, the variant with the largest shift in that direction. A combination needs at least two variants.
     /// </summary>
     public IReadOnlyList<(string Name, IReadOnlyList<AnswerThere> Worlds)> Extremes =>
     [

@@ -69,8 +69,8 @@ public static class WindowValues
         };
 
     /// <summary>
-    /// A run's metric value, as checked against expectations, grid criteria and <c>MapStudy</c> outcomes. After a
-    /// halt, event counts are taken as observed, but the execution pause is a lower bound.
+    /// A run's value of a metric, for checks against expectations, grid criteria and <c>MapStudy</c> outcomes. In a
+    /// halted run, the execution pause becomes a lower bound; event counts stay as observed.
     /// </summary>
     public static Bounded? Find(Measurement run, string metric) =>
         metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && HaltCensoring.IsHalted(run)

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>
-/// The outcome of a divergence case when the observation window closes. The first three values count in rates.
+/// The outcome of a divergence case when the observation window closes. Only <c>Diverged</c>, <c>NotDiverged</c> and
+/// <c>Censored</c> count in rates.
 /// </summary>
 public enum CaseOutcome : byte
 {
@@ -81,8 +82,8 @@ public sealed record WindowedCase(
         {
             bool isEarly = one.BeganAt < window.From;
             bool isLate = window.LastHeight is null && one.BeganAt > window.LastEntry;
-            // Recurring events count only with a full follow-up. Late events of the upgrade itself are censored
-            // instead.
+            // Restarts, restores and copies count only if enough of the window remains to observe them. Other late
+            // cases, such as upgrades, are censored instead.
             bool recurs = one.Kind is CaseKind.Restart or CaseKind.Restore or CaseKind.Copy;
             if (isEarly || window.Precedes(one) || (isLate && recurs)) return CaseOutcome.OutsideWindow;
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;

@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Report;
 // This whole file is superseded by the Statement that ResultText.Of builds from a ScenarioResult.
 
 /// <summary>The sentences of a study's <see cref="Statement"/>, without its failures and tables.</summary>
-/// <param name="Sentences">The answer, then its details; none if the scenario has no primary metric or limit.</param>
+/// <param name="Sentences">The conclusion, then its details; none if the scenario has no primary metric or
+/// limit.</param>
 /// <param name="Against">The drawbacks; null for none.</param>
 public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
 {
@@ -56,7 +57,9 @@ public static class ShortlistText
     public static string Reason(SetStanding set, bool isShort) => LimitText.Cell(set, isShort);
 }
 
-/// <summary>The result text of a parameter search whose sets are known by name only.</summary>
+/// <summary>
+/// The conclusion of a parameter search, for sets whose names are known but not their parameter values.
+/// </summary>
 public static class TuneAnswer
 {
     public static Answer Of(TuneStudy study)
@@ -87,7 +90,8 @@ public static class MapAnswer
 public static class SensitivityTable
 {
     /// <summary>
-    /// Builds the table of the first result's model variants. Its title has a sentence for every result.
+    /// Builds a table of the first tracked quantity under each model variant. The title has one sentence for every
+    /// tracked quantity.
     /// </summary>
     /// <param name="study">The study.</param>
     /// <param name="notes">Notes below the table.</param>

@@ -10,7 +10,9 @@ public static partial class GridTables
     /// <summary>The most strategies that fit side by side on a terminal.</summary>
     private const int MostAcross = 4;
 
-    /// <summary>The terminal's table: the scoreboard, or else the starts with incorrect results.</summary>
+    /// <summary>
+    /// The table for the terminal: the scoreboard or, without one, the process starts with incorrect results.
+    /// </summary>
     public static SummaryTable Headline(GridStudy grid) =>
         grid.Scoreboard.Count == 0 ? Manifest(grid, grid.Sensitivities[0])
         : grid.Strategies.Count > MostAcross ? ScoresByNumber(grid)
@@ -89,13 +91,15 @@ public static class GridAnswer
         grid.Scoreboard.Count(score => IsOf(score.Strategy, strategy) && score.Verdict is "met");
 
     /// <summary>
-    /// Counts the grid rows in which a strategy diverged. Rows are counted, as strategies differ in their starts per
-    /// row.
+    /// Counts the grid rows in which a node diverged under a strategy. Counting process starts would be unfair, because
+    /// their number per row differs between strategies.
     /// </summary>
     private static int Wrong(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Manifest?.Value > 0);
 
-    /// <summary>Counts a strategy's grid rows with a counted start; the others say nothing about it.</summary>
+    /// <summary>
+    /// Counts the grid rows in which a strategy had a counted process start; other rows are uninformative.
+    /// </summary>
     private static int WithStarts(GridStudy grid, string strategy) =>
         Cells(grid, strategy).Count(cell => cell.Starts > 0);
 

@@ -10,7 +10,6 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Sets">The sets; the first is the baseline.</param>
 public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<FoundSet> Sets)
 {
-    /// <summary>The baseline set.</summary>
     public FoundSet Home => Sets[0];
 
     /// <summary>The recommended set; the baseline if no change is recommended.</summary>
@@ -19,7 +18,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
     /// <summary>The set that leads the baseline without a significant verdict; null if there is none.</summary>
     public FoundSet? Candidate => Advised(TuneAdvice.Inconclusive);
 
-    /// <summary>Compares the sets that a search found with the baseline.</summary>
+    /// <summary>Compares the sets that a parameter search found with the baseline.</summary>
     /// <param name="judged">The sets in the base case, with those under conditions.</param>
     public static TuneStudy Of(JudgedStudy judged)
     {
@@ -45,7 +44,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
         }
     }
 
-    /// <summary>Builds a search result from set names alone, without their parameters.</summary>
+    /// <summary>Builds a parameter search's result from set names alone, without their parameters.</summary>
     internal static ScenarioResult OfNames(JudgedStudy judged)
     {
         judged = judged.WithDefaultMetric();

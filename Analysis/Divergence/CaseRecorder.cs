@@ -49,7 +49,8 @@ internal sealed class CaseRecorder
         ILookup<string, Detection> detections = starts.Closed()
             .SelectMany(start => start.Detections.Select(found => (start.Node, Found: found)))
             .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
-        // A network can revert to the old rules, so use the height at which it last left them.
+        // In a rolling upgrade the network can revert to the old rules, so use the height from which it kept the new
+        // rules.
         Trigger[] triggers = [.. scene.Triggers().Select(trigger => scene.Specification.Network is { } network
                 ? trigger with { Height = network.KeptFrom(trigger.Change) }
                 : trigger)
@@ -146,8 +147,8 @@ internal sealed class CaseRecorder
 
     /// <summary>Classifies a case's image and state as old or new, relative to an activation.</summary>
     /// <remarks>
-    /// That is the last activation that the node's state has passed, if the image is too old for it; otherwise the next
-    /// one.
+    /// If the image is too old for the last activation that the node's state has passed, that activation is used.
+    /// Otherwise the next activation is used, if there is one.
     /// </remarks>
     private CaseGroup GroupOf(DivergenceCase one, Trigger[] triggers)
     {
@@ -173,8 +174,8 @@ internal sealed class CaseRecorder
             : at == SimTime.Zero ? CaseKind.FirstStart
             : CaseKind.Join;
         if (kind is null) return;
-        // An upgrade during a restore is a separate case. Use of the wrong rules is attributed to the case opened last:
-        // the upgrade before activation, the restore after it.
+        // An upgrade during a restore is a separate divergence case. Use of the wrong rules is attributed to the case
+        // opened last, so open the upgrade last before activation, and the restore last after activation.
         CaseKind[] kinds = !since.HasSeparateUpgrade || runs.Image == scene.ImageOf(node) ? [kind.Value]
             : activated.Count == 0 ? [kind.Value, CaseKind.Upgrade]
             : [CaseKind.Upgrade, kind.Value];

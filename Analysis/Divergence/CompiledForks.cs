@@ -6,8 +6,10 @@ namespace FlowSim.Analysis.Divergence;
 /// <summary>
 /// The schedule of a run's hard forks, whose height or time is compiled into an image, as known so far.
 /// </summary>
-/// <remarks>Whether a node runs a release before a fork depends on the rollout's random draws and the block rate. The
-/// plan estimates both until the fork's block is executed or a node runs the release.</remarks>
+/// <remarks>
+/// Whether a node runs a release before a fork depends on the rollout's random draws and the block rate. Both are
+/// estimated from the run's configuration until the fork's block is executed or a node runs the release.
+/// </remarks>
 internal sealed class CompiledForks
 {
     private readonly RunSpec run;

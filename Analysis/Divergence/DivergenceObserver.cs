@@ -17,7 +17,9 @@ public sealed class DivergenceObserver : IMeter
             : [typeof(Notice.Finalized), .. OutcomeCatalogue.All.SelectMany(outcome => outcome.Frequent!)],
     };
 
-    /// <summary>Depth below the sealed height at which no more notices about a block are expected.</summary>
+    /// <summary>
+    /// How many heights below the sealed height a block must be before no more notices about it are expected.
+    /// </summary>
     private const ulong Settling = 200;
 
     private readonly Scene scene;
@@ -60,8 +62,8 @@ public sealed class DivergenceObserver : IMeter
     public DivergenceLog Log => cases.Log() with { Performance = performance?.Bins };
 
     /// <summary>
-    /// Called at each case's first divergence. If the network's own results are the reference, the call is delayed
-    /// until they are decided.
+    /// Called when a divergence case first diverges. If the network's own results define the correct rules (a rolling
+    /// upgrade), the call waits until the rules at that height are known.
     /// </summary>
     public Action<DivergenceCase>? Diverged { get; init; }
 
@@ -82,7 +84,9 @@ public sealed class DivergenceObserver : IMeter
     /// <summary>Online nodes whose image predates a rule change that activated at least a minute ago.</summary>
     public int Outdated { get; private set; }
 
-    /// <summary>Share of version queries about past blocks that have no agreed answer; null without queries.</summary>
+    /// <summary>
+    /// The share of queries for a past block's version on which nodes give no agreed answer; null without queries.
+    /// </summary>
     public double? Ambiguity { get; private set; }
 
     /// <summary>
@@ -94,7 +98,6 @@ public sealed class DivergenceObserver : IMeter
     public int ExecutorsNotBack => Enumerable.Range(0, scene.Run.Nodes.Count)
         .Count(node => scene.RoleOf(node) == Role.Execution && !starts.IsAtWork(node));
 
-    /// <summary>The tracker of downtime and failed scripts.</summary>
     public Availability Availability => scene.Availability;
 
     public void On(in TraceEvent entry)
@@ -251,8 +254,8 @@ public sealed class DivergenceObserver : IMeter
     }
 
     /// <summary>
-    /// Checks a result against the reference execution. The facts are cached, unless a long-sealed block is
-    /// re-executed.
+    /// Checks a result against the reference execution. The outcome of the check is cached, unless a long-sealed block
+    /// is re-executed.
     /// </summary>
     private ResultFacts FactsOf(ExecutionResult result)
     {

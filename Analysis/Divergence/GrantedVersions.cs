@@ -69,8 +69,8 @@ internal sealed class GrantedVersions
     }
 
     /// <summary>
-    /// The boundaries expected after the pending calls. One with a lower version than an earlier one is ignored, as
-    /// nodes drop a beacon whose versions decrease.
+    /// The version boundaries expected once the pending calls are executed. A boundary with a lower version than an
+    /// earlier boundary is ignored, because nodes drop a version beacon whose versions decrease.
     /// </summary>
     private List<VersionBoundary> Expected(VersionTable table)
     {

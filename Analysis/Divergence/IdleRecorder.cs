@@ -12,7 +12,7 @@ internal sealed class IdleRecorder
 {
     /// <summary>
     /// The threshold for being stuck: how long a running node may be idle, and how long the network must progress
-    /// without it.
+    /// without that node.
     /// </summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
 
@@ -91,8 +91,8 @@ internal sealed class IdleRecorder
             bool isStuck = period is { Until: null, StuckAt: { } since } && !own.IsDiverged
                 && HasGoneOn(scene.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
             int first = period.FirstCase;
-            // An outdated node can stop just before the activation. Attribute its idle period to the old-version case
-            // that follows.
+            // An outdated node can stop just before the activation. Attribute its idle period to the OldVersion case
+            // that the activation opens.
             if (period.HasWorkedInFirst && first + 1 < own.Indexes.Count
                 && all[own.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
             for (int i = first; i < own.Indexes.Count && !(all[own.Indexes[i]].BeganAt > period.Until); i++)

@@ -5,8 +5,10 @@ namespace FlowSim.Analysis.Divergence;
 
 /// <summary>Historical re-execution: checks the results that a new execution node or indexer would compute after the
 /// run.</summary>
-/// <remarks>The working group's third goal is unambiguous later processing of data (meeting of 2024-03-28). Each sealed
-/// block is re-executed from its parent's sealed state, with bug-free images.</remarks>
+/// <remarks>
+/// This measures the Core Protocol Working Group's third goal, unambiguous later processing of data (meeting of
+/// 2024-03-28). Each sealed block is re-executed from its parent's sealed state, with bug-free images.
+/// </remarks>
 /// <param name="run">A run with an upgrade.</param>
 /// <param name="scene">The run's observed state.</param>
 public sealed class LaterProcessing(RunSpec run, Scene scene)

@@ -27,8 +27,8 @@ public sealed class Layer(Layer? finality = null)
     private const int RateBlocks = 10;
 
     /// <summary>
-    /// Heights per batch when estimating the normal latency: more than are finalized at once after delayed
-    /// finalization.
+    /// Heights per batch when estimating the normal latency. A batch must exceed the burst of blocks that are finalized
+    /// together after a delay.
     /// </summary>
     private const int UsualBlocks = 50;
 

@@ -85,7 +85,9 @@ internal sealed class NetworkReference
     public Height? KeptFrom(SpecifiedChange change) =>
         rulesAt[^1] < change.Image ? null : new Height((ulong)rulesAt.FindLastIndex(rules => rules < change.Image) + 1);
 
-    /// <summary>Dequeues the oldest waiting trace event, once the rules at its heights are decided.</summary>
+    /// <summary>
+    /// Dequeues the oldest waiting trace event, once the rules are known for every height that it concerns.
+    /// </summary>
     public bool TryTake(out TraceEvent entry)
     {
         bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= Decided;
@@ -123,8 +125,9 @@ internal sealed class NetworkReference
 
     /// <summary>Records which rules applied at the next height.</summary>
     /// <remarks>
-    /// Most blocks have the same result under old and new rules. For these, the reference group's majority decides the
-    /// network's rules. The rules do not revert just because an upgraded node is offline.
+    /// Most blocks have the same result under old and new rules. For such a block, the majority of the nodes that
+    /// computed the reference result decides which rules applied. The rules do not revert just because an upgraded node
+    /// is offline.
     /// </remarks>
     private void Decide(Group? reference)
     {

@@ -61,7 +61,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         {
             WasDiverged = wrong is not null,
             StateHeight = stateHeight,
-            // An old-version node should stop at the boundary, so its case is observed without a further block.
+            // A node on the old version should stop at the boundary, so its case counts as observed even if the node
+            // processes no further block.
             ObservedAt = kind == CaseKind.OldVersion ? at : null,
         });
         if (hasNewRules || kind != CaseKind.Restart) cause = latest;
@@ -100,8 +101,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     }
 
     /// <summary>
-    /// Lowers the state height of this process's cases to just below its first executed block, as a rollback or fork
-    /// may have rewound the node.
+    /// Records an executed block. If it is the process's first, lowers <c>StateHeight</c> of the process's divergence
+    /// cases to below that block, because a rollback or fork may have rewound the node.
     /// </summary>
     public void Executes(Height height)
     {
@@ -116,7 +117,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 
     private void Expose(Height height, SimTime at)
     {
-        // Extend the ongoing exposure, unless a later case has rewound the node below the exposure's first height.
+        // Extend the current period under the wrong rules, unless a later divergence case has rewound the node below
+        // that period's first height.
         if (exposure is { } current && (height >= current.First || current.Case == cause))
         {
             exposure = current with { Last = height > current.Last ? height : current.Last };

@@ -174,7 +174,9 @@ public sealed class Scene
         }
     }
 
-    /// <summary>Whether the sealing block's protocol state did not schedule a requested version upgrade.</summary>
+    /// <summary>
+    /// Whether an event requests a version upgrade that the sealing block's protocol state did not schedule.
+    /// </summary>
     private static bool IsRejected(ServiceEvent one, Block within) =>
         one is ServiceEvent.Activation asked && within.State is KeyValueSnapshot state
         && (asked is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
@@ -267,8 +269,9 @@ public static class Rejoins
     }
 
     /// <summary>
-    /// Classifies a new node by the first activation after its snapshot or, without one, the last before it. For an
-    /// outdated image, the later activation counts only if the snapshot contains its announcement.
+    /// Classifies a new node relative to the first activation after its root snapshot. If there is none, the last
+    /// activation before the snapshot is used. That earlier activation is also used if the node's image is outdated and
+    /// the snapshot lacks the later activation's announcement.
     /// </summary>
     private static RejoinClass OfNewNode(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)

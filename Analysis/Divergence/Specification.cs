@@ -22,7 +22,7 @@ public sealed class Specification
     /// <summary>The versions that the chain has accepted; null if the changes are listed explicitly.</summary>
     private readonly GrantedVersions? granted;
 
-    /// <summary>The compiled-in fork schedule; null unless it decides the changes.</summary>
+    /// <summary>The schedule of hard forks compiled into images; null unless the rule changes come from it.</summary>
     private readonly CompiledForks? forks;
 
     /// <summary>The version boundary that causes each rule change.</summary>
@@ -73,7 +73,10 @@ public sealed class Specification
     /// <summary>Every rule change that may ever be among <see cref="Changes"/>.</summary>
     internal IReadOnlyList<SpecifiedChange> Possible { get; }
 
-    /// <summary>Decides where rule changes apply, if the network's own results are the reference; else null.</summary>
+    /// <summary>
+    /// Infers from the network's own execution results the heights at which new rules applied, as a rolling upgrade
+    /// plans no such height. Null if the run does not use those results as its reference.
+    /// </summary>
     internal NetworkReference? Network { get; }
 
     /// <summary>Creates the reference model of a run with an upgrade.</summary>
@@ -105,7 +108,7 @@ public sealed class Specification
         foreach (SpecifiedChange change in standing)
         {
             if (!change.Applies(height, state, sporked, timestamp)) continue;
-            // A boundary is a minimum version: it does not revert a newer image required by a protocol version.
+            // A version boundary sets only a minimum, so keep a newer image that a protocol version requires.
             if (image == 0 || change is not SpecifiedChange.FromHeight || !IsNewer(image, change)) image = change.Image;
         }
 

@@ -33,7 +33,7 @@ public sealed class StartRecorder(Scene scene)
     /// <summary>Whether an execution node is operational: it is online, has executed a block since its last start, and
     /// has no diverged state that its own checker crashed on. After a restart or join, it must have caught
     /// up.</summary>
-    /// <remarks>A late joiner is assessed only from its first start.</remarks>
+    /// <remarks>A node that joins in a later epoch counts as operational until its first start.</remarks>
     internal bool IsAtWork(int node)
     {
         if (current[node] is not { } last) return scene.Run.Nodes[node].FirstEpoch > 0;
@@ -179,8 +179,8 @@ public sealed class StartRecorder(Scene scene)
     }
 
     /// <summary>
-    /// The probability that a node's result for one chunk differs from the specified one. Differences only in registers
-    /// are excluded for verification nodes, which approve either way.
+    /// The probability that a node's result for one chunk differs from the specified one. For verification nodes, rule
+    /// changes that affect only registers are excluded, because the chunk is approved under both rules.
     /// </summary>
     private double ChanceOf(int node, ResultFacts facts) =>
         Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified,

@@ -6,8 +6,9 @@ namespace FlowSim.Analysis.Divergence;
 /// <summary>Version lookup: which version each node, using only its own finalized chain, reports for a past
 /// block.</summary>
 /// <remarks>
-/// The working group's third goal is unambiguous later processing of data (meeting of 2024-03-28). There is one query
-/// for each pair of a node that is online at the end and a sealed block that it stores; all queries weigh equally.
+/// This measures the Core Protocol Working Group's third goal, unambiguous later processing of data (meeting of
+/// 2024-03-28). There is one query for each pair of a node that is online at the end and a sealed block that it stores;
+/// all queries weigh equally.
 /// </remarks>
 public sealed class VersionAnswers
 {

@@ -8,8 +8,8 @@ namespace FlowSim.Analysis.Divergence;
 internal static class ForkPoint
 {
     /// <summary>
-    /// The number of executors on the two largest sides of an execution fork. An executor counts on every side that it
-    /// computed.
+    /// The number of executors on the two largest sides of an execution fork. An executor that computed several results
+    /// counts on each of their sides.
     /// </summary>
     public static (int Largest, int Second) Of(BlockFacts block)
     {
@@ -277,8 +277,10 @@ public sealed class WrongApproval : IOutcome
 
 /// <summary>Counts activation disagreements between forks: a block has a lower version than a block of an earlier
 /// view.</summary>
-/// <remarks>This needs a fork that misses a governance request or rescheduling so late that no block has been finalized
-/// since.</remarks>
+/// <remarks>
+/// This happens only if one fork lacks a governance request or rescheduling, and no block has been finalized since that
+/// request.
+/// </remarks>
 public sealed class VersionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("version-forks", "blocks",

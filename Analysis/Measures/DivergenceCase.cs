@@ -41,10 +41,12 @@ public enum CaseKind : byte
 /// <param name="BeganAt">When the process started, or the new rules were activated.</param>
 public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, string Image, SimTime BeganAt)
 {
-    /// <summary>Whether the node had diverged before and was not yet repaired. Rates leave such events out.</summary>
+    /// <summary>Whether the node had diverged before and was not yet repaired. Rates leave such cases out.</summary>
     public bool WasDiverged { get; init; }
 
-    /// <summary>When the node first processed a block, or stopped itself as too old; null if it did neither.</summary>
+    /// <summary>
+    /// When the node first processed a block, or exited because its version was too old; null if it did neither.
+    /// </summary>
     public SimTime? ObservedAt { get; init; }
 
     /// <summary>When the node's next divergence case began or the node diverged; null if neither happened.</summary>

@@ -44,7 +44,6 @@ public sealed class DurationHistogram
     /// <summary>The number of bins up to the last non-empty one.</summary>
     public int UsedBins => used;
 
-    /// <summary>Samples in a bin.</summary>
     public long CountAt(int bin) => bin < used ? counts[bin] : 0;
 
     /// <summary>Adds a sample. A negative one, caused by a clock being set back, goes in the first bin.</summary>

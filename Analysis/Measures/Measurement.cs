@@ -59,20 +59,23 @@ public sealed record Measurement(
     public IReadOnlyList<int> LatencyQuantiles { get; init; } = [];
 
     /// <summary>
-    /// The number of finalized blocks in a run without a pipeline; null for other runs, and in records of earlier
-    /// releases.
+    /// The number of finalized blocks in a run that simulates no execution or sealing; null for other runs, and in
+    /// records of earlier releases.
     /// </summary>
     public long? FinalizedBlocks { get; init; }
 
     /// <summary>
-    /// Hashes of the values that user-supplied rules returned; null without such a rule, and in shards.
+    /// Hashes of the values that user-supplied rules returned; null without such a rule, and in the shard files of a
+    /// distributed study.
     /// </summary>
     public string? RuleAnswers { get; init; }
 
     /// <summary>The time compression factor, 1 for none; null unless the caller has set it from the plan.</summary>
     public int? CompressionFactor { get; init; }
 
-    /// <summary>The window metrics that are 0 by construction; null if the run has no window metrics.</summary>
+    /// <summary>
+    /// The names of the observation window's metrics that are 0 by construction; null if the run has no such metrics.
+    /// </summary>
     internal IReadOnlyList<string>? RuledOut { get; init; }
 
     /// <summary>
@@ -81,7 +84,8 @@ public sealed record Measurement(
     internal (double Seconds, int Nodes)? Extent { get; init; }
 
     /// <summary>
-    /// The execution pause in seconds that the plan would imply if nodes waited for their operators; null if unknown.
+    /// The execution pause in seconds to expect from the configured operator delays, if nodes wait for their operators;
+    /// null if unknown. Confidence intervals allow for a pause this long.
     /// </summary>
     internal double? PlannedPause { get; init; }
 

@@ -54,8 +54,8 @@ public sealed record MetricDefinition(
     public bool IsOccasional { get; init; }
 
     /// <summary>
-    /// The denominator of a metric that counts some process starts of a class: the metric that counts them all.
-    /// Otherwise null.
+    /// For a metric that counts process starts with some outcome, its denominator: the metric that counts all starts of
+    /// the same category. Null for other metrics.
     /// </summary>
     public MetricDefinition? Among { get; init; }
 
@@ -127,7 +127,10 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
     /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
     public Bounded Compared(Bounded value) => Good == Good.Zero ? value.Magnitude : value;
 
-    /// <summary>The censoring of a value whose true value may be worse: a lower bound if lower is better.</summary>
+    /// <summary>
+    /// The kind of bound to report when a metric's true value may be worse than measured: a lower bound if lower is
+    /// better.
+    /// </summary>
     public Bound OrWorse => Good switch
     {
         Good.Neither or Good.Zero => Bound.InPart,

@@ -23,8 +23,8 @@ public enum Detector : byte
     LeaderMismatch,
 }
 
-/// <summary>The detection of a process's incorrect result.</summary>
-/// <param name="Node">The first node to detect it that way.</param>
+/// <summary>The first time that one mechanism, such as a chunk fault, detected a process's incorrect result.</summary>
+/// <param name="Node">The node that made the detection.</param>
 public sealed record Detection(Detector By, string Node, double AtSeconds);
 
 /// <summary>A range of blocks for which a process computed incorrect results, with gaps of at most ten
@@ -118,7 +118,7 @@ public sealed record ProcessStart(
 }
 
 /// <summary>
-/// The class of a process start. In the descriptions, a rule change is the point in the chain from which new rules
+/// The category of a process start. In the descriptions, a rule change is the point in the chain from which new rules
 /// apply.
 /// </summary>
 /// <remarks>A class's external name is its member name (<c>ClassMetrics.NameOf</c>), and its description appears in its

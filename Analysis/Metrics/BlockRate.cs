@@ -76,8 +76,8 @@ public sealed class BlockRate(ObservedCommittee committee)
     }
 
     /// <summary>
-    /// <c>PatienceViews</c> in seconds. A view counts as at least the minimum view duration: test snapshots have lower
-    /// targets, which no live chain can meet.
+    /// <c>PatienceViews</c> in seconds. With cruise control, a view counts as at least the minimum view duration,
+    /// because test snapshots set target view times that no live chain can reach.
     /// </summary>
     private double PatienceSeconds => PatienceViews * Math.Max(committee.Epochs[0].Timing.TargetViewTimeSeconds,
         committee.CruiseControl.Enabled ? committee.CruiseControl.MinViewDuration.TotalSeconds : 0);
