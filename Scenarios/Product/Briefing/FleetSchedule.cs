@@ -65,7 +65,9 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
     public SemanticVersion? Boundary { get; init; }
 
-    /// <summary>How long after its restart window ends the last batch of nodes may come back online.</summary>
+    /// <summary>
+    /// The extra time that a run needs after a restart window, for the last batch of nodes to come back online.
+    /// </summary>
     public SimDuration Overrun => Steps
         .SelectMany(step => step.Limits, (step, limit) =>
             Batch.Times((limit.Nodes.Count + limit.MostOffline - 1) / limit.MostOffline, 1)
@@ -103,7 +105,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
-        // Canaries and other nodes get equally long windows. WaveTime keeps the other nodes from starting early.
+        // The canaries' window is as long as the other nodes' window. WaveTime delays the other nodes until this step's
+        // window begins.
         if (step.Soak is { } soak)
             return [Rollout(nodes, null) with { From = moment, WaveTime = step.From - soak, Canaries = soak }];
         IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes));
@@ -120,8 +123,9 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         : UpgradePlan.Named(nodes.Select(node => node.Name));
 
     /// <summary>
-    /// Converts a limit on offline nodes to millionths of the role's weight. The share is too small for one more of the
-    /// lightest nodes, but always enough for the heaviest node.
+    /// Converts a limit on the number of offline nodes to a limit on their weight, in millionths of the role's weight.
+    /// The result is too small for <c>MostOffline</c> + 1 of the lightest nodes, unless the heaviest node alone needs
+    /// that much.
     /// </summary>
     private long ShareOf(BatchLimit limit)
     {

@@ -13,7 +13,9 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Whole">The plan's halts on the whole node list, at the user's share.</param>
 internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, Frequency Whole)
 {
-    /// <summary>The mean outage in the comparison of procedures, in seconds; null if there was none.</summary>
+    /// <summary>
+    /// The best procedure's mean outage on the reduced network, in seconds; null if it had no outage.
+    /// </summary>
     public Bounded? Outage { get; init; }
 
     /// <summary>The answer to "Will the network halt?".</summary>
@@ -43,9 +45,9 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
             / Math.Log(1 - simulated / (double)StudyFormat.Everything));
 
     /// <summary>
-    /// Describes the halt rate, normally from the reduced network. It uses the whole node list's runs instead in two
-    /// cases. They halt significantly more often, so the reduced network misses a cause. Or the user's share of chunks
-    /// exceeds the simulated one, and scaling up would turn any risk into certainty.
+    /// Describes the halt rate, normally from the runs on the reduced network. The runs on the whole node list are used
+    /// if they halt significantly more often, since the reduced network then misses a cause. They are also used if the
+    /// user's share of changed chunks exceeds the simulated share, since scaling up would turn any risk into certainty.
     /// </summary>
     private string Risk()
     {

@@ -39,7 +39,7 @@ public sealed record Inventory(
     /// <summary>The nodes that are older than the target.</summary>
     internal IEnumerable<NodeSpec> Older => Nodes.Where((_, i) => Versions[i].CompareTo(To) < 0);
 
-    /// <summary>The nodes that missed the previous upgrade.</summary>
+    /// <summary>The nodes that missed the previous upgrade: their version is older than <c>Usual</c>.</summary>
     public IEnumerable<NodeSpec> LeftBehind
     {
         get

@@ -98,8 +98,8 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     }
 
     /// <summary>
-    /// How many outdated nodes the runbook permits. After an HCU nothing forces verification nodes to upgrade, so their
-    /// limit is the number that can never halt sealing.
+    /// How many outdated nodes the runbook permits. After an HCU, verification nodes may stay outdated indefinitely. So
+    /// their limit is one less than a chunk's verifiers, too few to ever halt sealing.
     /// </summary>
     private int Permitted(Role role) => role == Role.Verification && order is { Playbook: ByHeight, ChunkShare: > 0 }
         ? Preparations.PerChunk - 1

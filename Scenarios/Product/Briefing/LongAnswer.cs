@@ -18,8 +18,10 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
         [checks.Fatal ?? "", .. order.Playbook is BySpork ? (string[])[Stop()] : [Stuck(), Calculated()]])
         .Where(sentence => sentence.Length > 0));
 
-    /// <summary>A spork's downtime: the real window for preparing the root snapshot, plus the simulated restart time,
-    /// which is independent of the window.</summary>
+    /// <summary>
+    /// A sentence on a spork's downtime: the user's window for preparing the root snapshot, plus the simulated restart
+    /// time. The restart time does not depend on the window's length.
+    /// </summary>
     private string Stop()
     {
         double[] after = [.. planned.Pauses.Select(pause => pause - order.Rehearsed.Window.TotalSeconds)];
@@ -47,6 +49,9 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
             + $"probability in {window} is {Preparations.Percent(checks.Unfinal)}.";
 
-    /// <summary>The answer's opening "Unlikely"; empty if a DKG failure is expected or a run halted.</summary>
+    /// <summary>
+    /// The opening sentence of <c>Text</c>, which calls a halt unlikely; empty if a DKG failure is expected or a run
+    /// halted.
+    /// </summary>
     private string No => checks.Fatal is null && planned.Stuck == 0 ? "Unlikely, if all goes as planned. " : "";
 }

@@ -92,7 +92,8 @@ public abstract partial class Playbook(string name, string moment)
     internal virtual IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
 
     /// <summary>
-    /// The playbook for the nodes' current versions: this one, unless it has nothing left to coordinate.
+    /// The playbook to follow, given the nodes' current versions. An HCU returns another playbook if its execution and
+    /// verification nodes are already upgraded.
     /// </summary>
     internal virtual Playbook For(Inventory inventory) => this;
 
@@ -151,7 +152,6 @@ public abstract partial class Playbook(string name, string moment)
     private protected static YamlMapping Slow(string time, string median, double sigma) =>
         Mapping((time, Mapping(("lognormal", Mapping(("median", median), ("sigma", sigma))))));
 
-    /// <summary>Capitalizes the first letter.</summary>
     protected static string Sentence(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
     /// <summary>Gives all roles one common restart window.</summary>

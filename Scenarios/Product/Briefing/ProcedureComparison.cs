@@ -54,7 +54,8 @@ internal sealed record ProcedureComparison(
         new(Asked, Simulated, BestArm.RunsHalted, planned.Halts) { Outage = BestArm.MeanOutage };
 
     /// <summary>
-    /// A sentence on the best procedure's halts; null if it has none, or if an execution node diverged.
+    /// The evidence that verification nodes halt sealing under the best procedure, as a sentence. Null if no run
+    /// halted, or if an execution node diverged, which may explain the halts instead.
     /// </summary>
     public string? Refusals => BestArm.RunsHalted.Events == 0 || BestArm.Of(Role.Execution)!.Nodes.Events > 0 ? null
         : $"The likeliest halt with this plan: in {HaltRisk.Runs(BestArm.RunsHalted)} that compare procedures, at "

@@ -12,7 +12,8 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
 {
     /// <summary>
     /// Bounds on the simulated share of changed chunks, in millionths. Below <c>Lowest</c>, detecting a difference in
-    /// halts needs hundreds of seeds. Above <c>HighestFirst</c>, all procedures may halt in every run.
+    /// halts needs hundreds of seeds. The first pilot uses at most <c>HighestFirst</c>, as above that all procedures
+    /// may halt in every run.
     /// </summary>
     private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
 

@@ -21,7 +21,8 @@ public sealed partial record Rehearsal(string Name, string If)
     internal const string Advice = "To change a scenario, copy the file and use 'flowsim run'.";
 
     /// <summary>
-    /// What operators choose in this scenario, as an "If ..." clause for the runbook's summary; empty if nothing.
+    /// The operators' choice that this scenario represents, such as "If a script restarts the execution nodes". The
+    /// runbook's summary quotes it. Empty if there is no such choice.
     /// </summary>
     public string Choice { get; init; } = "";
 

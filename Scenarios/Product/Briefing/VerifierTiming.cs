@@ -13,8 +13,9 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
 
     /// <summary>
-    /// The longest simulated spread of restarts. A longer one leaves more chunks without a verifier on the right
-    /// version, and costs more to simulate.
+    /// The cap on the simulated window in which verification nodes restart. A longer window would take longer to
+    /// simulate. It would also leave more chunks without a verifier on the right version, so capping a window
+    /// understates its risk.
     /// </summary>
     private static readonly SimDuration LongestSpread = SimDuration.FromSeconds(600);
 

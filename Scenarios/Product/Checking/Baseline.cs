@@ -50,10 +50,16 @@ public static class BaselineText
     private const string Family = "flowsim baseline ";
     private const string Format = Family + "2";
 
-    /// <summary>The header of format 1. Its layout is the same, but its digests also covered no-op messages.</summary>
+    /// <summary>
+    /// The header of baseline format 1. That format has the current layout, but its digests also covered no-op
+    /// messages, so they cannot be compared with current digests.
+    /// </summary>
     private const string First = Family + "1";
 
-    /// <summary>Marks a digest that is still in format 1, because only other scenarios were accepted again.</summary>
+    /// <summary>
+    /// Marks a format 1 digest in a newer baseline. Such digests remain if <c>--accept</c> selected only other
+    /// scenarios.
+    /// </summary>
     private const string OldMark = "1:";
     private const string AcceptedMark = "accepted ";
     private const string ScenarioMark = "scenario: ";
@@ -274,7 +280,9 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>The plan line with the hash of the scenario's YAML; null in baselines of 0.2.0 or earlier.</summary>
     internal string? Written => Plan.FirstOrDefault(line => line.StartsWith(WrittenMark, StringComparison.Ordinal));
 
-    /// <summary>Whether this is a current run whose inputs derive from an <c>upgrade-study</c>.</summary>
+    /// <summary>
+    /// Whether the run was generated from an <c>upgrade-study</c>; always false for a run read from a baseline file.
+    /// </summary>
     internal bool IsOfStudy => Planned?.Scenario.StudyAssumptions.Count > 0;
 
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>

@@ -69,7 +69,8 @@ internal sealed class ChangeTests
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.Known.Append(SafetyMeasure.HaltedAtEnd)
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
-        // With an upgrade, divergence and halts are primary too. For each, use the first metric that the baseline has.
+        // With an upgrade, divergence and halts are primary metrics too. Several metrics measure each, so take the
+        // first that the baseline has.
         MetricDefinition?[] ofUpgrade = !set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name) ? [] :
         [
             First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
@@ -84,7 +85,7 @@ internal sealed class ChangeTests
         MetricDefinition? First(params MetricDefinition[] metrics) =>
             Array.Find(metrics, metric => pairs.Any(one => one.Metric == metric));
 
-        // A renamed run stays paired with its baseline run.
+        // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
         SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
             SafetyMeasure.WithHalt(line(run)).As(name) with { Key = run.Key with { Set = name } })]);
     }

@@ -20,8 +20,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     IReadOnlyList<MovedFigure> Moved, IReadOnlyList<RunNote> Missed)
 {
     /// <summary>
-    /// A line for each run with a new seed that fails the check by a halt, fork or invariant violation. Allowed halts
-    /// do not count, nor do failures that occur with all of the file's seeds.
+    /// A line for each run with a new (date-derived) seed that fails the check by a halt, fork or invariant violation.
+    /// Halts that the scenario allows are left out. So are known failures, which occur with every seed of the scenario
+    /// file.
     /// </summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
@@ -65,8 +66,8 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     public IReadOnlyList<string> Edits { get; init; } = [];
 
     /// <summary>
-    /// A line for each verdict that a model variant reverses or may reverse, unless the baseline accepts that or the
-    /// line is in <c>Rejudged</c>.
+    /// A line for each verdict that a model variant reverses or may reverse. Omits the reversals that the baseline
+    /// accepts and those in <c>Rejudged</c>.
     /// </summary>
     public IReadOnlyList<string> Turned { get; init; } = [];
 
@@ -80,8 +81,8 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
 
     /// <summary>
-    /// Lines on where the trace of the run <see cref="Asked"/> first differs from an older build's; empty without an
-    /// older build.
+    /// Report lines on where the trace of the replayed run <see cref="Asked"/> first differs from an older build's;
+    /// empty without an older build.
     /// </summary>
     public IReadOnlyList<string> Beginning { get; init; } = [];
 
@@ -133,8 +134,9 @@ public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
     /// <summary>
-    /// Whether it is unknown if a file edit or this release changed the run. The baseline's release may have derived
-    /// other runs from the same <c>upgrade-study</c>.
+    /// Whether the run's change may come from either an edit of the scenario file or the FlowSim release. Releases can
+    /// expand the same <c>upgrade-study</c> into different runs, and old baselines have no hash of the YAML to reveal
+    /// an edit.
     /// </summary>
     internal bool IsCauseUnknown { get; init; }
 
@@ -188,7 +190,8 @@ public sealed record ComparedRun(
             }
 
             string[] differing = before is null ? [] : Differing(before, now, known);
-            // A changed expected downtime may mean an edit too: it depends on the conditions' probabilities and runs.
+            // A changed expected downtime may mean an edit even if this run's inputs are the same: that metric also
+            // depends on the probabilities and runs of the scenario's conditions.
             bool mayBeEdited = before is not null && !isSameFile
                 && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal))
                 && !(before.Written is { } written && Same(written, now.Written ?? ""));

@@ -69,7 +69,8 @@ public sealed class CheckCommand(
         string? folder = ResultsFolder.Find(run.Out, run.File);
         if (isInterrupted)
         {
-            // Save the history even when interrupted: halts are slow to simulate, so skipping would undercount them.
+            // Save the history even when interrupted: runs that halt are slow to simulate, so dropping interrupted
+            // checks would undercount halts.
             if (folder is not null && Saved(() => WithHistory(check, file, tonight, folder)) is { } problem)
                 error.Write($"{problem}\n");
             return ExitCode.Interrupted;
@@ -137,7 +138,8 @@ public sealed class CheckCommand(
     }
 
     /// <summary>
-    /// A hint on keeping the old history, if a new one starts and the scenario file may have been moved.
+    /// Advice on copying the old history, for a check that starts a new history because the scenario file may have
+    /// moved.
     /// </summary>
     private IEnumerable<string> NewHistory(Check check, string folder)
     {

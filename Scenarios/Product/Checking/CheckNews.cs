@@ -82,7 +82,7 @@ internal static class CheckNews
         KeyNumber added = new("Findings in runs with new seeds", Invariant($"{findings} of {check.NewRuns.Count}"),
             "halts, divergence and missed expectations")
         { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
-        // The summary has room for only three key numbers.
+        // The summary has room for only three key numbers, so a safety change displaces one of these two.
         if (check.Safety.Count == 0 || failed == 0) yield return metrics;
         if (check.Safety.Count == 0 || failed > 0)
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
@@ -108,7 +108,10 @@ internal static class CheckNews
             + CheckText.Wrong(runs.Key.Word, runs.Count())))
         .Concat(check.Found.Select(note => (note.Run.Scenario, note.Line)));
 
-    /// <summary>A line per scenario on changes other than new failures, then the first trace difference.</summary>
+    /// <summary>
+    /// A line per scenario on its changes other than new failures, then a line on where a trace first differs from the
+    /// older build's.
+    /// </summary>
     private static IEnumerable<(string Scenario, string Text)> Otherwise(Check check) => check.Changed
         .Where(run => run.HasParted || !run.NewlyWrong.Any())
         .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal).Select(changed =>

@@ -95,7 +95,7 @@ public static class CheckText
         // Failures come first: a halted chain leaves few metrics to compare.
         if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault(word => !hasLead || !IsGravest(word)) is { } wrong)
             return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong, StringComparer.Ordinal)))}";
-        // After a safety change, add only metrics that are worse.
+        // If the headline already names a safety change, add only the other metrics that are significantly worse.
         if (hasLead)
         {
             return Named("worse", one => one.Claim is Claim.Worse

@@ -97,7 +97,10 @@ public sealed record HistoryEntry(
             };
         }
 
-        /// <summary>Keeps the previous check's <see cref="Inputs"/> if only the order of keys changed.</summary>
+        /// <summary>
+        /// Reuses the previous check's <see cref="Inputs"/> hash if only the order of YAML keys changed, so that the
+        /// runs of both checks can still be pooled.
+        /// </summary>
         internal Checked After(Checked? last) =>
             last?.SortedInputs?.Equals(SortedInputs, StringComparison.Ordinal) is true
                 ? this with { Inputs = last.Inputs }
@@ -125,8 +128,9 @@ public sealed record HistoryEntry(
         internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
 
         /// <summary>
-        /// Hashes a scenario's inputs. The YAML text covers what a single seed does not reveal, such as the rate of
-        /// random outages. Each set's planned run with seed 1 covers the built-in profiles and the planner.
+        /// Hashes a scenario's inputs: its YAML text and each set's planned run with seed 1. The text covers settings
+        /// that one seed does not reveal, such as the rate of random outages. The planned runs cover the built-in
+        /// profiles and the planner.
         /// </summary>
         private static string InputsOf(ScenarioFile file, YamlMapping written, string[] planning)
         {

@@ -66,7 +66,7 @@ internal sealed class NewSeeds(
         PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
         batch.Simulate(chosen, cancel);
         int code = batch.Finish();
-        // Collect results even after a timeout: no other date has these seeds.
+        // Collect the finished runs even if time ran out: checks on later dates use other seeds.
         RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
         HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))

@@ -12,8 +12,8 @@ namespace FlowSim.Scenarios.Checking;
 internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<RunLine, int?>? Among)
 {
     /// <summary>
-    /// 1 if finalization or sealing was stalled at the end of a run. Derived from the censoring of other metrics, so it
-    /// also exists for baselines without divergence-window metrics.
+    /// A metric that is 1 if finalization or sealing was stalled at the end of a run. It is inferred from whether other
+    /// metrics are censored, so it also exists for baselines without divergence-window metrics.
     /// </summary>
     public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
 
@@ -40,7 +40,8 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
 
     /// <summary>Adds <see cref="HaltedAtEnd"/> to a run, if it can be derived from the run's metrics.</summary>
     /// <remarks>
-    /// Event counts are censored only by a finalization halt, and the sealing downtime only by an unresolved stall.
+    /// A censored value implies a halt: only a finalization halt censors the counts of timeouts and restarts, and only
+    /// an unresolved stall censors the sealing downtime.
     /// </remarks>
     public static RunLine WithHalt(RunLine run)
     {
@@ -129,7 +130,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// </summary>
     private static IEnumerable<SafetyChange> In(ComparedRun[] set)
     {
-        // Without an upgrade, a halt that the scenario does not allow is reported as a failure of its run.
+        // Without an upgrade, a disallowed halt is already reported as a failure of its run, so do not report it twice.
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
             && set.Any(run => run.Now!.Is(WrongRun.ChainStopped) || run.Before!.Is(WrongRun.ChainStopped))) yield break;
         (RunLine Before, RunLine Now)[] pairs =

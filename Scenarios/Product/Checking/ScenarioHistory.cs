@@ -35,7 +35,7 @@ internal sealed class ScenarioHistory
                where one.Scenario.Equals(Name, StringComparison.Ordinal)
                select (entry.Night, one),
         ];
-        // An old date can be checked again after a change, so sort by Order and not by date.
+        // Order is the sequence in which the checks ran. It differs from date order if an old date was checked again.
         (DateOnly Night, HistoryEntry.Checked Check)[] latest = [.. nights.OrderByDescending(one => one.Check.Order)];
         HistoryEntry.Checked now = latest[0].Check;
         pooled = [.. latest.TakeWhile(one => now.ChangeFrom(one.Check) is null).OrderBy(one => one.Night)];

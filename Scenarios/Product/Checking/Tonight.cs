@@ -35,7 +35,9 @@ internal sealed class Tonight(
     /// <summary>Runs that have no result.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
-    /// <summary>The selected runs, without their counterparts under conditions and model variants.</summary>
+    /// <summary>
+    /// The runs that the command line selects, without the extra runs for conditions and model variants.
+    /// </summary>
     public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
 
     /// <summary>The current results in baseline form.</summary>
@@ -49,7 +51,10 @@ internal sealed class Tonight(
         from note in PlanNotes.Of(scenario)
         select $"{scenario.Key.Name}: note: {note}";
 
-    /// <summary>Notes on ambiguous commas in the scenario file, even if the file was accepted with them.</summary>
+    /// <summary>
+    /// Warnings about commas in the scenario file that may be decimal commas. Unlike <c>Notes</c>, they are shown even
+    /// if the file is unchanged since the last acceptance.
+    /// </summary>
     public IEnumerable<string> CommaNotes =>
         from scenario in Chosen.Select(planned => planned.Scenario).Distinct()
         from note in scenario.CommaNotes
@@ -233,7 +238,7 @@ public sealed class Nights(string folder)
             if (open.Count == 0) break;
             foreach (RunLine then in RunsOf(path))
             {
-                // A snapshot that lacks a run does not end the search for that run.
+                // If this snapshot lacks a run, keep looking for that run in older snapshots.
                 if (!open.TryGetValue(then.Key, out RunLine? now)) continue;
                 if (string.Equals(then.Digest, now.Digest, StringComparison.Ordinal)) since[then.Key] = night;
                 else open.Remove(then.Key);

@@ -133,7 +133,8 @@ public static partial class Expected
 public static partial class CutShort
 {
     /// <summary>
-    /// A line for each fault that was due after the runs ended, and one if runs outlasted their epochs.
+    /// Warnings about runs that ended too early: a line for each fault scheduled after the end of the runs, and a line
+    /// if runs stopped because their planned epochs ran out.
     /// </summary>
     public static IEnumerable<string> Lines(OnRecord on) =>
         ProblemSearch.OfEarlyEnds(on).Select(problem => ProblemText.Line(problem, on.Scenario.Sets.Count > 1));

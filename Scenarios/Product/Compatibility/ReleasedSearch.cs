@@ -9,13 +9,16 @@ public sealed partial class TunedScenario
     public IReadOnlyList<string> AtEnds(Point set) => [.. Ends(set).Select(at => $"{NameOf(at)} {ValueOf(set, at)}")];
 
     /// <summary>
-    /// The sets that differ from this one by one step in one parameter. If this set changes no constant, only flags are
-    /// varied.
+    /// The neighbours of a parameter set in a <c>tune</c> search: each differs by one step in one parameter. If the
+    /// given set changes no flow-go constant, only flags are varied.
     /// </summary>
     public IEnumerable<(string Change, Point Set)> Beside(Point set) =>
         Steps(set).Select(step => ($"{step.Parameter} {step.Value}", step.Set));
 
-    /// <summary>The allowed sets that each revert one of this set's changes.</summary>
+    /// <summary>
+    /// For each parameter in which a set differs from the reference set, a copy with that parameter reset. Omits copies
+    /// that the <c>tune</c> search does not allow.
+    /// </summary>
     public IEnumerable<Point> WithoutEach(Point set) =>
         from at in Enumerable.Range(0, parameters.Count)
         where set.Levels[at] != Space.Home.Levels[at]
@@ -23,7 +26,10 @@ public sealed partial class TunedScenario
         where IsAllowed(other)
         select other;
 
-    /// <summary>A set with the given parameters reset to the reference set's values.</summary>
+    /// <summary>
+    /// A copy of a parameter set, with the given parameters reset to their values in the <c>tune</c> search's reference
+    /// set.
+    /// </summary>
     public Point Without(Point set, IReadOnlyCollection<int> changes) =>
         new([.. set.Levels.Select((level, at) => changes.Contains(at) ? Space.Home.Levels[at] : level)]);
 }

@@ -54,7 +54,8 @@ internal static class FlowGoMetrics
         OfChain("collection_proposal_finalized_height", "The latest finalized height of the cluster's chain."),
         .. Parts(Collections, "histogram", "Transactions per finalized cluster block.", "_bucket",
             Buckets.Select(bucket => bucket.Label)).Select(part => part with { HasChain = true }),
-        // flow-go has this as a counter, but OpenMetrics allows that type only for names that end in _total.
+        // A counter in flow-go. It is exported with type "unknown", as an OpenMetrics counter's name must end in
+        // _total.
         new("execution_runtime_total_executed_transactions", "Transactions executed, system transactions included.")
         {
             Group = ("execution_runtime_total_executed_transactions", "unknown"),

@@ -18,7 +18,6 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
     private readonly HashSet<int> inView = [];
     private readonly List<(SimTime At, byte[] Packet)> events = [];
 
-    /// <summary>The number of events.</summary>
     public int Count => events.Count;
 
     public void On(in TraceEvent entry)

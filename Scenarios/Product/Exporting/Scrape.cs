@@ -12,7 +12,6 @@ namespace FlowSim.Scenarios.Exporting;
 /// <param name="every">The scrape interval.</param>
 public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration every) : IProbe
 {
-    /// <summary>The scraped metrics.</summary>
     public static readonly IReadOnlyList<ScrapedMetric> Metrics = FlowGoMetrics.All;
 
     private const string MainChain = "flow-sim";

@@ -11,7 +11,8 @@ internal sealed class Attendance
     private const double StoodStill = 10;
 
     /// <summary>
-    /// The tolerated expected number of online nodes that, by chance, propose nothing during another node's outage.
+    /// The tolerated false attributions per outage: the expected number of online nodes that, by chance, propose no
+    /// block during the outage.
     /// </summary>
     private const double Mistaken = 0.05;
 
@@ -25,7 +26,7 @@ internal sealed class Attendance
     private readonly Silence[] silences;
 
     /// <summary>
-    /// For each missed leader turn, the number of nodes that are offline in the outages found so far.
+    /// For each missed leader turn, how many nodes the outages found so far put offline at that time.
     /// </summary>
     private readonly int[] away;
 
@@ -74,7 +75,6 @@ internal sealed class Attendance
     /// <summary>Leaders whose blocks always came late, and by how many seconds.</summary>
     public IReadOnlyList<(string Leader, double Seconds)> Late { get; }
 
-    /// <summary>The number of missed leader turns.</summary>
     public int Missed => missed.Count;
 
     /// <summary>The number of missed leader turns that no outage explains.</summary>
@@ -83,14 +83,14 @@ internal sealed class Attendance
     private double PerView => 1.0 / Leaders.Count;
 
     /// <summary>
-    /// The shortest outage, in views, that can be attributed to a node. It adds one mean wait for a leader turn at each
-    /// end of the span of missed turns.
+    /// The shortest outage, in views, that can be attributed to a node. An outage extends beyond its first and last
+    /// missed turn, so this adds the mean gap between a node's turns at each end.
     /// </summary>
     public double ShortestNamed => LeastBetween + 2 * Leaders.Count;
 
     /// <summary>
-    /// The fewest views that an outage's missed turns must span. An online node is unlikely to propose nothing for so
-    /// long.
+    /// The fewest views that an outage's missed turns must span to identify the offline node. An online node is
+    /// unlikely to propose nothing for so long.
     /// </summary>
     private double LeastBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
 
@@ -142,7 +142,8 @@ internal sealed class Attendance
         foreach (Silence silence in silences.Where(silence => !silence.IsTaken))
         {
             double own = (silence.Until.View!.Value - silence.From.View!.Value) * PerView;
-            // A node outside the committee also proposes nothing, but misses no turns.
+            // Skip a silence with too few missed turns: a node outside the committee proposes nothing either, but
+            // misses no turns.
             if (silence.End - silence.First - silence.Explained * own < own / 2) continue;
             double evidence = 0;
             for (int i = silence.First; i < silence.End; i++) evidence += weights[away[i]];
@@ -201,9 +202,9 @@ internal sealed class Attendance
     }
 
     /// <summary>
-    /// Finds slow leaders: those with a significantly longer time from their block's parent to its child. A leader's
-    /// clock skew cancels out of that time. Its upper quartile is used, as the block-time controllers determine the
-    /// lower half.
+    /// Finds slow leaders: those with a significantly longer time from their block's parent to its child. The leader's
+    /// own clock skew does not affect that time. Leaders are compared by the upper quartile of these times, as the
+    /// block-time controllers determine the lower half.
     /// </summary>
     private IEnumerable<(string, double)> LateLeaders()
     {

@@ -45,7 +45,8 @@ internal sealed class CandidateWorlds(
     /// Varies a base model in one assumption or parameter at a time, and simulates the uncached runs.
     /// </summary>
     /// <param name="parameters">The nodes' parameters.</param>
-    /// <param name="held">The model: a choice per assumption and then per unknown parameter; 0 where missing.</param>
+    /// <param name="held">The base model: the index of its choice for each assumption, then for each unknown parameter.
+    /// Missing entries are 0.</param>
     /// <param name="needsRuns">False if the models' settings suffice, without simulation.</param>
     /// <param name="cancel">Cancels; finished runs are kept.</param>
     /// <returns>The assumptions and then the parameters; one of <see cref="ExitCode"/> if runs are missing.</returns>
@@ -168,7 +169,8 @@ internal sealed class CandidateWorlds(
         [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
 
     /// <summary>
-    /// The one processing time that all of an assumption's alternatives vary; null if they vary anything else.
+    /// The processing time that an assumption is about, with its median under each choice. Null unless all alternatives
+    /// vary that one time and nothing else.
     /// </summary>
     private static DoubtedCost? CostOf(Assumption assumption, YamlMapping world)
     {

@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Fitting;
 internal sealed class Dashboard
 {
     /// <summary>
-    /// The timeouts or failed views per 1,000 views above which gauge means are ignored, as they then describe outages.
+    /// The most timeouts or failed views per 1,000 views at which the means of gauges are used. At higher rates the
+    /// means reflect outages.
     /// </summary>
     public const double MostLost = 10;
 
@@ -53,8 +54,8 @@ internal sealed class Dashboard
     public ChainSpeed? Speed { get; }
 
     /// <summary>
-    /// The view rates before and after a change on all nodes that cover the period; otherwise null. If set,
-    /// <see cref="Speed"/> is null.
+    /// The view rates before and after a lasting change of rate; null unless every node whose samples span the queried
+    /// period shows a change. If set, <see cref="Speed"/> is null.
     /// </summary>
     public RateChange? Change { get; private set; }
 
@@ -111,7 +112,8 @@ internal sealed class Dashboard
     {
         foreach (string label in (string[])["chain", "network"])
         {
-            // Skip the network label of FlowSim's own export, which names the seed.
+            // In FlowSim's own export the network label names the seed, so different values do not mean different
+            // networks.
             string[] names = [.. all.Where(one => label is "chain" || one["job"] is not "flowsim")
                 .Select(one => one[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
@@ -186,7 +188,8 @@ internal sealed class Dashboard
     private void DropFarBehind(string name, List<ProgressGauge> moving)
     {
         ProgressGauge top = moving.MaxBy(node => node.Level)!;
-        // Clusters report views but not heights, so for heights the network label also identifies the chain.
+        // Series with equal chain labels are from one chain. For heights, equal network labels suffice: collection
+        // clusters report views but not heights.
         string[] labels = name is MetricSamples.View ? ["chain"] : ["chain", "network"];
         foreach (ProgressGauge node in moving.FindAll(node => node.IsFarBehind(top)))
         {
@@ -204,7 +207,9 @@ internal sealed class Dashboard
             $"{node.Series} is at {node.Series.Samples.Max(sample => sample.Value):N0}");
     }
 
-    /// <summary>Whether the rate changed on all nodes that cover the period: then there is no single view time.
+    /// <summary>
+    /// Whether the rate changed on every node whose samples span the queried period. If so, there is no single view
+    /// time.
     /// </summary>
     private bool HasChanged(string name, List<ProgressGauge> moving)
     {
@@ -257,8 +262,8 @@ internal sealed class Dashboard
         List<int> changes = [];
         foreach (MetricSeries one in series[name])
         {
-            // The target-duration and publication-delay gauges are 0 after a restart. Only the delay can be 0
-            // otherwise.
+            // Both gauges read 0 after a restart. Drop zeros of the target duration, but keep those of the publication
+            // delay, which can really be 0.
             double[] own = [.. Live(one).Select(sample => sample.Value)
                 .Where(value => value < Longest && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
             int last = Array.FindLastIndex(own, value => value != own[^1]) + 1;
@@ -274,7 +279,8 @@ internal sealed class Dashboard
             changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());
         }
 
-        // Count independent values: each leader has its own delay, but all controllers see the same blocks.
+        // Count the independent values. Each leader has its own publication delay, so nodes add up. Target durations do
+        // not, as all controllers see the same blocks.
         int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
         if (independent < Fewest)
         {

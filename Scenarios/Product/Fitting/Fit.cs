@@ -89,8 +89,9 @@ internal sealed class Fit
     }
 
     /// <summary>
-    /// Withdraws all verdicts, leaving the assumptions open. Effects of flags and gains are only roughly additive, so
-    /// verdicts that vary them stand only if simulating the fitted profile reproduces the data.
+    /// Withdraws all verdicts, leaving the assumptions open. The fit treats the effects of unknown flags and gains as
+    /// additive, which is only roughly true. So its verdicts stand only if a simulation of the fitted profile
+    /// reproduces the data.
     /// </summary>
     public void Withdraw()
     {
@@ -112,7 +113,10 @@ internal sealed class Fit
         Range = RangeOf(doubt, assumption),
     };
 
-    /// <summary>The increase in the best model's distance when one assumption's weights are fixed.</summary>
+    /// <summary>
+    /// The evidence against the given weights of an assumption's choices: how much the best fit's chi-square rises if
+    /// those weights are imposed.
+    /// </summary>
     private double Off(int assumption, double[] weights) => IsStrange ? 0
         : (worlds.Nearest(data, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
 

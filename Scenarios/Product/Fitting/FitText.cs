@@ -65,7 +65,6 @@ internal static class FitText
             + " The profile's values are not confirmed; pass the real ones with --flags and --gains to decide more.";
     }
 
-    /// <summary>The HTML report.</summary>
     public static Sheet Page(string title, FitResult result) => new(title, Lead(result).Replace('\n', ' '),
         [
             new SheetPart("Does the fitted profile reproduce the data?", Reproduction(result) + Caveat(result.Fit)),

@@ -101,7 +101,9 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
             : Yaml.Mapping((only.Key.Text, form.With("median", median)));
     }
 
-    /// <summary>An assumption with the alternatives that the data do not rule out; null if none is left.</summary>
+    /// <summary>
+    /// A profile's assumption, reduced to the alternatives that the data do not rule out; null if none is left.
+    /// </summary>
     private YamlMapping? StillOpen(YamlMapping assumption)
     {
         Indication? finding = Findings.FirstOrDefault(one => Is(assumption.Find("name"), one.Doubt.Name));

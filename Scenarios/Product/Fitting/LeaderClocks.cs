@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Fitting;
 internal sealed class LeaderClocks
 {
     /// <summary>
-    /// An interval implies an inaccurate timestamp if it is below both this fraction of the median and
+    /// A block interval implies an inaccurate timestamp if it is below both this fraction of the median interval and
     /// <see cref="Soonest"/>. On a very fast network, <see cref="Fastest"/> lowers the threshold.
     /// </summary>
     private const double ShareOfUsual = 0.1;
@@ -44,7 +44,8 @@ internal sealed class LeaderClocks
             Math.Max(Clamped, Fastest(steps) / 2));
         foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < soonest))
         {
-            // Consecutive blocks of one leader have one clock, and no network delay between them.
+            // A short interval between two blocks of one leader is plausible: they share a clock and have no network
+            // delay between them.
             if (seconds > Clamped && from.Proposer is { } own && own.Equals(to.Proposer, StringComparison.Ordinal))
                 continue;
             misdated.Add(from);
@@ -62,7 +63,8 @@ internal sealed class LeaderClocks
             leader => leader.Key, StringComparer.Ordinal))
         {
             double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(one => one.Seconds).Order()];
-            // After a clock that is far ahead, subsequent leaders write the parent's timestamp plus one millisecond.
+            // Ignore pushed timestamps: after a leader whose clock is far ahead, the next leaders write the parent's
+            // timestamp plus 1 ms.
             if (IsAhead([.. leader.Where(one => !one.IsPushed).Select(one => one.Seconds)], soonest))
                 wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
             else if (Behind(first, then, late) is > Least and var behind)

@@ -130,8 +130,8 @@ internal sealed class NodeParameters
     public YamlMapping OfCandidate(IReadOnlyList<double> values) => With(values, longest => 3 * longest);
 
     /// <summary>
-    /// The parameters of the fitted profile. An unknown timeout keeps at least its margin over the maximum view
-    /// duration.
+    /// The parameters of the fitted profile. If the minimum timeout is unknown, it is set at least <c>margin</c> above
+    /// the maximum view duration.
     /// </summary>
     /// <param name="values">A value for each unknown parameter.</param>
     public YamlMapping OfProfile(IReadOnlyList<double> values) => With(values, longest => longest + margin);

@@ -146,7 +146,8 @@ internal sealed class ObservedChain
     }
 
     /// <summary>
-    /// Drops long gaps between headers if their block rate differs from the latest long gap's, as in years-old data.
+    /// Drops header pairs that are many blocks apart if their block rate differs from the latest such pair's. This
+    /// keeps years-old data out of the rate.
     /// </summary>
     private (Header From, Header To)[] WithLastPace((Header From, Header To)[] steps)
     {

@@ -95,7 +95,8 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     {
         long from = Math.Max(0, (long)(absence.From - start));
         long until = Math.Max(from + 1, (long)(absence.Until - start));
-        // Unidentified nodes are drawn at random and may already be offline. A pause allows that; a crash does not.
+        // Unidentified nodes are drawn at random and may already be offline. So use a pause fault, which allows that
+        // overlap, unlike a crash fault.
         string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
             : Invariant($"pause: {{ role: consensus, count: {absence.Nodes} }}");
         return Invariant($"{{ {away}, during: {from}s..{until}s }}");

@@ -46,7 +46,7 @@ internal sealed class ProgressGauge
         ChainSpeed regular = new(views, knowsViews, seconds);
         ChainSpeed whole = new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
         if (views <= 0) return;
-        // For a node that caught up completely, the end-to-end rate is correct.
+        // Prefer the end-to-end rate if it is nearer the median: it is correct for a node that caught up completely.
         Speed = whole.Views > 0 && Math.Abs(whole.PerView - usual) < Math.Abs(regular.PerView - usual)
             ? whole
             : regular;
@@ -71,7 +71,7 @@ internal sealed class ProgressGauge
     /// <summary>The seconds of stalls, stale samples and catching up that <see cref="Speed"/> leaves out.</summary>
     public double IdleSeconds { get; }
 
-    /// <summary>The sum of the gauge's first and last values, which is lower for a node that is behind.</summary>
+    /// <summary>A score for ranking nodes by progress: the sum of the gauge's first and last values.</summary>
     public double Level => points[0].Value + points[^1].Value;
 
     /// <summary>

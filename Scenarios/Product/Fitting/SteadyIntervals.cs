@@ -26,7 +26,8 @@ internal sealed class SteadyIntervals
         IReadOnlyList<BlockInterval> all = chain.Intervals;
         Seconds = [.. all.Select(interval => interval.Seconds)];
         if (all.Count < Rhythm.Fewest) return;
-        // Outages raise the mean but not the median, which is near the controllers' upper limit.
+        // Estimate the usual interval. Outages inflate the mean, and the median is near the controllers' upper limit,
+        // so take the smaller.
         double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
         bool IsBreak(BlockInterval one) =>
             one.Views > 1 || one.Seconds > (one.Views is null ? LostView : Stall) * usual;

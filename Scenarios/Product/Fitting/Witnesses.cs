@@ -57,7 +57,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 
     private static double[][] OfEach(Candidate choice, int length) =>
     [
-        // A run with many failed views has fewer intervals than one window.
+        // A run with many failed views may have too few intervals for one window, so use the intervals that it has.
         .. choice.Runs.Select(CandidateWorlds.TimesOf).SelectMany(run =>
             run.Length < length ? [Rhythm.Of(run.Length > 0 ? run : [1.0])] : Rhythm.OfEach(run, length)),
     ];
@@ -84,8 +84,8 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 internal static class Rhythm
 {
     /// <summary>
-    /// The fewest block intervals that distinguish models. With only 23, two of 15 samples were assigned to the wrong
-    /// model.
+    /// The fewest block intervals that distinguish models. In a trial with only 23 intervals per sample, 2 of 15
+    /// samples were assigned to the wrong model.
     /// </summary>
     public const int Fewest = 100;
 
@@ -126,7 +126,6 @@ internal static class Rhythm
     public static double[][] OfEach(IReadOnlyList<double> intervals, int length) =>
         [.. intervals.Chunk(length).Where(stretch => stretch.Length == length).Select(Of)];
 
-    /// <summary>The element-wise mean.</summary>
     public static double[] Mean(IReadOnlyList<double[]> all) =>
         [.. Enumerable.Range(0, all[0].Length).Select(i => all.Average(one => one[i]))];
 

@@ -11,7 +11,8 @@ internal static class AmbiguousNumbers
     private const double ImplausibleSeconds = 100;
 
     /// <summary>
-    /// A metric whose default margin is at most this many seconds is a latency, not an outage duration.
+    /// A metric whose default equivalence margin is at most this many seconds counts as a latency, not as an outage
+    /// duration.
     /// </summary>
     private const double LatencyMargin = 0.25;
 

@@ -19,9 +19,10 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
            select (condition.Name.Text, condition.Chance!.Value.Share, condition.Chance.Value.At),
     ]);
 
-    /// <summary>The names of the variants that add one condition with a <c>chance</c> to a model variant, whose
-    /// expected downtime needs their runs. They follow the order of <c>All</c>. Empty if that variant already has a
-    /// condition.</summary>
+    /// <summary>
+    /// The names of the variants whose runs are needed for a model variant's expected downtime. Each adds one condition
+    /// of <c>All</c> to that model variant, in order. Empty if the model variant already has a condition.
+    /// </summary>
     /// <param name="world">The model variant; null for the assumed model.</param>
     public IEnumerable<string> WorldsUnder(string? world) => Scenario.ConditionOf(world) is JudgedThere.Calm
         ? All.Select(one => world is null ? one.Condition : $"{one.Condition},{world}")

@@ -74,8 +74,8 @@ internal static class CommitteeFormat
     private static YamlMapping Others(WrittenSet set) => set.Parameters.With(set.Sections.With(Key, null));
 
     /// <summary>
-    /// Labels a set by its overrides other than the committee size: its sweep values, or else its name. Empty if it has
-    /// no such overrides.
+    /// A label for a parameter set that ignores its committee size: the set's other sweep values or, outside a sweep,
+    /// its name. Empty if the set overrides nothing but the size.
     /// </summary>
     private static string SettingsOf(WrittenSet first) => Others(first).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name

@@ -232,7 +232,7 @@ public sealed record Timeline(
             ShortestView, cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay);
         long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
         if (covered < atFastest) covered = long.Min(atFastest, MostEpochs);
-        // A run with a 'state' needs one more epoch, as its first may be almost over.
+        // A run with a 'state' starts partway through its first epoch, so it needs one more epoch.
         if (plan.State is not null) covered = long.Min(covered + 1, MostEpochs);
         ulong planned = (ulong)((Int128)time.Nanoseconds * views
             / ((Int128)plan.TargetSeconds * SimDuration.NanosecondsPerSecond));

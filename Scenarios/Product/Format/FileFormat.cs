@@ -13,8 +13,8 @@ public sealed record FileFormat(int Number)
     public required bool MayHalt { get; init; }
 
     /// <summary>
-    /// Whether <c>expect</c> checks a censored metric at its last value. If false, the bound must hold however the run
-    /// would have continued.
+    /// Whether <c>expect</c> treats a censored value as exact. If false, an expectation must hold however the run would
+    /// have continued.
     /// </summary>
     public required bool TakesUnfinished { get; init; }
 

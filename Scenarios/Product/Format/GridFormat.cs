@@ -6,7 +6,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed <c>grid</c>: every upgrade strategy in every test case, at every sensitivity.</summary>
+/// <summary>
+/// A parsed <c>grid</c>: every upgrade strategy in every test case, at every sensitivity (share of affected chunks).
+/// </summary>
 /// <param name="Role">The role whose node starts count; null for all.</param>
 /// <param name="Strategies">The columns.</param>
 /// <param name="Cases">The rows; the first is the baseline.</param>
@@ -187,7 +189,7 @@ public static class GridFormat
         Array.ConvertAll(Enum.GetValues<RejoinClass>()[1..], one => (ClassMetrics.NameOf(one), one));
 }
 
-/// <summary>Expands a grid into one parameter set per strategy, case and sensitivity.</summary>
+/// <summary>Expands a grid into one parameter set per strategy, test case and share of affected chunks.</summary>
 /// <param name="Text">The parsed grid.</param>
 public sealed record ScenarioGrid(WrittenGrid Text)
 {
@@ -197,13 +199,15 @@ public sealed record ScenarioGrid(WrittenGrid Text)
     public delegate T? Layered<T>(params IReadOnlyList<YamlNode?> over);
 
     /// <summary>
-    /// Whether the images keep their own shares of affected chunks. The grid's single sensitivity is then only a label.
+    /// Whether the images keep their own shares of affected chunks, because the grid lists no <c>sensitivities</c>. The
+    /// share in the cell names is then only a label.
     /// </summary>
     internal bool KeepsSensitivities { get; private init; }
 
     /// <summary>
-    /// Builds the grid. If it lists no sensitivities, its cells are labelled with the one that all image behaviours
-    /// share: 0 if there are no behaviours, "as written" if they differ.
+    /// Builds the grid. If it lists no <c>sensitivities</c> (shares of affected chunks), cell names use the share that
+    /// all image behaviours have in common. That label is 0 without behaviours, and "as written" if their shares
+    /// differ.
     /// </summary>
     internal static ScenarioGrid Of(WrittenGrid text, Layered<WrittenUpgrade> upgrade)
     {

@@ -280,7 +280,7 @@ public static class BugFormat
         if (at.Has(Below) && at.Get(Below) <= at.Or(From, 1))
             throw at.Error("the height range is empty; 'below-height' must be greater than 'from-height'", Below);
         Func<ulong, long, Bug> make = at.Or(Effect, (key, chance) => new Bug.WrongResult(key, chance));
-        // The prefix makes a bug affect other random chunks than a behaviour of the same name.
+        // The "bug" prefix keeps a bug's random chunks independent of those of a behaviour with the same name.
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
         Bug bug = make(key, (long)Math.Round(at.Get(Chance) * Billion));
         return new WrittenBug(bug with
