@@ -68,6 +68,10 @@ public sealed class ExampleTests
         Assert.That(Plan.Of(ScenarioFile.Load(folder.PathOf("example.yaml"))), Is.Not.Empty);
     }
 
+    [Test]
+    public void The_line_before_a_diff_names_its_file() =>
+        Assert.That(Example.All.Where(one => one is { Kind: "diff", File: null }), Is.Empty);
+
     [TestCaseSource(nameof(Sessions))]
     [Long]
     public void Quoted_output_comes_from_runs(string page)
