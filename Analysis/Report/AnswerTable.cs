@@ -73,7 +73,6 @@ public static class StackedTable
 
     private static string NameOf(SetFigure figure) => $"  {figure.Set}";
 
-    /// <summary>The difference from the baseline, with its interval.</summary>
     internal static string DifferenceText(Judged other, MetricDefinition of, int seeds) =>
         other.Difference is not { } difference ? "-"
         : difference.Bound == Bound.InPart ? "unknown"
@@ -81,8 +80,8 @@ public static class StackedTable
         : difference.ToCellText(of.Decimals, isDifference: true)
             + Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true) + RunsText(difference, seeds);
 
-    /// <summary>A set's value, with its censoring.</summary>
-    /// <param name="seeds">The study's seeds; a smaller run count is printed.</param>
+    /// <summary>Formats a set's value, marked if it is censored.</summary>
+    /// <param name="seeds">The study's number of seeds. The set's run count is printed only if it differs.</param>
     private static string FigureText(SetFigure figure, MetricDefinition metric, int seeds)
     {
         if (figure.Estimate is not { } estimate) return "-";

@@ -97,7 +97,6 @@ internal sealed class ArmLabels
 
     private string[] Of(IEnumerable<string> sets) => [.. sets.Select(Of)];
 
-    /// <summary>Replaces set names with their labels in free text.</summary>
     private string InProse(string text) =>
         labels.Aggregate(text, (said, arm) => said.Replace(arm.Key, arm.Value, StringComparison.Ordinal));
 

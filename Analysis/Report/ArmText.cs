@@ -14,7 +14,6 @@ internal sealed class ArmText(ScenarioResult result)
 
     private readonly DowntimeText downtime = new(result);
 
-    /// <summary>Whether the arms differ in their strategy alone.</summary>
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
@@ -116,8 +115,8 @@ internal sealed class ArmText(ScenarioResult result)
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether to report a drawback. A metric of the upgrade's observation window needs a CI of the difference above 0.
-    /// Halts and incorrect seals are exempt.
+    /// Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the difference must
+    /// lie above 0. More halts and more incorrect seals are reported whatever their CI.
     /// </summary>
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)

@@ -36,7 +36,9 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         }
     }
 
-    /// <summary>Whether a set meets the limits, as cell or badge text; empty without limits and problems.</summary>
+    /// <summary>
+    /// The cell or badge text: why the set is ineligible, or that it meets the limits; otherwise empty.
+    /// </summary>
     public static string Standing(CommitteeResult set) =>
         set.Exclusion is { } place ? ResultTables.PlaceText(place) : set.MeetsLimits is true ? "meets limits" : "";
 

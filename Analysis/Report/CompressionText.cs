@@ -28,7 +28,7 @@ public static class CompressionText
     }
 
     /// <summary>
-    /// The note on time compression that ends the line on the study's size; empty without compression.
+    /// A suffix for the study's size, such as <c>, time compressed 60x</c>; empty without compression.
     /// </summary>
     internal static string Size(DivergenceResult result) =>
         result.Compression is { Factor: var factor } ? Invariant($", time compressed {factor}x") : "";

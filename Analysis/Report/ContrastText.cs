@@ -34,7 +34,7 @@ internal static class ContrastText
         $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
         + (hasAmount ? $" by {Amount(contrast)}{OnAverage(contrast)}" : "");
 
-    /// <summary>The pairs that agree, as in <c>in 9 of 10 paired runs</c>.</summary>
+    /// <summary>Says how many pairs differ in the reported direction: <c>in 9 of 10 paired runs</c>.</summary>
     public static string InPairs(Contrast contrast) =>
         Invariant($"in {(IsHigher(contrast) ? contrast.Higher : contrast.Lower)} of {contrast.Pairs} paired runs");
 
@@ -68,8 +68,8 @@ internal static class ContrastText
         contrast.MeanDifference ?? 0, count: "");
 
     /// <summary>
-    /// Says how many pairs contradict a verdict, with an upper bound. If none or all do, says how frequent an outcome
-    /// this many seeds can miss.
+    /// Says how many paired runs contradict a verdict, with an upper confidence limit on their share. If none or all
+    /// do, says how common an outcome can be and still be missed with this many seeds.
     /// </summary>
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
     public static string Evidence(Contrast? contrast, int seeds)
@@ -85,7 +85,7 @@ internal static class ContrastText
             + $"(95% upper bound: {Digits.Percent(bound)} of runs).{means}";
     }
 
-    /// <summary>The paired difference, or the mean where most pairs are equal.</summary>
+    /// <summary>The typical paired difference. If that is 0, returns the mean difference.</summary>
     private static double ValueOf(Contrast contrast) =>
         contrast.Difference?.Value is { } typical and not 0 ? typical : contrast.MeanDifference ?? 0;
 
@@ -132,7 +132,7 @@ internal static class ContrastText
 /// <summary>The drawbacks of a result as sentences.</summary>
 internal static class DrawbackText
 {
-    /// <summary>The drawbacks per set that get their own sentence in short output; the rest share one.</summary>
+    /// <summary>How many of a set's drawbacks get their own sentence in short output; the rest share one.</summary>
     private const int MostTold = 2;
 
     /// <summary>The most sets whose drawbacks short output lists.</summary>

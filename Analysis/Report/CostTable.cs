@@ -25,7 +25,6 @@ public static class CostTable
         new("cost-high", "Upper end.", row => row.Set.Cost?.High),
     ];
 
-    /// <summary>The name of the base case.</summary>
     public const string Calm = JudgedThere.Calm;
 
     /// <summary>Builds the table: a row per set, a column per condition.</summary>

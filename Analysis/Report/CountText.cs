@@ -51,7 +51,9 @@ internal static class CountText
     /// <summary>The numerator of a share.</summary>
     public static int Successes(Estimate? share, int trials) => (int)Math.Round((share?.Value ?? 0) * trials);
 
-    /// <summary>The follow-up time, as in <c> (followed for 20 to 30 s)</c>; empty if unknown.</summary>
+    /// <summary>
+    /// Says how long undetected divergences were observed: <c> (followed for 20 to 30 s)</c>; empty if unknown.
+    /// </summary>
     public static string Followed(FollowUp? followUp)
     {
         if (followUp is not { } time) return "";

@@ -173,7 +173,6 @@ public sealed class Column<TRow>
 
     public string Meaning { get; }
 
-    /// <summary>A row's cell as CSV text.</summary>
     public Func<TRow, string> Text { get; }
 
     /// <summary>A row's cell in an integer column; null for other columns.</summary>

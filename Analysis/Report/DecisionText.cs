@@ -67,7 +67,9 @@ internal static class DecisionText
                 + $"'flowsim compare --until-decided N' adds seeds until they are separated from {first}.");
     }
 
-    /// <summary>The largest gain over the baseline of the best eligible set that beats it; null if none does.</summary>
+    /// <summary>
+    /// Finds the best eligible set that beats the baseline, and returns its largest gain; null without such a set.
+    /// </summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
             ? result.Contrasts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)

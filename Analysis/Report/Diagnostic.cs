@@ -35,7 +35,6 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
     /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
 
-    /// <summary>The severity prefix.</summary>
     public string Kind => Severity switch
     {
         FindingSeverity.Error => "Error",

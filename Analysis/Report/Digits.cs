@@ -40,7 +40,6 @@ internal sealed class Digits
     /// <summary>The metric's name in prose.</summary>
     public string Called => metric.Called;
 
-    /// <summary>The metric's name, followed by "is" or "are".</summary>
     public string Subject => SubjectOf(metric);
 
     /// <summary>The row label, with the unit unless the cells show it.</summary>
@@ -169,7 +168,6 @@ internal sealed class Digits
         || !(Prepositions.Contains(word) || word.EndsWith("ed", StringComparison.Ordinal)))
         .Last() is [.., not 's', 's'];
 
-    /// <summary>A condition as a heading.</summary>
     public static string Heading(string condition) => condition is JudgedThere.Calm ? "base case" : condition;
 
     public static string Capitalized(string text) => text is ['p', >= '0' and <= '9', ..] or ""

@@ -6,7 +6,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>
-/// <c>divergence-cases.csv</c>: a row per case (such as one node's restart), from which the case rates follow.
+/// <c>divergence-cases.csv</c>: a row per node event, such as a restart. The divergence rates count these events.
 /// </summary>
 public static class DivergenceCasesCsv
 {

@@ -6,9 +6,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>
 /// A table or chart row with the divergence rate for some kinds of node event (cases), such as restarts.
 /// </summary>
-/// <param name="Kinds">The case kinds; several only if none has a divergence or a stuck node.</param>
-/// <param name="Groups">The groups (old or new image and state) covered within a single kind; empty for all
-/// cases.</param>
+/// <param name="Kinds">The kinds of event; several only if none has a divergence or a stuck node.</param>
+/// <param name="Groups">The combinations of old or new image and state that the row covers; empty for all.</param>
 internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
 {
     /// <summary>Whether per-group rows follow this row.</summary>
@@ -52,7 +51,9 @@ internal static class DivergenceRows
 {
     public const string ByConstruction = "by construction";
 
-    /// <summary>The cell text for nodes on the old version whose rate would repeat the row for upgrades.</summary>
+    /// <summary>
+    /// Replaces the divergence rate of nodes on the old version when it would duplicate the rate of upgraded nodes.
+    /// </summary>
     public const string SeeUpgrade = "see upgrade";
 
     /// <summary>

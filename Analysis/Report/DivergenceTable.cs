@@ -157,7 +157,8 @@ public static class DivergenceTable
             : Cell(result, role.Exposed);
 
     /// <summary>
-    /// Formats a rate and its stuck cases. If per-group rows follow, they show the stuck count instead.
+    /// Formats a divergence rate and the number of events that left a node stuck. If rows by image and state follow,
+    /// they show that number instead.
     /// </summary>
     private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
     {

@@ -194,8 +194,8 @@ public static class DivergenceText
     }
 
     /// <summary>
-    /// Whether the main node role had counted restores from snapshots, all before the upgrade activated. Those are too
-    /// early to re-execute old blocks under new rules.
+    /// Whether the main node role's rates include restores from backups, but only ones that began before the upgrade's
+    /// planned activation. Those are too early to re-execute old blocks under new rules.
     /// </summary>
     internal static bool LacksLateRestores(DivergenceResult result)
     {
@@ -209,7 +209,6 @@ public static class DivergenceText
         string.Concat(DivergenceAnswer.DiagnosticsOf(result, isShort: true).Select(one => $"{one.Code}; "))
         + ByArm(result);
 
-    /// <summary>A one-line summary of diverged nodes by arm.</summary>
     internal static string ByArm(DivergenceResult result)
     {
         Role[] roles = [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events > 0)

@@ -18,7 +18,7 @@ public static class EstimateText
             var all => $" ({string.Join(", ", all.Select(one => $"{Events(one.Cause)} {Percent(one.Share)}"))}).",
         };
 
-    /// <summary>Names the most influential input, for the report's conclusion; empty without an estimate.</summary>
+    /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
     internal static IEnumerable<string> Deciding(ScenarioResult result) =>
         InAnswer(result).Select(Deciding).OfType<string>();
 

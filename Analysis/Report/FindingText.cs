@@ -15,7 +15,6 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
-    /// <summary>A builder for a subset of the occurrences.</summary>
     public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
 
     /// <summary>

@@ -13,8 +13,8 @@ internal static class HaltFindings
     private const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
 
     /// <summary>
-    /// Detects halts. A halt that both the problem list and the divergence result hold is taken from the latter, which
-    /// has more detail.
+    /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,
+    /// which has more detail.
     /// </summary>
     public static IEnumerable<Occurrence> Halts(ScenarioResult result) =>
     [

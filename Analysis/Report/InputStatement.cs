@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal static class InputStatement
 {
     /// <summary>
-    /// The summary from schedule-based estimates, without runs. Its answer is empty if no estimate applies.
+    /// Summarizes the divergence estimated from operator schedules. The conclusion is empty if no estimate applies.
     /// </summary>
     public static Statement Of(ScenarioResult result, VariedInputs inputs)
     {

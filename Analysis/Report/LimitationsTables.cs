@@ -12,7 +12,10 @@ internal sealed record MechanismCell(string Text, Tone Tone, ShownBy? Run, strin
 /// <summary>A row of the mechanism table, with its label's explanation.</summary>
 internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<MechanismCell> Cells);
 
-/// <summary>The rows of the limitations table and of the lists of orderings, for all formats.</summary>
+/// <summary>
+/// The table rows on upgrade mechanisms, for all formats: their limitations, and the outcome of each order of upgrade
+/// events.
+/// </summary>
 internal static class LimitationsTables
 {
     /// <summary>Each limitation of an upgrade mechanism, worded once as removed and once as present.</summary>
@@ -77,7 +80,7 @@ internal static class LimitationsTables
     public static string Words(Enum value) => Ordering.NameOf(value).Replace('-', ' ');
 
     /// <summary>
-    /// An ordering in words: <c>restore after activation, state from before activation, new image</c>.
+    /// Describes an order of events: <c>restore after activation, state from before activation, new image</c>.
     /// </summary>
     public static string Described(Ordering one) =>
         one.Event == OrderingEvent.None ? $"no event, {(one.IsImageNew ? "new image staged" : "old image")}"
@@ -124,7 +127,7 @@ internal static class LimitationsTables
         mechanism.Orderings.FirstOrDefault(one => one.Run == run) is { } ordering ? Story(mechanism, ordering) : null;
 }
 
-/// <summary>A row for each mechanism and ordering.</summary>
+/// <summary>A CSV file with a row for each upgrade mechanism and order of upgrade events.</summary>
 public static class OrderingsCsv
 {
     public const string File = "orderings.csv";

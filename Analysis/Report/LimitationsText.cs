@@ -91,7 +91,9 @@ internal static class LimitationsText
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 
-    /// <summary>The table of orderings in which a node diverges; for one role only, to keep it short.</summary>
+    /// <summary>
+    /// The table of the orders of upgrade events that make a node diverge. It covers one role, to stay short.
+    /// </summary>
     private static SummaryTable Unsafe(MechanismResult mechanism)
     {
         OrderingResult[] all = mechanism.With(OrderingOutcome.Diverges);

@@ -63,7 +63,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         [.. result.Risks.Where(risk => (risk.Strategy, risk.Outcome) == (strategy, outcome))];
 
     /// <summary>
-    /// Whether to report only an upper bound, because strata without an event may hide more risk than was observed.
+    /// Whether to report only an upper bound, because the strata in which no run had the outcome may hide more risk
+    /// than was observed.
     /// </summary>
     public bool IsOnlyBounded(StratumRisk total) => Rest(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
 
@@ -71,8 +72,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public string SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : Amount(total.Risk.Value);
 
     /// <summary>
-    /// How many nodes the strata that had the outcome are predicted to lose, such as <c>5 or more execution nodes</c>.
-    /// Null if those strata include upgrades that lose no node.
+    /// The number of nodes predicted to diverge or get stuck in the strata that had the outcome, such as
+    /// <c>5 or more execution nodes</c>. Null if that number can be 0, or was predicted for another strategy.
     /// </summary>
     public string? Losing(StratumRisk total) =>
         Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost

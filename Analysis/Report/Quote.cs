@@ -87,8 +87,8 @@ public static class Quote
     }
 
     /// <summary>
-    /// Whether a character needs Markdown escaping. For readability, those that are markup only in pairs or before a
-    /// name are escaped only there.
+    /// Whether a character needs Markdown escaping. For readability, a tilde or dollar sign is escaped only if the text
+    /// has several, and an ampersand only before a letter.
     /// </summary>
     private static bool IsMarkup(string text, int i) => text[i] switch
     {

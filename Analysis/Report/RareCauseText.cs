@@ -212,7 +212,6 @@ public static class RareCauseText
         foreach (string note in CommonNotes(result)) yield return note;
     }
 
-    /// <summary>The notes that all rare-cause studies share.</summary>
     internal static IEnumerable<string> CommonNotes(RareCauseResult result)
     {
         if (result.Samples.Any(sample => ImpactCsv.HasRows(sample.Result)))

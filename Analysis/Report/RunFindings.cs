@@ -20,8 +20,8 @@ public static class RunFindings
     internal static int UnapprovedSealsOf(Measurement run) => (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 
     /// <summary>
-    /// A run's longest finalization and sealing outages that ended, in seconds. <c>Open</c> is a finalization stall
-    /// that lasted to the end without counting as a halt, as within a fault's grace period.
+    /// The lengths in seconds of a run's longest finalization and sealing outages that ended. <c>Open</c> is the length
+    /// of a finalization stall that outlasted the run but is not a halt, for example during a fault's grace period.
     /// </summary>
     internal static (double? Finalization, double? Sealing, double? Open) OutagesOf(Measurement run)
     {

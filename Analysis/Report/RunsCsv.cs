@@ -39,7 +39,9 @@ public static class RunsCsv
     private static readonly int Released = 1 + Columns.ToList().FindIndex(column =>
         column.Name.StartsWith("finality-lag-max ", StringComparison.Ordinal));
 
-    /// <summary>The number of columns in 0.2.0. Any extra columns follow them, before the newer metrics.</summary>
+    /// <summary>
+    /// The number of columns in release 0.2.0. Callers insert their own columns here, before the newer metrics.
+    /// </summary>
     public static readonly int ColumnsOf020 = 1 + Columns.ToList().FindIndex(column =>
         column.Name.Equals(SkippedActions.Count.Heading, StringComparison.Ordinal));
 
@@ -62,7 +64,6 @@ public static class ValuesCsv
             figure => figure.Verdict),
     ];
 
-    /// <summary>Writes the studies one after the other.</summary>
     public static void Write(
         TextWriter text, IEnumerable<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> studies) =>
         CsvFormat.WriteQualified(text, Columns, released: null,
@@ -190,7 +191,6 @@ public static class DivergenceCsv
         new("repaired-at [s]", "When its state was correct again.", row => row.Start.RepairedAtSeconds),
     ];
 
-    /// <summary>The process starts that get a row, with their runs.</summary>
     internal static IEnumerable<(RunKey Run, ProcessStart Start)> Rows(IEnumerable<Measurement> runs) =>
         runs.SelectMany(run => run.Starts.Where(start => start.IsNotable).Select(start => (run.Key, start)));
 

@@ -22,8 +22,8 @@ internal static class SingleSetText
     }
 
     /// <summary>
-    /// The report's conclusion if a limit is broken. In a scenario without <c>decides</c> and without halts, it also
-    /// covers limits that hold or are unconfirmed.
+    /// The report's conclusion on the limits, or null. A broken limit is always stated. Met or unconfirmed limits are
+    /// stated only if the scenario has no <c>decides</c> key and no run halted.
     /// </summary>
     private static string? Limits(ScenarioResult result, LimitResult? unmet) =>
         unmet is { State: LimitState.Broken }

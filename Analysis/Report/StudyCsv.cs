@@ -98,7 +98,6 @@ public static class GridCsv
         ]),
     ];
 
-    /// <summary>The columns of the scoreboard.</summary>
     public static readonly IReadOnlyList<Column<(GridStudy Grid, GridScore Score)>> Scores =
     [
         new("scenario", "The scenario.", row => row.Grid.Scenario),

@@ -124,7 +124,6 @@ public sealed record SummaryTable(
     private static List<string> NotesOf(Study study) =>
         [.. FigureNotes(study), .. LoadNotes(study), .. MagnitudeNotes(study)];
 
-    /// <summary>Notes on how to read the estimates.</summary>
     public static IEnumerable<string> FigureNotes(Study study)
     {
         yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
@@ -282,7 +281,7 @@ public static class CompareTable
         return row;
     }
 
-    /// <summary>The absolute value, if sets are compared by it.</summary>
+    /// <summary>A suffix with the median absolute value, if sets are compared by absolute value.</summary>
     private static string Absolute(SetFigure figure, MetricDefinition of) =>
         figure.Absolute is { } median ? $"; absolute {median.ToValueText(of.Decimals)}" : "";
 

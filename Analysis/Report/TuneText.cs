@@ -141,8 +141,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     };
 
     /// <summary>
-    /// The proposed set's largest gain over the baseline. If that metric also gains in the base case, returns the
-    /// base-case contrast.
+    /// The proposed set's largest gain over the baseline, under any condition. If the same metric also improves in the
+    /// base case, returns that comparison instead.
     /// </summary>
     public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
@@ -206,7 +206,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             + Sentence(choice, Changes(tune.Find(choice.Set)), 2),
     };
 
-    /// <summary>Sentences on the chosen set: its name, how to apply it, and caveats.</summary>
     private IEnumerable<string> About(TuneChoice choice)
     {
         if (choice.Set is null) yield break;

@@ -99,7 +99,8 @@ internal static class UpgradeFindings
             : [];
 
     /// <summary>
-    /// Every arm of every stratum, with a blank occurrence that holds its set, condition and run count.
+    /// Lists every arm of every stratum, each with a template <c>Occurrence</c> that holds its set, condition and run
+    /// count.
     /// </summary>
     public static IEnumerable<(DivergenceArm Arm, Occurrence Place)> Arms(ScenarioResult result) =>
         from sample in result.Divergence is { } whole ? [new StratumSample(null, whole, [])]

@@ -67,8 +67,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     internal bool IsCost => Verdict is Claim.Worse || IsMixed;
 
     /// <summary>
-    /// Whether the sets count as equal. Identical runs may just lack a rare event, so observation-window metrics also
-    /// need a CI within the margin.
+    /// Whether the sets count as equal. Runs can be identical merely because a rare event never occurred, so for
+    /// metrics of an upgrade's observation window the CI must also lie within the equivalence margin.
     /// </summary>
     internal bool IsEqual => Verdict is Claim.Equivalent
         || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
@@ -121,7 +121,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Lower = Higher,
     };
 
-    /// <summary>Compares two sets; null if one has no runs there, or the pair was not tested.</summary>
+    /// <summary>
+    /// Compares two sets under one condition; null if either has no runs, or the pair was not tested.
+    /// </summary>
     /// <remarks>Primary metrics are tested for all pairs, others only against the baseline.</remarks>
     internal static Contrast? Of(JudgedThere there, JudgedMetric metric, int set, int reference)
     {

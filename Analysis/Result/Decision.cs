@@ -13,7 +13,7 @@ public enum DecisionOutcome
 
     /// <summary>
     /// Neither of two leading sets dominates: the primary metrics show both a gain and a loss. A single metric can show
-    /// both.
+    /// both, for example if its median and mean disagree.
     /// </summary>
     TradeOff,
 
@@ -107,7 +107,7 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     /// <summary>
     /// Sets that cannot win on downtime because they cancel the upgrade or seal an incorrect result more often than
-    /// another set, with the failure's metric.
+    /// another set. <c>Metric</c> names the failure.
     /// </summary>
     internal IReadOnlyList<(string Set, string Metric)> FailsMore { get; init; } = [];
 

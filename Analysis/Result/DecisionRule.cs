@@ -125,7 +125,8 @@ internal sealed class DecisionRule
     }
 
     /// <summary>
-    /// A set's standing, lowered if worst-case values for its censored runs would break a limit or lose to another set.
+    /// A set's standing, lowered if the set would break a limit or be beaten when its censored runs get worst-case
+    /// values.
     /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
         set.Place is SetPlace.Winner or SetPlace.BreaksLimit or SetPlace.Halts ? set.Place

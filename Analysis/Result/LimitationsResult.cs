@@ -52,7 +52,9 @@ public sealed record MechanismResult
     /// <summary>The run behind <see cref="ExecutionPausedSeconds"/>.</summary>
     public required ShownBy? PlannedRun { get; init; }
 
-    /// <summary>The orderings that have a run, in the order of <see cref="Ordering.All"/>.</summary>
+    /// <summary>
+    /// The outcome of each simulated order of upgrade events, sorted like <see cref="Ordering.All"/>.
+    /// </summary>
     public required IReadOnlyList<OrderingResult> Orderings { get; init; }
 
     internal OrderingResult[] With(OrderingOutcome outcome) => [.. Orderings.Where(one => one.Outcome == outcome)];
@@ -69,8 +71,9 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     public string Subject => Current.Name;
 
     /// <summary>
-    /// The name of a mechanism under which no ordering diverges or gets stuck. Prefers the strategy of
-    /// <see cref="Subject"/>, then the fewest assumptions. Null if there is none, or if the subject never diverges.
+    /// The name of a mechanism under which no order of upgrade events makes a node diverge or get stuck. Prefers the
+    /// strategy of <see cref="Subject"/>, then the fewest assumptions. Null if there is none, or if no node diverges
+    /// under <c>Subject</c>.
     /// </summary>
     public string? SmallestRepair => Repair?.Name;
 

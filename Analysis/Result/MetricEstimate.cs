@@ -39,7 +39,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     public int CensoredRuns { get; init; }
 
     /// <summary>
-    /// Converts a metric's estimate. A mean count of failures gets no interval; <c>OfLimited</c> keeps it.
+    /// Converts a metric's estimate. Unlike <c>OfLimited</c>, drops the confidence interval of a mean failure count.
     /// </summary>
     public static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
         : metric.IsOfWindow
@@ -52,8 +52,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
     /// <summary>
-    /// Converts the estimate of a limit check. A mean count of failures keeps its interval, which here allows for a
-    /// failure that the sample missed.
+    /// Converts an estimate that is checked against a limit. A mean failure count keeps its confidence interval, which
+    /// here allows for a failure that the sample missed.
     /// </summary>
     internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
         estimate is not null && metric is { CountsCases: true, IsOfWindow: false }

@@ -66,7 +66,10 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
            select one,
     ];
 
-    /// <summary>The ordering's name in the study grid. Both roles share it, unless there is no event.</summary>
+    /// <summary>
+    /// The name of this order of events in the study grid. It includes the node's role only if the event is
+    /// <c>None</c>.
+    /// </summary>
     public string Name => string.Join('-', ((string?[])
     [
         NameOf(Event), Event == OrderingEvent.None ? NameOf(Role) : NameOf(Time),
@@ -95,7 +98,6 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
 
     internal static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    /// <summary>Maps this ordering to its equivalent in <see cref="All"/>.</summary>
     private Ordering Canonical() => this switch
     {
         // Without an event, time and state are irrelevant.

@@ -20,10 +20,10 @@ public enum NoGain
     /// </summary>
     NoActivation,
 
-    /// <summary>The release has a bug, which strikes in any ordering.</summary>
+    /// <summary>The release has a bug, which strikes in any order of upgrade events.</summary>
     Bug,
 
-    /// <summary>Too few schedules have an unsafe or stuck ordering to form a stratum.</summary>
+    /// <summary>Too few operator schedules make a node diverge or get stuck to form a stratum.</summary>
     NoUnsafeOrdering,
 
     /// <summary>Nearly all schedules make the same number of nodes diverge or get stuck.</summary>
@@ -33,8 +33,8 @@ public enum NoGain
 /// <summary>A strategy whose stratified estimates are valid, but no more precise than unstratified ones.</summary>
 public sealed record StrategyWithoutGain(string Strategy, NoGain Reason);
 
-/// <summary>A stratum: the schedules whose predicted loss of execution nodes is in one range.</summary>
-/// <param name="LostNodes">The nodes whose ordering diverges or gets stuck.</param>
+/// <summary>A stratum: the operator schedules whose <c>LostNodes</c> count is in one range.</summary>
+/// <param name="LostNodes">The number of execution nodes predicted to diverge or get stuck.</param>
 /// <param name="Schedules">The screened schedules in this stratum.</param>
 /// <param name="Weight">Their share of all screened schedules.</param>
 /// <param name="Low">The lower end of the weight's 95% confidence interval.</param>

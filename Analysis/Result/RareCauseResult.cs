@@ -14,7 +14,7 @@ public enum Stratum
     WithoutCause,
 
     /// <summary>
-    /// Upgrades grouped by how many execution nodes have an event ordering that diverges or gets stuck.
+    /// Upgrades grouped by how many execution nodes are predicted to diverge or get stuck, given the order of events.
     /// </summary>
     ByOrderings,
 
@@ -31,7 +31,7 @@ public enum RiskOutcome
     /// <summary>Any node diverged, for whatever reason.</summary>
     Divergence,
 
-    /// <summary>A node diverged after the rare event, such as a restore, and has the role under study.</summary>
+    /// <summary>A node of the role under study diverged after the rare event, such as a restore.</summary>
     AttributedDivergence,
 
     IncorrectSeal,
@@ -88,14 +88,14 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         CaseKind kind, Role role, double probability, IReadOnlyList<StratumSample> samples) =>
         Of(kind, role, probability, samples, null);
 
-    /// <summary>Weights the strata of unsafe orderings, and adds them up.</summary>
+    /// <summary>Computes the risks of an <c>unsafe-orderings</c> study as a weighted sum over its strata.</summary>
     /// <param name="samples">At least one.</param>
     public static RareCauseResult Of(OrderingScreening screening, IReadOnlyList<StratumSample> samples) =>
         Of(screening, samples, null);
 
     /// <summary>
-    /// Weights and adds the strata of unsafe orderings. A simple random sample among the runs, if given, sets the
-    /// total's upper limit.
+    /// Computes the risks of an <c>unsafe-orderings</c> study as a weighted sum over its strata. If <c>ordinary</c> is
+    /// given, that simple random sample sets the total's upper confidence limit.
     /// </summary>
     /// <param name="samples">At least one.</param>
     /// <param name="ordinary">The runs whose seeds were not chosen by stratum; null if all were.</param>

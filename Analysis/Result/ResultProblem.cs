@@ -46,7 +46,9 @@ public enum ProblemKind
     /// <summary>A node could not publish a message, as it exceeds gossip's size limit.</summary>
     MessageTooLarge,
 
-    /// <summary>A gossip mesh stayed split, so messages cross between its parts only by announcements.</summary>
+    /// <summary>
+    /// A gossip mesh stayed split, so messages cross between its parts only after IHAVE announcements.
+    /// </summary>
     MeshSplit,
 
     /// <summary>Nodes detected a divergence in a scenario without an upgrade.</summary>

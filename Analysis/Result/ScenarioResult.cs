@@ -188,16 +188,17 @@ public sealed record ScenarioResult
     public IReadOnlyList<ScoreResult> Scoreboard { get; init; } = [];
 
     /// <summary>
-    /// The verdicts per upgrade mechanism, if the study enumerates orderings. Replaces <see cref="Divergence"/>.
+    /// The verdicts per upgrade mechanism, if the study tries every order of upgrade events. Replaces
+    /// <see cref="Divergence"/>.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LimitationsResult? Limitations { get; init; }
 
-    /// <summary>How often nodes diverged, with the per-node cases; null without an upgrade.</summary>
+    /// <summary>How often nodes diverged, with each node event (such as a restart); null without an upgrade.</summary>
     [JsonIgnore]
     public DivergenceResult? Divergence { get; init; }
 
-    /// <summary><see cref="Divergence"/> without the individual cases.</summary>
+    /// <summary><see cref="Divergence"/> without the individual node events.</summary>
     public DivergenceRates? DivergenceRates => Divergence is null ? null : DivergenceRates.Of(Divergence);
 
     /// <summary>

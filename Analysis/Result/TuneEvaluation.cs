@@ -9,7 +9,7 @@ public static class TuneEvaluation
     /// <summary>Chooses among all proposals, and among those that change flags only.</summary>
     /// <param name="judged">The sets, the current one first, with at least one primary metric.</param>
     /// <param name="proposals">All sets but the current one.</param>
-    /// <param name="searchedFlags">Whether the ranges include a flag.</param>
+    /// <param name="searchedFlags">Whether the searched parameters include a command-line flag.</param>
     public static TuneResult Of(JudgedStudy judged, IReadOnlyList<ProposedSet> proposals, bool searchedFlags)
     {
         TuneChoice overall = Choose(judged, proposals);

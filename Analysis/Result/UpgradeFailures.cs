@@ -20,8 +20,8 @@ internal sealed class UpgradeFailures
         if (first.Metrics.Take(first.Decisive).All(one => one.Metric != WindowMetrics.Downtime)) return;
         foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
         {
-            // Runs under a condition with a probability have no downtime of their own, so skip them here. TermsOf
-            // counts them with their base-case run.
+            // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
+            // their base-case run.
             Measurement[] runs = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
             foreach (MetricDefinition kind in runs.Length == 0 ? [] : Kinds)
             {

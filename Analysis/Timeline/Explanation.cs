@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Explains a view's outcome in plain sentences; times are relative to its first entry.</summary>
+/// <summary>Explains a view's outcome in plain sentences. Times count from when the first node entered it.</summary>
 public sealed class Explanation
 {
     private readonly ViewFacts facts;
@@ -118,7 +118,8 @@ public sealed class Explanation
     }
 
     /// <summary>
-    /// Describes when committee members completed an action: the first, two thirds of the weight, and the last.
+    /// Describes when an action, such as voting, was completed by the first committee member, by two thirds of the
+    /// weight, and by the last member.
     /// </summary>
     public static string Spread(ViewFacts facts, Func<NodeFacts, SimTime?> step, SimTime start)
     {
@@ -206,7 +207,8 @@ public static class ProposalText
     }
 
     /// <summary>
-    /// Names the newest QC of a leader that timed out without building a block, as it may have lacked the parent.
+    /// Names the leader's newest QC if it timed out without building a block, since it may have lacked the parent
+    /// block.
     /// </summary>
     private static string Lacking(ViewFacts facts)
     {

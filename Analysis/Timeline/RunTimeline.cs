@@ -36,7 +36,6 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         }
     }
 
-    /// <summary>One line of a timeline.</summary>
     public static void Write(TextWriter text, SimTime at, View view, string line) =>
         text.Write(FormattableString.Invariant($"{TimeText.Absolute(at),14}  view {view,-6} {line}\n"));
 
@@ -108,8 +107,8 @@ public sealed class Milestones(NodeDirectory directory)
     private ulong forgotten;
 
     /// <summary>
-    /// Counts a member's action once. Returns a description on reaching the first member, over a third or two thirds of
-    /// the weight, or all members; otherwise null.
+    /// Records a member's action, ignoring repeats. Returns the milestone that this reaches, or null. The milestones
+    /// are the first member, over a third of the weight, over two thirds, and all members.
     /// </summary>
     public string? Count(Notice step, View view, int member)
     {

@@ -93,8 +93,8 @@ public sealed class ViewFacts
     public SimTime? End => First(node => node.Left)?.At;
 
     /// <summary>
-    /// Whether a member was stuck in the view at the end of the run. Stuck means that it stayed longer after its
-    /// timeout than before it.
+    /// Whether a member was stuck in the view at the end of the run: it had spent more time in the view after its local
+    /// timeout than before.
     /// </summary>
     public bool IsStuck => Members.Select(node => nodes[node]).Any(node => node is
     {
@@ -109,7 +109,9 @@ public sealed class ViewFacts
         return steps.Count == 0 ? null : steps[0];
     }
 
-    /// <summary>When the members that performed an action reached a total weight; null if they never did.</summary>
+    /// <summary>
+    /// The time at which members holding the given total weight had performed an action; null if that never happened.
+    /// </summary>
     public SimTime? Reached(Func<NodeFacts, SimTime?> step, ulong weight)
     {
         ulong sum = 0;

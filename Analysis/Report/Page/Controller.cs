@@ -10,7 +10,8 @@ public sealed record Controller : Panel
     private const int ViewsOfAllSeeds = 48_000;
 
     /// <summary>
-    /// The most views per seed, over all sets: 2 to 4 MB. Longer series are truncated, not downsampled further.
+    /// The maximum number of views per seed, over all sets (2 to 4 MB of data). Longer series are truncated, not
+    /// downsampled further.
     /// </summary>
     private const int ViewsOfOneSeed = 150_000;
 

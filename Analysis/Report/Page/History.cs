@@ -63,7 +63,7 @@ public sealed record HistoryMark(
 /// <summary>A regression check's fresh seeds, and their results pooled across checks.</summary>
 /// <param name="Seeds">The seeds of this check in words; empty for none.</param>
 /// <param name="Findings">The new-seed runs with a finding.</param>
-/// <param name="Pools">The pool of each scenario.</param>
+/// <param name="Pools">Each scenario's results, accumulated over all checks.</param>
 /// <param name="Notes">Notes on data missing from the pooled results.</param>
 public sealed record SeedPools(
     string Seeds, IReadOnlyList<SeedFinding> Findings, IReadOnlyList<SeedPool> Pools, IReadOnlyList<string> Notes)

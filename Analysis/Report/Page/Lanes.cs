@@ -223,7 +223,6 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
         .. set.Runs.SelectMany(Of).OrderBy(view => view.Row.EnteredSeconds).ThenBy(view => view.Seed),
     ];
 
-    /// <summary>The views of a run, in order.</summary>
     internal static IEnumerable<SeenView> Of(Measurement run)
     {
         IReadOnlyList<ViewRow> rows = run.Views.Rows;

@@ -49,7 +49,7 @@ internal static class LimitChart
         }
     }
 
-    /// <summary>A set's worst value under the limit on a metric; null without such a limit.</summary>
+    /// <summary>A set's worst value of a metric across conditions; null if the metric has no limit.</summary>
     public static KeyNumber? Number(ScenarioResult result, JudgedStudy? judged, string metric, string set)
     {
         if (judged?.Shortlist?.Limits.FirstOrDefault(one =>

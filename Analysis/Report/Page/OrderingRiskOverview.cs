@@ -4,7 +4,9 @@ using static FlowSim.Analysis.Report.OrderingRiskText;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The key numbers and charts of a study that is stratified by unsafe orderings.</summary>
+/// <summary>
+/// The key numbers and charts of a study stratified by the orders of upgrade events that make nodes diverge.
+/// </summary>
 internal sealed class OrderingRiskOverview(RareCauseResult result)
 {
     private readonly OrderingRiskText text = new(result);

@@ -17,7 +17,6 @@ public sealed record PageNews(string Answer, bool IsBad)
     /// <summary>The scenario that changed most, which the page lists first; null for none.</summary>
     public string? Opens { get; init; }
 
-    /// <summary>The key numbers of the check.</summary>
     public IReadOnlyList<KeyNumber> Numbers { get; init; } = [];
 
     /// <summary>For each scenario and set, how many of its runs differ from the baseline.</summary>
@@ -36,7 +35,7 @@ public sealed record PageNews(string Answer, bool IsBad)
         + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
 
     /// <summary>
-    /// The check's key numbers and charts. If no run differs, from the baseline, the history chart replaces the
+    /// The check's key numbers and charts. If no run differs from the baseline, the history chart replaces the
     /// difference charts.
     /// </summary>
     internal Overview Overview =>
@@ -78,7 +77,6 @@ public sealed record PageNews(string Answer, bool IsBad)
             + Bounded.Sign(now.Bound) + amounts.Text(now.Value);
     }
 
-    /// <summary>A metric's display name.</summary>
     public static string NameOf(MetricDefinition metric) => FigureText.NameOf(metric);
 
     private static string Plain(string text) => WebUtility.HtmlEncode(text);

@@ -65,7 +65,6 @@ internal static partial class Template
     public static byte[] Fill(string name, Func<string, string> textOf) =>
         Encoding.UTF8.GetBytes(Place().Replace(Resource(name), place => textOf(place.Groups[1].Value)));
 
-    /// <summary>Reads an embedded resource of the report.</summary>
     public static string Resource(string name)
     {
         using Stream stream = typeof(Template).Assembly.GetManifestResourceStream($"Page/{name}")

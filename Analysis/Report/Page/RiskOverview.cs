@@ -12,7 +12,8 @@ namespace FlowSim.Analysis.Report.Page;
 internal static class RiskOverview
 {
     /// <summary>
-    /// The result of the stratum with the rare event, or of the one predicted to lose the most nodes; null for none.
+    /// The result of the stratum with the rare event, or with the most nodes predicted to diverge or get stuck; null
+    /// for none.
     /// </summary>
     public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 

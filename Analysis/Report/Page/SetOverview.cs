@@ -78,7 +78,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
 
     /// <summary>The overview of all sets.</summary>
-    /// <param name="lanes">The view time series, shown first if the base case halts; null for none.</param>
+    /// <param name="lanes">
+    /// The chart of per-view values over time, shown first if the base case halts; null for none.
+    /// </param>
     public Overview Whole(Lanes? lanes)
     {
         IEnumerable<KeyNumber> numbers = Numbers(Subject, Basis);
@@ -231,8 +233,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     }
 
     /// <summary>
-    /// Latency distributions by set under the condition that the report's conclusion refers to, or by condition for a
-    /// single set.
+    /// The chart of finality latency distributions. Several sets get a curve each, under the condition that the
+    /// report's conclusion refers to. A single set gets a curve per condition.
     /// </summary>
     /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
     public Distribution? Latency(string? only = null)

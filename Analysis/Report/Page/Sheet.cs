@@ -107,6 +107,5 @@ public static class SheetText
         foreach (string line in sheet.Small) text.Write($"- {Line(line)}\n");
     }
 
-    /// <summary>Escapes user-supplied text for Markdown and HTML.</summary>
     private static string Line(string text) => Quote.Markdown(text);
 }

@@ -44,7 +44,6 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
 
     private int Across => sets.Length == 4 ? 2 : Math.Min(3, sets.Length);
 
-    /// <summary>The plotted views and their values.</summary>
     internal (ulong View, double Value)[] PointsOf(int set, int quantity) =>
         [.. All(sets[set], quantity).Where(point => point.View >= window.From && point.View <= window.Until)];
 
@@ -137,7 +136,9 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
             Write(plot, Invariant($"↑ {peak:0.0} s"), Math.Min(x.At(view) + 8, x.Right - 110), y(high) + 16);
     }
 
-    /// <summary>Draws the view axis and a strip of the whole run that frames the plotted range.</summary>
+    /// <summary>
+    /// Draws the axis of view numbers, and a miniature of the whole run with the plotted range outlined.
+    /// </summary>
     private void DrawViews(Plot plot, ControllerRun run, ViewAxis x, double top, bool isFirst)
     {
         int digits = x.Until.ToString(CultureInfo.InvariantCulture).Length;

@@ -235,7 +235,6 @@ public static class SvgDashes
         return style with { Pattern = LinePattern.Solid, LineWidth = width };
     }
 
-    /// <summary>Restores the true widths and patterns.</summary>
     public static string Restore(string svg, int sets)
     {
         for (int i = 0; i < sets; i++)
