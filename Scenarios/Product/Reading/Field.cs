@@ -26,13 +26,14 @@ public abstract class Field(string key, Shape shape, string description, bool is
     internal Field? Unless { get; init; }
 
     /// <summary>
-    /// What other YAML sections call this key. Such a name is rejected, and the error suggests this key.
+    /// Names that other YAML sections use for the same setting. They are rejected here, and the error suggests this
+    /// key.
     /// </summary>
     internal IReadOnlyList<string> Synonyms { get; init; } = [];
 
     /// <summary>
-    /// Whether a value is the word that the key's description gives as its default, as in <c>orderings: none</c>. Such
-    /// a key counts as omitted, but still overrides a lower configuration layer.
+    /// Whether a value means "not set": a word such as <c>none</c> that the key's description gives as its default. The
+    /// key then counts as omitted, but still overrides a lower configuration layer.
     /// </summary>
     internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word }
         && Unset.Contains(word, StringComparer.Ordinal)
@@ -49,7 +50,6 @@ public abstract class Field(string key, Shape shape, string description, bool is
 public sealed class Field<T>(string key, Shape<T> shape, string description, bool isRequired = false)
     : Field(key, shape, description, isRequired)
 {
-    /// <summary>Reads the key's value.</summary>
     public T Read(YamlNode node) => shape.Read(node);
 
     /// <summary>Formats a value for a scenario file.</summary>

@@ -96,7 +96,6 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         return Of($"{file} (built in)", copy.ToArray());
     }
 
-    /// <summary>A message without line breaks.</summary>
     public static string OneLine(string message) => message.ReplaceLineEndings(" ").Trim().TrimEnd('.');
 
     /// <summary>A file's bytes, or null if it exceeds the limit.</summary>
@@ -215,7 +214,6 @@ public static class Accents
         ['\u0328'] = ("AEIUaeiu", "ĄĘĮŲąęįų"),
     };
 
-    /// <summary>The text with its combining accents composed.</summary>
     public static string Composed(string text)
     {
         if (!text.AsSpan().ContainsAnyInRange('\u0300', '\u0328')) return text;

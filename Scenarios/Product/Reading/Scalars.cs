@@ -7,7 +7,6 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>The parsers and schemas of the scenario format's scalar values.</summary>
 public static class Scalars
 {
-    /// <summary>A duration within bounds.</summary>
     public static ScalarShape<SimDuration> Duration(SimDuration least, SimDuration most) => new(
         "a duration such as 800ms", text => InRange(text, Typed(text, least, most), least, most),
         () => new JsonObject
@@ -18,7 +17,6 @@ public static class Scalars
         },
         $"a duration, {Short(least)} to {Short(most)}", GoDuration.Format);
 
-    /// <summary>A whole number within bounds.</summary>
     public static ScalarShape<long> Whole(long least, long most) => new(
         "a whole number", text => WholeNumber(text, least, most),
         () => new JsonObject { ["type"] = "integer", ["minimum"] = least, ["maximum"] = most },
@@ -33,7 +31,6 @@ public static class Scalars
             () => whole.Schema(isPartial: false), whole.Allowed, whole.TextOf);
     }
 
-    /// <summary>A decimal number within bounds.</summary>
     public static ScalarShape<double> Real(double least, double most) => new(
         "a number", text => RealNumber(text, least, most),
         () => new JsonObject { ["type"] = "number", ["minimum"] = least, ["maximum"] = most },
@@ -145,7 +142,9 @@ public static class Scalars
                 + "or digit, and use only letters, digits, spaces and - . _ % = ( ) /"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = ColumnPattern });
 
-    /// <summary>The name of a condition or of an assumption's alternative; dots are kept.</summary>
+    /// <summary>
+    /// The name of a scenario condition, or of an alternative to a model assumption. It may contain dots.
+    /// </summary>
     public static readonly ScalarShape<string> Level = new(
         "a name such as north-america or 33ms", text => Regex.IsMatch(Kebab(text, "-."), LevelPattern)
             ? Kebab(text, "-.")

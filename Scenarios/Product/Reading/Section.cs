@@ -268,7 +268,7 @@ public sealed class Section<T>(
         return chosen;
     }
 
-    /// <summary>The first of the mutually exclusive keys whose own section allows the given key.</summary>
+    /// <summary>The first of the mutually exclusive keys under which <c>key</c> may be nested.</summary>
     private Field? ChoiceWith(string key) => exactlyOne.FirstOrDefault(choice =>
         choice.Shape.Fields.Any(field => string.Equals(field.Key, key, StringComparison.Ordinal)));
 

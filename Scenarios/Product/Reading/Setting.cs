@@ -11,7 +11,6 @@ public abstract class Setting<TSpec>(Field field)
     /// <summary>Applies the section's value for this key, if any.</summary>
     public abstract TSpec Read(Values at, TSpec spec);
 
-    /// <summary>Copies this setting's value from one specification to another.</summary>
     public abstract TSpec Copy(TSpec from, TSpec to);
 }
 
@@ -46,7 +45,6 @@ public sealed class Settings<TSpec>(TSpec usual)
     /// <summary>The specification that a section describes.</summary>
     public TSpec Read(IReadOnlyList<Setting<TSpec>> settings, Values at) => settings.Read(at, usual);
 
-    /// <summary>A section with the given settings.</summary>
     public Section<TSpec> Section(string expected, IReadOnlyList<Setting<TSpec>> settings) =>
         new(expected, settings.Fields(), at => Read(settings, at));
 }
@@ -54,7 +52,6 @@ public sealed class Settings<TSpec>(TSpec usual)
 /// <summary>Extension methods for lists of settings.</summary>
 public static class SettingsTogether
 {
-    /// <summary>The settings' keys.</summary>
     public static Field[] Fields<TSpec>(this IReadOnlyList<Setting<TSpec>> settings) =>
         [.. settings.Select(setting => setting.Field)];
 

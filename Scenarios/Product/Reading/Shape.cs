@@ -32,7 +32,8 @@ public abstract class Shape
     public virtual YamlNode Merge(YamlNode lower, YamlNode upper) => upper;
 
     /// <summary>
-    /// Whether a value may refer to other values in the file. If so, error checks validate only its shape.
+    /// Whether a value may refer to other values in the file. If so, <c>Mistakes</c> checks its shape but does not read
+    /// it.
     /// </summary>
     internal virtual bool IsReadLater => false;
 

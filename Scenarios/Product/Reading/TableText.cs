@@ -122,7 +122,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             string words = separator is " " ? @"\S+" : separator is "|" ? @"[^|]+|(?<=\|)(?=\|)" : @"\S+(?: \S+)*";
             foreach (Match match in Regex.Matches(text[at..end], words))
                 row.Add(Cell(at + match.Index, match.Value));
-            // Blank lines and indentation are not cells, but the empty corner of an unframed table is.
+            // Drop an empty first cell that comes from a blank line or indentation. In a table without leading bars,
+            // keep the empty corner cell.
             if (separator is "|" && row is [{ Text: "" }, ..] && text[at] != '|' && (isFramed || row.Count == 1))
                 row.RemoveAt(0);
             at = end;

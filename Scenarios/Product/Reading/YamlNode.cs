@@ -98,7 +98,6 @@ public sealed record YamlMapping(Place At, IReadOnlyList<YamlEntry> Entries) : Y
         return null;
     }
 
-    /// <summary>Rejects duplicate keys.</summary>
     public void RefuseDuplicates()
     {
         Dictionary<string, Place> seen = new(StringComparer.Ordinal);
@@ -117,10 +116,8 @@ public sealed record YamlEntry(YamlScalar Key, YamlNode Value);
 /// <summary>A source position, with 1-based line and column.</summary>
 public readonly record struct Place(string File, int Line, int Column)
 {
-    /// <summary>An error at this position.</summary>
     public ScenarioException Error(string message) => new($"{this}: {message}") { At = AsTuple };
 
-    /// <summary>This position as the tuple that <see cref="ScenarioException"/> stores.</summary>
     internal (string File, int Line, int Column) AsTuple => (File, Line, Column);
 
     /// <summary>A position further right on the same line.</summary>
@@ -164,8 +161,8 @@ public static class Home
     public static string? Of(Shape root, string key) => Of(root, key, (_, _) => true);
 
     /// <summary>
-    /// Describes the nearest sections that allow a key, searching only (parent key, key) pairs that the predicate
-    /// accepts.
+    /// Describes the nearest sections that allow a key. The search skips keys for which <c>isAllowed(parentKey,
+    /// key)</c> is false.
     /// </summary>
     internal static string? Of(Shape root, string key, Func<string, string, bool> isAllowed)
     {

@@ -95,7 +95,8 @@ public sealed class YamlText
     {
         List<YamlNode> items = [];
         while (!parser.TryConsume<SequenceEnd>(out _)) items.Add(Node());
-        // Whether any comma has a space after it. If so, 1,200 may be one number, as in [1,200, 3] but not [1,200,3].
+        // Whether any comma in the list is followed by a space. If so, a comma without one may be part of a number, as
+        // in [1,200, 3].
         bool isSpaced = items.Skip(1).Where((item, before) => !IsBeside(items[before], item)).Any();
         // No valid list repeats a number. So [1,1, 1,3], which repeats 1, must mean 1.1 and 1.3.
         bool repeats = isSpaced && items.OfType<YamlScalar>().Where(item => IsNumber(item.Text))

@@ -18,7 +18,7 @@ internal static class DivergenceJson
     private const string Heights = "heights";
 
     /// <summary>
-    /// The JSON array length for a <c>DivergenceCase</c> whose node was neither exposed nor diverged.
+    /// The JSON array length for a <c>DivergenceCase</c> whose node neither used the wrong rules nor diverged.
     /// </summary>
     private const int Plain = 8;
 

@@ -18,8 +18,8 @@ internal sealed class NameFiles(string results)
     private readonly string folder = Path.Combine(results, Ending);
 
     /// <summary>
-    /// Stores the set and seed of each given run. Earlier entries are kept only if they overlap the given runs, and the
-    /// overlapping run ids are unchanged. Otherwise the scenario may have been edited, and runs of two versions must
+    /// Stores the set and seed of each given run. The file's existing entries are kept only if it already lists some of
+    /// these runs, all with unchanged ids. Otherwise the scenario may have been edited, and runs of two versions must
     /// not be compared.
     /// </summary>
     /// <exception cref="IOException">The disk failed or is full.</exception>
@@ -46,10 +46,10 @@ internal sealed class NameFiles(string results)
         });
     }
 
-    /// <summary>All names of a build's runs, by <see cref="RunId.Short"/>.</summary>
+    /// <summary>The scenario, set and seed of each of a build's runs, by <see cref="RunId.Short"/>.</summary>
     public IEnumerable<(UInt128 Id, RunKey Key)> Of(string build) => PathsOf(build).SelectMany(Read);
 
-    /// <summary>Deletes the names of a build whose runs are gone.</summary>
+    /// <summary>Deletes the name files of a build whose runs are gone.</summary>
     public void Delete(string build)
     {
         foreach (string path in PathsOf(build)) File.Delete(path);

@@ -33,7 +33,6 @@ public sealed record RunRecord(
     /// </summary>
     internal IReadOnlyList<RunKey> Names { get; init; } = [];
 
-    /// <summary>Builds the record of a finished run.</summary>
     public static RunRecord Of(PlannedRun run, RunResult result, RunObserver observer) =>
         RunRecorder.RecordOf(run.Id, result, observer);
 

@@ -52,7 +52,6 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
             file.LastWriteTimeUtc);
     }
 
-    /// <summary>Reads a shard file's metadata.</summary>
     public static StoredFile Of(ShardFile shard)
     {
         FileInfo file = new(shard.Path);

@@ -11,11 +11,12 @@ namespace FlowSim.Scenarios.Recovering;
 internal sealed class Deadlines
 {
     /// <summary>
-    /// A safety factor: simulated view times are shortened by 10 %, as the real network may catch up faster.
+    /// A safety factor: simulated view durations are shortened by 10 %, as the real network may catch up with its epoch
+    /// schedule faster.
     /// </summary>
     private const double Shortened = 0.9;
 
-    /// <summary>Seconds by which the controller oscillates around the schedule.</summary>
+    /// <summary>Seconds by which the block-time controller oscillates around the epoch schedule.</summary>
     private const double Oscillation = 5;
 
     /// <summary>

@@ -46,7 +46,7 @@ internal sealed class Outlook
     /// <summary>The nodes' configured minimum view duration.</summary>
     public SimDuration Usual { get; }
 
-    /// <summary>The view time for each minimum view duration, longest first.</summary>
+    /// <summary>Each simulated minimum view duration, longest first, with the mean view time that it yields.</summary>
     public IReadOnlyList<TriedView> Tried { get; }
 
     /// <summary>
@@ -64,8 +64,8 @@ internal sealed class Outlook
     public Forecast Unmoved { get; }
 
     /// <summary>
-    /// The view-rate forecast with the configured flags and the epoch contract's schedule moved to the recovery epoch's
-    /// end.
+    /// The view-rate forecast if the nodes keep their flags, and the epoch contract's schedule is moved to the recovery
+    /// epoch's end.
     /// </summary>
     public Forecast Moved { get; }
 
@@ -75,7 +75,8 @@ internal sealed class Outlook
     public Forecast? Held { get; }
 
     /// <summary>
-    /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null without steps.
+    /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null if <c>Steps</c> is
+    /// empty.
     /// </summary>
     public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
 
@@ -209,7 +210,6 @@ internal static class ShortestViews
         return steps;
     }
 
-    /// <summary>The name of the set with this minimum view duration.</summary>
     public static string SetOf(SimDuration shortest) => $"shortest-{GoDuration.FormatFlag(shortest)}";
 
     /// <summary>The scenario file.</summary>

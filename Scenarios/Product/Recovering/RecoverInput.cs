@@ -41,7 +41,7 @@ public sealed record RecoverInput
     /// <summary>The observed view time.</summary>
     public SimDuration? ViewTime { get; init; }
 
-    /// <summary>Views of the recovery epoch after its staking phase.</summary>
+    /// <summary>The number of views in the recovery epoch after its staking phase.</summary>
     public ulong? AfterStaking { get; init; }
 
     public int Seeds { get; init; } = 3;
@@ -51,7 +51,8 @@ public sealed record RecoverInput
     public RecoverOrder ToOrder()
     {
         ProtocolSnapshot? saved = Snapshot is null ? null : InFallback(SnapshotReader.Read(Snapshot));
-        // Predicting the block rate needs no transaction pipeline, and mainnet-2024 is mainnet without one.
+        // Predicting the block rate needs no transaction pipeline, so use mainnet-2024, a mainnet profile that has
+        // none.
         string name = Profile ?? (saved?.ChainId is "flow-mainnet" ? "mainnet-2024" : "testnet-2026");
         ProfileFile profile = ProfileOf(name);
         SnapshotLayer? layer = saved is null ? null : new SnapshotLayer(saved, profile, new Place(saved.File, 1, 1));
@@ -128,8 +129,8 @@ public sealed record RecoverInput
     }
 
     /// <summary>
-    /// The time from which deadlines count. The note explains it if only one of --view and --at is given, and that
-    /// value is later than the snapshot.
+    /// The time from which deadlines count. If only one of --view and --at is given, and it is later than the snapshot,
+    /// a note tells the user how the time was chosen.
     /// </summary>
     private (long Seconds, string? Note) ClockOf(ProtocolSnapshot saved, EpochLengths lengths)
     {

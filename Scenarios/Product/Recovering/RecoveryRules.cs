@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Recovering;
 
-/// <summary>The conditions under which FlowEpoch.cdc accepts a recovery transaction, and nodes its EpochRecover event.
+/// <summary>
+/// The conditions under which FlowEpoch.cdc accepts a recovery transaction, and nodes accept its EpochRecover event.
 /// </summary>
 internal static class RecoveryRules
 {

@@ -152,7 +152,6 @@ public sealed class OlderAnswer : IDisposable
         };
     }
 
-    /// <summary>The remaining lines.</summary>
     public IReadOnlyList<string> Rest()
     {
         List<string> lines = [];
@@ -210,7 +209,6 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
     /// <summary>Whether only the records were compared, because the digests of the builds are not comparable.</summary>
     private bool IsByRecords { get; init; }
 
-    /// <summary>A short description of the difference.</summary>
     public override string ToString() => View is { } view ? $"the traces first differ in view {view}"
         : IsByRecords ? "these values differ (the builds' trace digests are not comparable)"
         : "the traces are identical, but these values differ";

@@ -111,7 +111,6 @@ public readonly record struct Waymark(string Digest, string Name)
 {
     private const int DigestLength = 32;
 
-    /// <summary>Serializes the checkpoint as a line.</summary>
     public override string ToString() => $"{Digest} {Name}";
 
     /// <summary>Parses a serialized checkpoint.</summary>

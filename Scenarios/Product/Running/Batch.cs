@@ -157,7 +157,7 @@ public sealed partial class Batch(
         }
     }
 
-    /// <summary>The runs that repeat the chosen runs in the selected model variants.</summary>
+    /// <summary>The chosen runs' counterparts in the selected model variants.</summary>
     internal IReadOnlyList<PlannedRun> Elsewhere(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
@@ -303,7 +303,6 @@ public sealed partial class Batch(
         error.Write(failure.Trace);
     }
 
-    /// <summary>Creates an empty HTML report for the file.</summary>
     public PageReport NewPage() =>
         new(Plan, new PageCommand(Quote.Argument(options.File), CommandHint.Options(null, options.Out)))
         {

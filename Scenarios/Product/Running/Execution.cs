@@ -33,8 +33,8 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     QueueKind engine = QueueKind.Wheel)
 {
     /// <summary>
-    /// CPU seconds per worker above which profile-guided optimization pays off: the estimate for the shortest study
-    /// that it measurably sped up (docs/speed.md).
+    /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU
+    /// time of the shortest study that it measurably sped up (docs/speed.md).
     /// </summary>
     private const double LongSeconds = 120;
 

@@ -46,8 +46,8 @@ internal sealed class InputSensitivity
             }
         }
 
-        // Variants under 'assumed' are always simulated. Estimate them too, to list every verdict that the estimate
-        // reverses.
+        // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
+        // verdict reversals is complete.
         foreach ((string name, _, _) in VariedWorlds.Of(source.Text.Assumed
             .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
         {
@@ -89,9 +89,9 @@ internal sealed class InputSensitivity
     };
 
     /// <summary>
-    /// Whether the estimate from the rollout schedule can replace simulation. It ignores halts, so divergence must be
-    /// the only primary metric. Also, operators must not restart verification nodes, as that can halt sealing without a
-    /// diverged execution node.
+    /// Whether the estimate from the rollout schedule can replace simulation. The estimate ignores halts, so divergence
+    /// must be the only primary metric. Also, operators must not restart verification nodes, as that can halt sealing
+    /// without a diverged execution node.
     /// </summary>
     private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
         && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))

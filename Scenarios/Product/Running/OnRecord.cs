@@ -113,8 +113,8 @@ public sealed record OnRecord(
     }
 
     /// <summary>
-    /// Whether to compute the metrics of the period in which divergences count: for upgrade studies, and for scenarios
-    /// that refer to such a metric.
+    /// Whether to compute metrics over the time window in which node divergences are counted. True for upgrade studies,
+    /// and for scenarios that refer to such a metric.
     /// </summary>
     private static bool HasWindowMetrics(Scenario scenario) =>
         scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow);
@@ -204,7 +204,8 @@ public sealed record OnRecord(
     public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
 
     /// <summary>
-    /// The runs under conditions that have a probability (<c>chance</c>), and so enter the expected downtime.
+    /// The runs under scenario conditions that have a probability (<c>chance</c>). They contribute to the expected
+    /// downtime.
     /// </summary>
     internal IEnumerable<Measurement> RunsWithChance =>
         In([.. Scenario.Chances.WorldsUnder(Scenario.World)]).SelectMany(there => there.Measured);
@@ -267,7 +268,8 @@ public sealed record OnRecord(
             .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
 
     /// <summary>
-    /// The criteria for judging this model variant alone; without downtime if its condition has a probability.
+    /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the
+    /// variant's condition has a probability (<c>chance</c>).
     /// </summary>
     private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {

@@ -27,8 +27,8 @@ internal static class OverloadSearch
                    Set = arm.Set,
                    Detail = FormattableString.Invariant(
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
-                   // Whether the divergence report shows this problem too. With 'rare-cause' it omits the rollout's
-                   // impact, so it does not.
+                   // The divergence report shows this problem too, except in a 'rare-cause' study, where it omits the
+                   // rollout's impact.
                    IsInDivergence = records.Scenario.Strata is null,
                },
         ];

@@ -39,7 +39,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     internal IReadOnlyList<PlannedRun>? FilePlan { get; init; }
 
     /// <summary>
-    /// The section keys of saved <c>tune</c> searches. Those sections stay unless this command replaces them.
+    /// The keys of the report sections that show saved <c>tune</c> searches. Those sections stay unless this command
+    /// replaces them.
     /// </summary>
     internal IReadOnlyList<string> SavedKeys { get; init; } = [];
 

@@ -109,8 +109,8 @@ internal static class ProblemSearch
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
             records.OfAsked.Measured)];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
-        // Where a set has a divergence result, take its halts from there. That result detects more, such as a stall
-        // that began during a rollout.
+        // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
+        // stall that began during a rollout.
         return
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
@@ -148,7 +148,9 @@ internal static class ProblemSearch
             };
     }
 
-    /// <summary>Diverged execution in runs without an upgrade; runs with one report divergence rates instead.</summary>
+    /// <summary>
+    /// Finds diverged execution in runs without an upgrade. Runs with an upgrade report divergence rates instead.
+    /// </summary>
     private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
         from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(records.Scenario, run.Key.Set), StringComparer.Ordinal)

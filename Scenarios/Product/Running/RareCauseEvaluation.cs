@@ -12,7 +12,9 @@ namespace FlowSim.Scenarios.Running;
 /// </summary>
 internal static class RareCauseEvaluation
 {
-    /// <summary>Adds risks and problems by stratum; returns the result unchanged without a rare cause.</summary>
+    /// <summary>
+    /// Adds each stratum's risks and problems to the result, if the scenario has a <c>rare-cause</c>.
+    /// </summary>
     public static ScenarioResult Over(OnRecord on, ScenarioResult frame)
     {
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;

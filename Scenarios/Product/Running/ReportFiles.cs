@@ -11,13 +11,14 @@ namespace FlowSim.Scenarios.Running;
 internal static class ReportFiles
 {
     /// <summary>
-    /// The reports that count process starts. The counts depend on run length, so time compression omits these reports.
+    /// The reports that count process starts. The counts depend on run length, so these reports are omitted under time
+    /// compression.
     /// </summary>
     private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
 
     /// <summary>
     /// The reports that assume a random sample of seeds. A <c>rare-cause</c> study selects its seeds, so it deletes
-    /// them.
+    /// these reports.
     /// </summary>
     private static readonly string[] Unweighted =
     [
@@ -71,7 +72,7 @@ internal static class ReportFiles
         if (outcome.Robustness is { } tested)
             reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, tested));
         if (runs.Count == 0 || outcome.IsOfVariants) return;
-        // Include the runs of conditions with a chance, so that readers can recompute the expected downtime.
+        // Include the runs of conditions that have a probability, so that readers can recompute the expected downtime.
         if (outcome.HasRunsFile)
             reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
         if (outcome.Result.RareCause is { } risks)

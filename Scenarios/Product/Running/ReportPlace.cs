@@ -175,7 +175,7 @@ public sealed record ReportPlace(string Newest, string Own)
     }
 
     /// <summary>
-    /// The marker file's content. Its timestamp makes it differ between identical commands, unlike the reports.
+    /// The marker file's content. Unlike the reports, it has a timestamp, so it changes when a command is repeated.
     /// </summary>
     private static byte[] TextOf(string owner) => Encoding.UTF8.GetBytes(FormattableString.Invariant(
         $"{owner}\n{DateTime.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, {Build.Name}\n"));
@@ -273,7 +273,6 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         foreach (string name in names) File.Delete(PathOf(name));
     }
 
-    /// <summary>Writes a file with the given bytes.</summary>
     internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));
 
     /// <summary>Draws a plot if plots were requested or the file already exists, so that no stale plot remains.

@@ -85,7 +85,9 @@ internal static class RuleEvaluation
             .Concat(used.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>()).Distinct().Skip(1).Any();
     }
 
-    /// <summary>Whether the rules wait for an activation that never came, although the network stayed live.</summary>
+    /// <summary>
+    /// Whether new consensus rules wait for an activation that never came, although the network stayed live.
+    /// </summary>
     private static bool StaysInactive(RunSpec spec, Measurement run) =>
         spec.AllRules.Any(rules => rules.Activation is not null) && run is { Halted: null, UnsealedSince: null }
         && run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is null);

@@ -59,7 +59,10 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
 /// <param name="store">Cached runs that need no simulation; null for none.</param>
 internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : IRunSource
 {
-    /// <summary>The memory limit. Each request first evicts the least recently used runs that exceed it.</summary>
+    /// <summary>
+    /// The memory limit for stored runs. Each <c>Simulate</c> call first evicts the least recently used runs until the
+    /// rest fit.
+    /// </summary>
     private const long MostBytes = 256 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<string, Kept> kept = new(StringComparer.Ordinal);

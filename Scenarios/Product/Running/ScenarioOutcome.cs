@@ -44,7 +44,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     public string Remark { get; init; } = "";
 
     /// <summary>
-    /// Lines for standard error: missed expectations and reversed verdicts. Any line fails the command.
+    /// Lines for standard error: missed expectations and reversed verdicts. The command fails if there are any.
     /// </summary>
     public IReadOnlyList<string> Complaints { get; init; } = [];
 

@@ -223,12 +223,15 @@ internal sealed class VariedWorlds
     /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>
     public VariedInputs? Inputs { get; private set; }
 
-    /// <summary>Whether a model variant changes a study input that <c>assumed</c> does not list.</summary>
+    /// <summary>
+    /// Whether a model variant changes an upgrade-study input that is not listed under the scenario's <c>assumed</c>
+    /// key.
+    /// </summary>
     public bool IsOfInput(string? world) =>
         world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
 
     /// <summary>
-    /// Keeps only variants that may affect the exit code: drops those of study inputs not listed under <c>assumed</c>.
+    /// Drops the model variants for which <c>IsOfInput</c> is true, because they must not affect the exit code.
     /// </summary>
     public SensitivityStudy Listed(SensitivityStudy study) => study with
     {
@@ -239,7 +242,10 @@ internal sealed class VariedWorlds
     /// <summary>The variants that change several assumptions at once.</summary>
     public IReadOnlyList<CombinedVariant> Combined => combined;
 
-    /// <summary>Adds variants that combine all changes that lower a result, and all that raise it.</summary>
+    /// <summary>
+    /// For each result, adds a variant that combines all assumption changes that lower it, and another for those that
+    /// raise it.
+    /// </summary>
     public void AddExtremes(SensitivityStudy study)
     {
         foreach (VariedAnswer answer in study.Answers)

@@ -53,10 +53,12 @@ internal static class VariantEvaluation
             RobustnessResult.Of(study.Worlds, result.Decision) with { NotVaried = varied.NotVaried };
         ResultProblem[] reversals =
         [
-            // Report reversals only if no set is robust and there is a verdict; a single set has none.
+            // Report reversed verdicts only if no parameter set is robust. A scenario with a single set has no verdict
+            // to reverse.
             .. from set in robustness.Tested
                where robustness.Robust.Count == 0 && result.Decision is not null
-               // A variant in which all sets halt is no reversal; the scenario decides whether halts fail the command.
+               // A variant in which all sets halt does not reverse the verdict; the scenario decides whether halts fail
+               // the command.
                where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
                    lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
                select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)

@@ -26,8 +26,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     public static DivergenceCause Of(DivergenceCase one) => new(one.Role, one.Kind, one.Group);
 
     /// <summary>
-    /// A run's cases (occasions to diverge) that led to a divergence: execution nodes first, then by time. A later
-    /// divergence often follows from the first.
+    /// A run's node events, such as upgrades, restarts and restores, that led to a divergence. They are sorted with
+    /// execution nodes first, then by time of divergence, as later divergences often follow from the first.
     /// </summary>
     public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
         (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
@@ -70,8 +70,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     }
 
     /// <summary>
-    /// Scripts the restore or crash that gave a node its occasion to diverge, in whole seconds; null if there was
-    /// neither.
+    /// The restore or crash behind the given node event, as a scripted operator action timed in whole seconds; null if
+    /// there was neither.
     /// </summary>
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {

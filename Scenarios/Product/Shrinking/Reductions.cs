@@ -58,7 +58,8 @@ internal static class Reductions
         Edits.Without(scenario, path => !Bound.IsMatch(path));
 
     /// <summary>
-    /// Candidates with only consensus nodes: one per consensus-only profile, the most similarly named first.
+    /// Copies of the scenario with only consensus nodes, one per consensus-only profile. The profile whose name is
+    /// closest to the current profile's comes first.
     /// </summary>
     private static IEnumerable<YamlMapping> ConsensusAlone(YamlMapping scenario)
     {
@@ -79,7 +80,7 @@ internal static class Reductions
     private static IEnumerable<YamlMapping> Sooner(YamlMapping scenario) =>
         Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (OfTime.IsMatch(path) || Amounts.IsTime(text)));
 
-    /// <summary>Replaces a share or a list of names, which require a large network, with a count.</summary>
+    /// <summary>Selects nodes by count instead of by share or by name, since those require a large network.</summary>
     private static IEnumerable<YamlMapping> Counted(YamlMapping scenario) => Edits.One(scenario, (_, node) =>
         node is not YamlMapping choice ? []
             : choice.Find("share") is not null

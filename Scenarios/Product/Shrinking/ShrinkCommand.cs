@@ -225,15 +225,17 @@ internal sealed class Likeness(Attempt first)
     /// <summary>The divergence cause that shrinking must preserve; null if the run has none.</summary>
     public DivergenceCause? Cause { get; init; } = CausesOf(first).FirstOrDefault();
 
-    /// <summary>Whether a candidate fails in the same way as the earlier run.</summary>
+    /// <summary>Whether a shrunk run fails in the same way as the earlier run.</summary>
     public bool Has(Attempt attempt) => attempt.Symptom == symptom && StillOf(attempt) >= still
         && CommitteeOf(attempt) >= committee && (tellsNothing || !TellsNothing(attempt))
         && InTrouble(attempt).Zip(trouble).All(one => IsNoMore(one.First, one.Second))
         && stops.IsSupersetOf(attempt.Ending.Stops) && topics.IsSupersetOf(PlanNotes.Topics(attempt.Run))
         && DivergesAlike(attempt);
 
-    /// <summary>Whether a run keeps <see cref="Cause"/> and adds no new divergence cause. A failure that persists
-    /// without an upgrade is exempt.</summary>
+    /// <summary>
+    /// Whether a run keeps <see cref="Cause"/> and adds no new divergence cause. Always true if the run no longer has
+    /// an upgrade.
+    /// </summary>
     private bool DivergesAlike(Attempt attempt) => Cause is null || attempt.Run.Spec.Upgrade is null
         || (CausesOf(attempt).Contains(Cause) && causes.IsSupersetOf(CausesOf(attempt)));
 
@@ -241,8 +243,8 @@ internal sealed class Likeness(Attempt first)
         DivergenceCause.CasesOf(attempt).Select(DivergenceCause.Of);
 
     /// <summary>
-    /// The fraction of the run spent in its final stall of finalization or sealing. A candidate must keep at least half
-    /// of this fraction, because a short stall may be chance.
+    /// The fraction of the run spent in its final stall of finalization or sealing. A shrunk run must keep at least
+    /// half of this fraction, because a short stall may occur by chance.
     /// </summary>
     private static double StillOf(Attempt attempt) =>
         attempt.Ending.Record is { Measurement: { Halted: var halt, UnsealedSince: var unsealed } } record
@@ -251,8 +253,8 @@ internal sealed class Likeness(Attempt first)
             : 0;
 
     /// <summary>
-    /// Each role's number of faulty or Byzantine nodes, and its total. If their share grew, a small scenario could fail
-    /// merely for lack of nodes.
+    /// For each role, the number of faulty or Byzantine nodes and the number of all nodes. Shrinking must not raise the
+    /// faulty fraction, or a scenario could fail merely for lack of healthy nodes.
     /// </summary>
     private static IEnumerable<(long Nodes, long Of)> InTrouble(Attempt attempt)
     {

@@ -63,8 +63,8 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
     }
 
     /// <summary>
-    /// Reverts the candidates' unnecessary changes as far as the budget allows. Each search's best candidate goes
-    /// first.
+    /// Reverts unnecessary parameter changes in the sets found, as far as the budget allows. Each search's best set
+    /// goes first.
     /// </summary>
     private IEnumerable<Point> Pruned(List<Point[]> tracks, Search search)
     {

@@ -14,7 +14,8 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     IReadOnlyList<(int Seed, double Weight)> sample)
 {
     /// <summary>
-    /// A mean loss of this many equivalence margins is never attributed to noise, as it may come from rare failures.
+    /// If a metric's mean worsens by more than this many equivalence margins, that is never treated as noise: rare
+    /// failures may be the cause.
     /// </summary>
     private const double LargeLoss = 3;
 
@@ -27,8 +28,8 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     public Point Pruned(Point set, Func<bool> canAfford)
     {
         if (!Gains(set, home)) return home;
-        // Cap the loss that may pass as noise, so that pruning cannot discard the gain for which the candidate was
-        // selected.
+        // Limit how much worsening is treated as noise, so that reverting changes cannot undo the improvement for which
+        // this parameter set was selected.
         double noise = Math.Clamp(Differences(set, home).Max(gain => gain.Mean) / 2, 1, LargeLoss);
         Point kept = set;
         for (Point? before = null; !kept.Equals(before);)
@@ -45,7 +46,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
         return kept;
     }
 
-    /// <summary>Drops each candidate that does not improve on every simpler candidate kept so far.</summary>
+    /// <summary>Keeps a parameter set only if it beats every simpler set kept so far.</summary>
     /// <param name="simplestFirst">Pruned candidates.</param>
     public IReadOnlyList<Point> Merged(IEnumerable<Point> simplestFirst)
     {

@@ -69,7 +69,7 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     private const double Otherwise = 8;
 
     /// <summary>
-    /// For each stage of a generation's race: the numbers of new seeds, outlier seeds and surviving sets.
+    /// For each stage of a generation's selection: the numbers of new seeds, outlier seeds and surviving sets.
     /// </summary>
     private static readonly (int New, int Telling, int Left)[] Stages =
         [(1, 1, 12), (4, 2, 5), (Block, MostTelling, 4)];
@@ -119,8 +119,10 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     public IReadOnlyList<double> Means(Point set) => Means(set,
         [.. known.Keys.Where(one => one.Set.Equals(set)).Select(one => one.Seed).Order()]);
 
-    /// <summary>Seeds on which the finalists were run, each with its weight in a mean. Outlier seeds are included,
-    /// weighted by their share of all seeds.</summary>
+    /// <summary>
+    /// Seeds on which the last surviving parameter sets were run, each with its weight in a mean. Outlier seeds are
+    /// included, weighted by their share of all seeds.
+    /// </summary>
     /// <param name="most">The maximum number of seeds.</param>
     internal IReadOnlyList<(int Seed, double Weight)> Sample(int most)
     {
@@ -174,7 +176,8 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     }
 
     /// <summary>
-    /// Ranks sets round-robin: first the least Pareto-dominated one, then the best in each objective, and so on.
+    /// Ranks parameter sets by taking the next best from several rankings in turn: one by Pareto dominance, and one per
+    /// objective.
     /// </summary>
     private List<Point> InOrder(IReadOnlyList<Point> sets, int[] seeds)
     {

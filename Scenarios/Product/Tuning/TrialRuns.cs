@@ -39,7 +39,9 @@ public sealed partial class TrialRuns
         TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
         : this(tuned, Cached(options, progress), options.IsWatched, cancel) => this.firstSeed = firstSeed;
 
-    /// <summary>Uses the seeds after the scenario's own, so that those stay fresh for the confirmation runs.</summary>
+    /// <summary>
+    /// Searches with the seeds that follow the scenario's seeds, which stay unused until the confirmation runs.
+    /// </summary>
     internal TrialRuns(TunedScenario tuned, IRunSource source, bool isWatched, CancellationToken cancel)
     {
         (this.tuned, this.source, this.isWatched, this.cancel) = (tuned, source, isWatched, cancel);

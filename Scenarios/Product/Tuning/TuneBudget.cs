@@ -17,8 +17,8 @@ public sealed record TuneBudget(Scenario Scenario)
     public const int Found = 4;
 
     /// <summary>
-    /// The most sets that run under model variants: the baseline set, one proposal that changes only command-line
-    /// flags, and one that may change constants too.
+    /// The maximum number of parameter sets that run under model variants: the baseline set, one proposal that changes
+    /// only command-line flags, and one that may change constants too.
     /// </summary>
     public const int Closer = 3;
 
@@ -31,10 +31,12 @@ public sealed record TuneBudget(Scenario Scenario)
     /// <summary>The number of conditions, including the base case.</summary>
     public int Worlds => 1 + Scenario.Conditions.Count;
 
-    /// <summary>Runs that confirm the proposals on fresh seeds.</summary>
+    /// <summary>The number of runs that confirm the proposed sets on fresh seeds.</summary>
     public int Fresh => Confirmed * (Worlds + Scenario.Challenge.Count);
 
-    /// <summary>Runs for the robustness tests: one step in each parameter, and the model variants.</summary>
+    /// <summary>
+    /// The number of runs that test robustness to a one-step change of each parameter, and to the model variants.
+    /// </summary>
     public int Doubts => Tracks.Sum(varied => 2 * varied + 1) * StepSeeds * Worlds
         + Math.Min(Closer, Tracks.Count + Scenario.Sets.Count)
             * Scenario.Assumed.Sum(one => one.Instead.Count) * Math.Min(WorldSeeds, Scenario.Seeds.Count);
@@ -66,35 +68,37 @@ public sealed record TuneBudget(Scenario Scenario)
         Scenario.Tune.Ranges.Count]).Where(varied => varied > 0).Distinct()];
 
     /// <summary>
-    /// The number of sets, besides the first, that the scenario's limits compare with. They run with every seed of the
-    /// search.
+    /// The number of parameter sets, besides the baseline, that the scenario's <c>limits</c> name as references. They
+    /// run with every seed of the search.
     /// </summary>
     internal int References => Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
         .Except([Scenario.Sets[0].Name], StringComparer.Ordinal).Count();
 
     /// <summary>
-    /// The trials of the search's smallest generation of candidates, plus those of the sets that the scenario's
-    /// <c>limits</c> compare with.
+    /// The number of trials in the search's smallest generation, including those of the reference sets named in the
+    /// scenario's <c>limits</c>.
     /// </summary>
     internal int Generation => Search.Smallest + References * Search.Block;
 
     /// <summary>
-    /// The trials reserved for reverting a candidate's unnecessary parameter changes: enough for two candidates per
-    /// track, if the budget allows.
+    /// The number of trials reserved for reverting unnecessary parameter changes in the sets found: enough for two sets
+    /// per search, if the budget allows.
     /// </summary>
     internal int Pruning => Math.Clamp(Math.Min(Trials / 4, 2 * PrunedSets * Search.Block), PrunedSets * StepSeeds,
         Trials - Tracks.Count * Generation);
 
     private int Confirmed => (Scenario.Sets.Count + Found) * Scenario.Seeds.Count;
 
-    /// <summary>The number of sets tried to revert the unnecessary changes of each track's best candidate.</summary>
+    /// <summary>
+    /// The number of parameter sets simulated while reverting unnecessary changes in each search's best set.
+    /// </summary>
     private int PrunedSets => Tracks.Sum(varied => varied + 1);
 
     private int FewestTrials => Tracks.Count * Generation + PrunedSets * StepSeeds;
 
     /// <summary>
-    /// How many of the given trials remain for candidates once the sets that the scenario's <c>limits</c> compare with
-    /// have had their share.
+    /// How many of the given trials remain for the search after deducting those of the reference sets named in the
+    /// scenario's <c>limits</c>.
     /// </summary>
     internal int WithoutReferences(int trials) => (int)((long)trials * Search.Smallest / Generation);
 

@@ -106,8 +106,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
     {
         batch.Export(outcome);
         if (outcome.Runs.Count == 0) return;
-        // Also save the result under the user's scenario file, as a later command on the proposals file overwrites the
-        // report folder of that file.
+        // Also save the result in the report folder of the user's scenario file, because a later command on the
+        // proposals file overwrites the proposals' reports.
         string own = batch.Folder.Write(
             options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json);
         output.Write($"Results: {own} (summary.md, result.json); all runs: {batch.Files.Last}\n"

@@ -32,8 +32,8 @@ internal sealed class StoredScenarioFiles
     public ScenarioFile? Given { get; }
 
     /// <summary>
-    /// The paths of the user's scenario file, of the unpacked bundle's, and of those with reports in the results
-    /// folder.
+    /// The paths of the scenario files that the user named, that came from an unpacked bundle, or that have reports in
+    /// the results folder.
     /// </summary>
     public IReadOnlyList<string> Owners { get; }
 

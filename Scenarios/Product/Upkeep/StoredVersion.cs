@@ -35,8 +35,8 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
                 [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
             taken.Add(scenario.Source);
-            // Drop the runs that this version covers, also under a renamed set. Sets can share a digest, so compare
-            // keys too.
+            // Drop the runs that this scenario version covers, even if their set was renamed. Runs of different sets
+            // can have the same digest, so compare run keys too.
             ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);
             left = [.. left.Where(run => !used[run.Digest].Any(key => key == run.Key || !scenario.Has(run.Key.Set)))];
         }

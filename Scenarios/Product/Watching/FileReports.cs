@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Watching;
 
 /// <summary>
 /// Does the work of <c>flowsim run</c> for one version of the watched file: simulates all scenarios, writes the results
-/// folder and prints the results. Moving a control interrupts the work, which resumes from the cache.
+/// folder and prints the results. An edit on the live page interrupts the work, which resumes from the cache.
 /// </summary>
 /// <param name="scenarios">The scenarios of that version.</param>
 /// <param name="server">Serves the report.</param>

@@ -3,7 +3,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The scenario and parameter set from which a control of the live page reads its value.</summary>
+/// <summary>
+/// The scenario and parameter set from which an input control (such as a slider) on the <c>watch</c> page reads its
+/// value.
+/// </summary>
 /// <param name="Written">The scenario's YAML keys.</param>
 /// <param name="Scenario">The scenario as parsed.</param>
 /// <param name="Set">One of its parameter sets; in an upgrade study, the first arm (compared alternative).</param>

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The value that a user gave a control, not yet validated.</summary>
+/// <summary>The value that a user entered in an input control of the <c>watch</c> page, not yet validated.</summary>
 internal sealed record ControlValue(LiveControl Control, string Text);
 
 /// <summary>A parameter set's keys without its name, with <c>flags</c> written as keys.</summary>
@@ -26,7 +26,7 @@ internal sealed record LiveEdits
     /// </summary>
     public string? From { get; init; }
 
-    /// <summary>Earlier candidates that stay in the comparison.</summary>
+    /// <summary>Previously edited parameter sets that the user pinned to keep them in the comparison.</summary>
     public IReadOnlyList<NamedSet> Pins { get; init; } = [];
 
     /// <summary>The first seed when a result is being confirmed on fresh seeds; null to use the file's seeds.</summary>
@@ -43,7 +43,9 @@ internal sealed record LiveEdits
         FirstFreshSeed = null,
     };
 
-    /// <summary>A copy that discards the candidate set and resets its controls to the given set's values.</summary>
+    /// <summary>
+    /// A copy that discards the parameter set being edited and starts again from the named set's values.
+    /// </summary>
     public LiveEdits StartingAt(string set) =>
         this with { From = set, Values = [.. Values.Where(value => !value.Control.IsOfSet)] };
 }
@@ -59,7 +61,7 @@ internal sealed record LiveDraft(
 {
     public Scenario Scenario => Now.Scenario;
 
-    /// <summary>The set that the controls add; null if they add none.</summary>
+    /// <summary>The parameter set that the user's edits add to the scenario; null if they add none.</summary>
     public NamedSet? Candidate { get; init; }
 
     /// <summary>Whether the draft is the user's file itself: unedited, and without <c>tune</c>.</summary>
@@ -68,7 +70,7 @@ internal sealed record LiveDraft(
     /// <summary>The files that the text references, as relative paths.</summary>
     public IReadOnlyList<string> Needs { get; init; } = [];
 
-    /// <summary>The planner's notes that the user's file does not have.</summary>
+    /// <summary>Notes to show on the page, except the planner's notes that the unedited file also produces.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Whether a control's effective value differs from its initial value.</summary>

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A scenario of the watched file, and the drafts that control edits derive from it.</summary>
+/// <summary>A scenario of the watched file, and the drafts (edited copies) made from it on the live page.</summary>
 /// <remarks>Every draft is written as YAML and parsed again, so the download always matches the screen.</remarks>
 internal sealed class LiveScenario
 {
@@ -60,9 +60,9 @@ internal sealed class LiveScenario
     private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
     /// <summary>
-    /// Whether the controls add a candidate set for comparison. False if the scenario has only one set: a <c>grid</c>,
-    /// or a <c>map</c> without a sets axis. Also false for <c>orderings</c>, which has no controls, and for
-    /// <c>rare-cause</c>, whose stratified seeds allow no paired comparison.
+    /// Whether edits on the page add a parameter set for comparison. False if the scenario has only one set: a
+    /// <c>grid</c>, or a <c>map</c> without a sets axis. Also false for <c>orderings</c>, which has no controls, and
+    /// for <c>rare-cause</c>, whose stratified seeds allow no paired comparison.
     /// </summary>
     public bool AddsSets { get; }
 
@@ -78,15 +78,15 @@ internal sealed class LiveScenario
     private string? AxisOfSets => scenario.Map?.Text is not { } map ? null
         : map.X.IsSets ? "x" : map.Y.IsSets ? "y" : null;
 
-    /// <summary>The sets that a candidate can start from.</summary>
+    /// <summary>The parameter sets from which the user can start editing.</summary>
     public IEnumerable<NamedSet> SetsOf(LiveEdits edits) =>
         sets.Where(set => Find(scenario, set.Name) is not null).Concat(edits.Pins);
 
-    /// <summary>The set that the candidate starts from.</summary>
+    /// <summary>The parameter set from which the user started editing.</summary>
     public NamedSet StartOf(LiveEdits edits) =>
         SetsOf(edits).FirstOrDefault(set => set.IsCalled(edits.From)) ?? SetsOf(edits).First();
 
-    /// <summary>The name of the set that the controls show; null for the baseline.</summary>
+    /// <summary>The name of the parameter set shown in the page's input controls; null for the baseline.</summary>
     public string? SubjectOf(LiveDraft draft) => IsStudy
         ? sets[0].IsCalled(draft.Now.Own.Name) ? null : draft.Now.Own.Name
         : ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name;
@@ -152,7 +152,7 @@ internal sealed class LiveScenario
                 throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
         }
 
-        // Drop a candidate whose controls are all at their initial values.
+        // Drop the edited parameter set if none of its values has changed.
         return draft.Candidate is not null && !Controls.Any(control => control.IsOfSet && draft.IsChanged(control))
             ? Draft(edits.StartingAt(StartOf(edits).Name))
             : draft;
@@ -247,8 +247,8 @@ internal sealed class LiveScenario
     }
 
     /// <summary>
-    /// Rewrites an arm's name under <c>expect</c> or <c>limits</c> to begin with the first set's name. An upgrade study
-    /// requires this form once it has <c>sets</c>.
+    /// Prefixes the first parameter set's name to the name of a study arm (compared alternative) under <c>expect</c> or
+    /// <c>limits</c>. An upgrade study requires this form once it has <c>sets</c>.
     /// </summary>
     private string InFirstSet(string path, string word)
     {

@@ -54,10 +54,12 @@ internal sealed record LiveState
     /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
     public long ScreenRevision { get; init; }
 
-    /// <summary>Number of distinct candidates with displayed results in this scenario.</summary>
+    /// <summary>
+    /// The number of distinct configurations that the user has tried in this scenario and seen results for.
+    /// </summary>
     public int Tried { get; init; }
 
-    /// <summary>Number of confirmations on fresh seeds with displayed results in this scenario.</summary>
+    /// <summary>How many times the user has repeated this scenario on fresh seeds and seen results.</summary>
     public int Confirmations { get; init; }
 
     /// <summary>A warning from the whole file's report, such as halts in other scenarios; null if none.</summary>
@@ -129,7 +131,7 @@ internal sealed class LiveSession : IDisposable
     public void Select(string scenario) => Change(before => Showing(before, scenario),
         now => now.Scenarios.Any(one => Same(one.Name, scenario)) ? null : "there is no such scenario");
 
-    /// <summary>Sets a control; an empty value resets it.</summary>
+    /// <summary>Sets an input control on the page; an empty value resets it.</summary>
     public void Set(string control, string value) => Edit(now => now.Edits.With(ControlOf(now, control)!, value.Trim()),
         now => ControlOf(now, control) is null ? "there is no such control" : null);
 
@@ -140,7 +142,10 @@ internal sealed class LiveSession : IDisposable
     /// <summary>Resets all controls. Pinned sets stay.</summary>
     public void Reset() => Edit(now => new LiveEdits { Pins = now.Edits.Pins }, _ => null);
 
-    /// <summary>Keeps the candidate as a set, named after its changes. The controls stay at its values.</summary>
+    /// <summary>
+    /// Keeps the edited parameter set in the comparison, named after its changes. The page's input controls keep their
+    /// values.
+    /// </summary>
     public void Pin() => Edit(now =>
     {
         LiveDraft draft = now.Draft!;
@@ -158,7 +163,7 @@ internal sealed class LiveSession : IDisposable
         : now.Edits.Pins.Count >= MostPins ? $"at most {MostPins} sets can be pinned; remove one"
         : null);
 
-    /// <summary>Removes a pinned set, and the candidate that starts from it.</summary>
+    /// <summary>Removes a pinned parameter set, and any edited set based on it.</summary>
     public void Unpin(string set) => Edit(now =>
         (Same(now.Edits.From, set) ? now.Edits.StartingAt(set) with { From = null } : now.Edits) with
         {
@@ -296,7 +301,8 @@ internal sealed class LiveSession : IDisposable
             "another crash in the file; add the offline nodes there, with 'except'");
 
     /// <summary>
-    /// Updates the counts of tried candidates and of confirmations. Each counts once its first result is shown.
+    /// Counts the configurations that the user tried, and the repeats on fresh seeds. Each counts once its first result
+    /// is shown.
     /// </summary>
     private LiveState Counted(LiveState now, bool isShown)
     {

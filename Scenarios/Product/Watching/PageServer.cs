@@ -77,7 +77,6 @@ public sealed class PageServer : IDisposable
         _ = Task.Run(Serve);
     }
 
-    /// <summary>The server's URL.</summary>
     public string Address { get; }
 
     /// <summary>Sets the status line above the report.</summary>

@@ -7,7 +7,10 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The controls for scenarios other than upgrade studies: cruise control, timeout and offline nodes.</summary>
+/// <summary>
+/// The <c>watch</c> page's input controls for scenarios other than upgrade studies: cruise control, timeout and offline
+/// nodes.
+/// </summary>
 internal static class ParameterControls
 {
     private const string Faults = "faults";
@@ -124,8 +127,10 @@ internal static class ParameterControls
             ? nodes.Count ?? ConsensusNodes(at) * nodes.SharePerMillion!.Value / 1_000_000
             : 0;
 
-    /// <summary>The nodes of a fault that keeps randomly drawn consensus nodes offline for the whole run; null for any
-    /// other fault.</summary>
+    /// <summary>
+    /// The fault's node selection, if the fault keeps randomly drawn consensus nodes offline for the whole run;
+    /// otherwise null.
+    /// </summary>
     private static WrittenChoice? OfflineOf(YamlNode fault) => FaultFormat.Shape.Read(fault) is WrittenFault.AtNodes
     {
         Kind: Crash,

@@ -5,8 +5,10 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The controls of an <c>upgrade-study</c>. Safeguards, rollout waves and rates apply to the parameter set
-/// being edited; the upgrade strategies apply to all sets.</summary>
+/// <summary>
+/// The <c>watch</c> page's input controls for an <c>upgrade-study</c>. Safeguards, rollout waves and rates apply to the
+/// parameter set being edited; the upgrade strategies apply to all sets.
+/// </summary>
 internal static class StudyControls
 {
     private const string None = "none";

@@ -153,7 +153,6 @@ public sealed class Worker : IDisposable
         Tell(order.ToLine());
     }
 
-    /// <summary>The process ID.</summary>
     public int Id => process.Id;
 
     /// <summary>The worker's CPU time as of its last reply.</summary>
@@ -314,7 +313,6 @@ public sealed record WorkOrder(string Kind, string Text, string Build)
     /// <summary>Parses the first line that a worker receives.</summary>
     public static WorkOrder OfLine(string line) => JsonSerializer.Deserialize(line, WorkerJson.Default.WorkOrder)!;
 
-    /// <summary>Serializes the order as one line.</summary>
     public string ToLine() => JsonSerializer.Serialize(this, WorkerJson.Default.WorkOrder);
 }
 
@@ -335,6 +333,5 @@ public sealed class WorkFailedException(Failure failure) : Exception(failure.Lin
 /// <param name="said">The worker's stderr.</param>
 public sealed class WorkerLostException(string how, string said) : Exception(ScenarioException.OneLine(how))
 {
-    /// <summary>The worker's stderr.</summary>
     public string Said { get; } = said;
 }
