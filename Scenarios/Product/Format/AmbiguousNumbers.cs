@@ -16,7 +16,6 @@ internal static class AmbiguousNumbers
     /// </summary>
     private const double LatencyMargin = 0.25;
 
-    /// <summary>The warnings for a scenario that parsed without errors.</summary>
     public static IEnumerable<string> Notes(YamlMapping? scenario) => scenario is null ? [] :
     [
         .. ((scenario.Find("margins") as YamlMapping)?.Entries ?? []).SelectMany(OfMargin),

@@ -20,8 +20,8 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
     ]);
 
     /// <summary>
-    /// The names of the variants whose runs are needed for a model variant's expected downtime. Each adds one condition
-    /// of <c>All</c> to that model variant, in order. Empty if the model variant already has a condition.
+    /// Names the variants that combine <c>world</c> with each condition of <c>All</c>, in order. Their runs are needed
+    /// to compute the expected downtime in <c>world</c>. Empty if <c>world</c> already includes a condition.
     /// </summary>
     /// <param name="world">The model variant; null for the assumed model.</param>
     public IEnumerable<string> WorldsUnder(string? world) => Scenario.ConditionOf(world) is JudgedThere.Calm

@@ -13,7 +13,6 @@ internal static class CommitteeFormat
 
     private static string Key => SetFormat.ConsensusNodes.Key;
 
-    /// <summary>The error message for using <c>consensus-nodes</c> in an upgrade study.</summary>
     public static string NotInStudy => $"'{Key}' cannot vary in an 'upgrade-study', whose arms share one rollout and "
         + $"are compared seed by seed: {Unpaired}; write a scenario for each size";
 

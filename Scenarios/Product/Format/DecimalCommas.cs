@@ -14,7 +14,6 @@ internal static class DecimalCommas
     /// <summary>The maximum number of lists examined, since each one reparses the scenario.</summary>
     private const int MostLists = 20;
 
-    /// <summary>The warnings for a scenario that parsed without errors.</summary>
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
             .DistinctBy(one => one.Kind, StringComparer.Ordinal).Take(MostLists)

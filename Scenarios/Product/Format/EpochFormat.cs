@@ -21,7 +21,6 @@ public sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSecon
     /// <summary>The target view time τ0 in seconds, for display.</summary>
     public decimal TargetViewTime => (decimal)TargetSeconds / Views;
 
-    /// <summary>The target view time as a duration.</summary>
     public SimDuration TargetView => new((long)(TargetViewTime * SimDuration.NanosecondsPerSecond));
 
     /// <summary>The protocol state at the start of the run.</summary>
@@ -31,7 +30,6 @@ public sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSecon
     /// <summary>The zero-based epoch of a view.</summary>
     public ulong EpochOf(ulong view) => view < FirstViewOf(1) ? 0 : (view - FirstViewOf(1)) / Views + 1;
 
-    /// <summary>An epoch's first view.</summary>
     public ulong FirstViewOf(ulong epoch) => epoch == 0 ? 0 : (State?.Views ?? Views) + (epoch - 1) * Views;
 }
 
@@ -188,7 +186,9 @@ public sealed record Timeline(
     /// <summary>Extra views simulated after the last epoch, so that its last block is finalized.</summary>
     private const ulong ViewsAfterTheEnd = 10;
 
-    /// <summary>A fixed-time run gets enough epochs for at least this multiple of the planned view rate.</summary>
+    /// <summary>
+    /// A run of fixed duration gets enough epochs even if views pass this many times as fast as planned.
+    /// </summary>
     private const long LeastSpeedUp = 4;
 
     /// <summary>Lower bound on the view duration of a committee spread over regions.</summary>

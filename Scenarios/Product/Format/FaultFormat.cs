@@ -114,7 +114,6 @@ public static class FaultFormat
 
     public static readonly Shape<WrittenFault> Shape = ShapeOf(Kinds);
 
-    /// <summary>Builds the parser for the given fault kinds.</summary>
     public static Shape<WrittenFault> ShapeOf(IReadOnlyList<Kind<WrittenFault>> kinds) =>
         new MappedShape<WrittenFault, WrittenFault>(Kind<WrittenFault>.SectionOf("a fault", kinds, During),
             (fault, node) => fault with { Written = FlowText.Of(node) });
@@ -151,7 +150,9 @@ public static class FaultFormat
             : throw at.Error("'rest' is listed twice; only one side can be 'rest'", key);
     });
 
-    /// <summary>Reads a slow link's factor and extra delay. Neutral values are allowed, as a baseline.</summary>
+    /// <summary>
+    /// Reads a slow link's latency factor and extra delay. A factor of 1 or a delay of 0 is allowed, as a baseline.
+    /// </summary>
     private static (long, SimDuration) SlowLinkOf(Values at) => at.Has(Factor) || at.Has(Extra)
         ? (at.Or(Factor, Unchanged), at.Or(Extra, SimDuration.Zero))
         : throw at.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
@@ -284,7 +285,6 @@ public static class LiarFormat
         Scalars.Placed(Scalars.Text),
         "For twins: the region of the second process. Default the region of the first.");
 
-    /// <summary>All Byzantine behaviours.</summary>
     public static readonly IReadOnlyList<Kind<WrittenLiar>> Kinds =
     [
         These("vote-withholder", "These nodes never vote.", _ => (nodes, _) => new Liar.VoteWithholder(nodes)),
@@ -311,7 +311,6 @@ public static class LiarFormat
 
     public static readonly Shape<WrittenLiar> Shape = ShapeOf(Kinds);
 
-    /// <summary>Builds the parser for the given Byzantine behaviours.</summary>
     public static Shape<WrittenLiar> ShapeOf(IReadOnlyList<Kind<WrittenLiar>> kinds) =>
         new MappedShape<WrittenLiar, WrittenLiar>(Kind<WrittenLiar>.SectionOf("a Byzantine behaviour", kinds),
             (liar, node) => liar with { Written = FlowText.Of(node) });

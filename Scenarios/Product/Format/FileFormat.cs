@@ -82,7 +82,8 @@ public static class OldNames
     public static YamlNode Replaced(YamlNode file) => new Walk(FileFormat.Of(file).Number == 1).Of(file);
 
     /// <summary>
-    /// Renames only metrics and node-start classes, since a user's set may have an old name such as <c>rj2</c>.
+    /// Walks the YAML and replaces old names of metrics and of node-start classes. Other text stays, since a user may
+    /// have given a parameter set one of those names, such as <c>rj2</c>.
     /// </summary>
     private sealed class Walk(bool isOld)
     {

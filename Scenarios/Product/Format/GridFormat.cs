@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>
 /// A parsed <c>grid</c>: every upgrade strategy in every test case, at every sensitivity (share of affected chunks).
 /// </summary>
-/// <param name="Role">The role whose node starts count; null for all.</param>
+/// <param name="Role">Only starts of nodes with this role are counted; null for all roles.</param>
 /// <param name="Strategies">The columns.</param>
 /// <param name="Cases">The rows; the first is the baseline.</param>
 /// <param name="Sensitivities">Shares of affected chunks for all image behaviours; empty to keep their own.</param>
@@ -18,7 +18,6 @@ public sealed record WrittenGrid(
     Place At, Chain.Role? Role, IReadOnlyList<GridLayer> Strategies, IReadOnlyList<GridLayer> Cases,
     IReadOnlyList<double> Sensitivities, IReadOnlyList<WrittenCriterion> Scoreboard)
 {
-    /// <summary>The faults of all grid cases (rows).</summary>
     public IEnumerable<WrittenFault> Faults()
     {
         foreach (GridLayer one in Cases)
@@ -50,8 +49,8 @@ public sealed record WrittenGrid(
 }
 
 /// <summary>The scenario overrides of one grid column (strategy) or row (case).</summary>
-/// <param name="Class">The class of node starts that a case counts; null for all but initial starts.</param>
-/// <param name="Of">The nodes that a case counts; null for all.</param>
+/// <param name="Class">The class of node starts that a row counts; null for all but initial starts.</param>
+/// <param name="Of">The nodes whose starts a row counts; null for all.</param>
 /// <param name="Upgrade">Overrides the scenario's upgrade.</param>
 /// <param name="Protocol">Overrides the scenario's protocol.</param>
 /// <param name="Faults">Added to the scenario's faults.</param>
@@ -169,7 +168,8 @@ public static class GridFormat
     }
 
     /// <summary>
-    /// Reads the nodes that a grid case counts. Random selectors are rejected, as a cell aggregates over seeds.
+    /// Reads the selector for the nodes whose starts a grid row counts. It must not be random, because a grid cell
+    /// aggregates over seeds.
     /// </summary>
     private static WrittenChoice? Settled(Values at) => !at.Has(Of) ? null
         : at.Get(Of) is { IsDrawn: false } of ? of
@@ -195,7 +195,7 @@ public sealed record ScenarioGrid(WrittenGrid Text)
 {
     private const double Billion = 1_000_000_000;
 
-    /// <summary>Reads a scenario section with the overrides of a grid strategy and case applied.</summary>
+    /// <summary>Reads a scenario section, applying the overrides of a grid column and row.</summary>
     public delegate T? Layered<T>(params IReadOnlyList<YamlNode?> over);
 
     /// <summary>

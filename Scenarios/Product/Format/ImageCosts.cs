@@ -54,7 +54,6 @@ internal sealed class ImageCosts
         Written = at.Only(Fields);
     }
 
-    /// <summary>The image's <c>processing</c> keys as written.</summary>
     public YamlMapping Written { get; }
 
     /// <summary>Describes the overrides, as in <c>validate 2x, execute-block 300ms</c>.</summary>

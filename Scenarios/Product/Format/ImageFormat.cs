@@ -168,7 +168,7 @@ public static class ImageFormat
     public static SemanticVersion? VersionIn(string text) =>
         SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
-    /// <summary>Rejects a behaviour that could never apply to any block.</summary>
+    /// <summary>Rejects an image behaviour (execution rule) that could never apply to any block.</summary>
     private static void RefuseUnused(WrittenImageBehaviour text, VersionSupport support, VersionSupport execution)
     {
         if (text.Value.ProtocolVersion is { } version && !support.Reads(version))

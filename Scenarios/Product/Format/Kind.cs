@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Format;
 public sealed record Kind<T>(Field Field, Func<Values, T> Make, params IReadOnlyList<Field> Own)
 {
     /// <summary>
-    /// The additional key that this kind requires, and what that key selects (for the error message); null if none is
-    /// required.
+    /// A second key that entries of this kind must have, with a description of it for the error message; null if none
+    /// is required.
     /// </summary>
     public (Field Field, string Says)? Needs { get; init; }
 

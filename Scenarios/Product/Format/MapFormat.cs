@@ -25,7 +25,6 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
         }
     }
 
-    /// <summary>The faults at all levels of both axes.</summary>
     public IEnumerable<WrittenFault> Faults()
     {
         foreach (WrittenLevel level in (IReadOnlyList<WrittenLevel>)[.. X.Levels, .. Y.Levels])

@@ -28,7 +28,7 @@ internal static class MaxVersionFormat
     /// <summary>The keyword that makes the boundary's (or first image's) full version the maximum.</summary>
     public const string Exact = "exact";
 
-    /// <summary>The operational cost of an exact maximum, as a clause.</summary>
+    /// <summary>Text for messages: the extra work that <c>max-version: exact</c> causes.</summary>
     public const string Price = "every release of an execution or verification node needs a boundary";
 
     /// <summary>Marks a maximum equal to the boundary's own major and minor version.</summary>
@@ -60,7 +60,7 @@ internal static class MaxVersionFormat
         + "start of the run; exact is the first image's whole version. Not implemented in flow-go. Default the first "
         + "image's if a boundary has a 'max-version' (exact if the first such boundary is), or else none.");
 
-    /// <summary>The value of a boundary's <c>max-version</c> for a cap; null for none.</summary>
+    /// <summary>The YAML value of a version boundary's <c>max-version</c>; null if there is no maximum.</summary>
     public static string? Written(VersionCap cap, string version) => cap switch
     {
         VersionCap.None => null,

@@ -19,7 +19,6 @@ public sealed record WrittenNetwork(
     /// <summary>The processing time per gossip hop; null for the default.</summary>
     internal SimDuration? GossipHop { get; init; }
 
-    /// <summary>Builds the network spec from an RTT matrix.</summary>
     public NetworkSpec Over(RttMatrix matrix) => new()
     {
         Regions = matrix.Regions,
@@ -162,13 +161,13 @@ public sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRead
     IReadOnlyList<string> Notes)
 {
     /// <summary>
-    /// Every run includes this many regions of the built-in matrix. Later regions are added only as nodes need them.
+    /// A run that uses the built-in RTT matrix always includes its first 14 regions. Later regions are included only up
+    /// to the last one that has nodes.
     /// </summary>
     private const int Usual = 14;
 
     private readonly NameIndex index = new(Regions);
 
-    /// <summary>The built-in AWS matrix.</summary>
     public static RttMatrix Aws { get; } = Read(InputFile.BuiltIn("Data", "aws.csv"));
 
     /// <summary>Reads a table of round trips: a matrix, or a pair of regions in each row.</summary>

@@ -39,7 +39,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     public static NodeList Read(InputFile file) => Read(file, null);
 
     /// <summary>
-    /// Reads a node list. <c>#</c> starts a comment, unless the scenario refers to a cell whose text includes the
+    /// Reads a node list. <c>#</c> starts a comment, unless the scenario uses a name from the list that contains
     /// <c>#</c>.
     /// </summary>
     internal static NodeList Read(InputFile file, YamlNode? scenario)

@@ -1,8 +1,7 @@
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>
-/// The settings of a study arm (a strategy with its options) that decide which orders of a node's upgrade events make
-/// it diverge.
+/// The strategy and options of a study arm. They determine which orders of upgrade events make a node diverge.
 /// </summary>
 internal sealed record OrderingArm(StrategySetup Strategy)
 {

@@ -58,7 +58,6 @@ public static class ProcessingFormat
             spec => spec.ServeCall, (spec, cost) => spec with { ServeCall = cost }),
     ];
 
-    /// <summary>The keys of the processing times.</summary>
     public static readonly IReadOnlyList<string> Keys = [.. Costs.Select(cost => cost.Field.Key)];
 
     public static readonly Section<ProcessingSpec> Section = Settings.Section("processing", [Cores, .. Costs]);
@@ -73,10 +72,8 @@ public static class ProcessingFormat
 }
 
 /// <summary>Parses distributions: a constant, uniform, exponential or lognormal.</summary>
-/// <remarks>
-/// The bounds keep the top quantile of the widest lognormal far inside 64 bits: an hour's median times
-/// exp(3 × 4.2) is below 1.2e18 nanoseconds, a month's times exp(1.2 × 4.8) below 8.3e17.
-/// </remarks>
+/// <remarks>The limits on median and sigma keep a lognormal's top quantile far inside 64 bits: a median of one hour
+/// times exp(3 × 4.2) is below 1.2e18 nanoseconds, and one month times exp(1.2 × 4.8) is below 8.3e17.</remarks>
 public static class Distributions
 {
     private const double WidestSigma = 3;

@@ -37,7 +37,10 @@ internal sealed record SeedStrata(
     /// <summary>Each screened seed's stratum, by predicted number of diverged or stuck nodes.</summary>
     public IReadOnlyDictionary<ulong, NodeRange> LostNodes { get; init; } = new Dictionary<ulong, NodeRange>();
 
-    /// <summary>Under proportional allocation, the file's own seeds, which were not selected by stratum.</summary>
+    /// <summary>
+    /// The seeds listed in the file, which are an ordinary random sample. Empty unless seeds are allocated in
+    /// proportion to each stratum's probability.
+    /// </summary>
     public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
 
     /// <summary>All strata, the most relevant first, then a null entry for seeds added on the command line.</summary>

@@ -146,7 +146,6 @@ public static class RolloutFormat
 /// <param name="Read">Builds the wave from its values and soak time.</param>
 public sealed record WaveKind(Field Key, Func<Values, SimDuration, Wave> Read)
 {
-    /// <summary>Defines a wave kind.</summary>
     public static WaveKind Of<T>(string key, Shape<T> shape, string description, Func<T, SimDuration, Wave> make)
     {
         Field<T> field = new(key, shape, description);
@@ -179,7 +178,6 @@ public static class WaveFormat
         ? true
         : throw node.At.Error("'rest: false' selects no nodes; remove this wave"));
 
-    /// <summary>Builds the <c>waves</c> parser for the given kinds.</summary>
     public static Shape<IReadOnlyList<Wave>> ShapeOf(IReadOnlyList<WaveKind> kinds)
     {
         Field[] keys = [.. kinds.Select(kind => kind.Key)];
@@ -189,7 +187,6 @@ public static class WaveFormat
             new ListShape<Wave>("a list of waves", section, 1, 100), RefuseMoreThanAll);
     }
 
-    /// <summary>The source position of each wave.</summary>
     public static IReadOnlyList<Place> PlacesOf(YamlNode? waves) =>
         waves is null ? [] : [.. waves.Each.Select(item => item.At)];
 
@@ -213,7 +210,6 @@ public static class WaveFormat
 /// <param name="Read">Builds the pace from the rollout's values.</param>
 public sealed record PaceKind(Field Key, Func<Values, Pace> Read)
 {
-    /// <summary>Defines a way to time the restarts within a wave.</summary>
     public static PaceKind Of<T>(string key, Shape<T> shape, string description, Func<T, Pace> make)
     {
         Field<T> field = new(key, shape, description);

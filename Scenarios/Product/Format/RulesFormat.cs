@@ -69,7 +69,6 @@ internal static class RulesFormat
         }),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
-    /// <summary>Whether a key names a consensus rule setting.</summary>
     public static bool Has(string key) => All.Any(setting => Is(setting, key));
 
     /// <summary>

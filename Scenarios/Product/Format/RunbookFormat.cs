@@ -55,8 +55,10 @@ internal static class RunbookFormat
                 shape, (runbook, _) => (null, runbook));
     }
 
-    /// <summary>Attaches the runbook to an upgrade. Except under <c>rolling</c>, a buggy release also gets a bug-free
-    /// image as its fix.</summary>
+    /// <summary>
+    /// Attaches the recovery runbook to an upgrade. If the released image has bugs, also adds a bug-free copy of it as
+    /// the fix, unless the strategy is <c>rolling</c>.
+    /// </summary>
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
     public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
     {

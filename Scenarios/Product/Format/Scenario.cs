@@ -21,7 +21,6 @@ public sealed record Scenario
     /// <summary>All nodes, ordered by name.</summary>
     public required IReadOnlyList<NodeSpec> Nodes { get; init; }
 
-    /// <summary>The source position of <c>nodes</c>.</summary>
     public required Place NodesAt { get; init; }
 
     public required NetworkSpec Network { get; init; }
@@ -67,7 +66,9 @@ public sealed record Scenario
     /// <summary>Whether the study's release changes consensus rules but no execution result.</summary>
     internal bool ChangesOnlyRules { get; init; }
 
-    /// <summary>Each study arm's strategy and the options that decide which event orderings are safe.</summary>
+    /// <summary>
+    /// Each study arm's strategy and the options that decide which orders of upgrade events are safe.
+    /// </summary>
     internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
     /// <summary>Indices of the study arms whose divergence can be estimated from operator schedules alone.</summary>
@@ -88,7 +89,9 @@ public sealed record Scenario
     /// </summary>
     internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);
 
-    /// <summary>The scenario's kind in messages, if it does not compare sets.</summary>
+    /// <summary>
+    /// What messages call this kind of scenario; only for scenarios that do not compare parameter sets.
+    /// </summary>
     internal string CellKind => Map is not null ? "map" : Strata is not null ? "study with a rare cause" : "grid";
 
     /// <summary>The strata of the seeds; null unless the study has <c>rare-cause</c>.</summary>
@@ -117,8 +120,8 @@ public sealed record Scenario
     internal Chances Chances { get; init; } = Chances.None;
 
     /// <summary>
-    /// Whether this is a base case whose downtime is a probability-weighted mean over itself and the conditions that
-    /// have a <c>chance</c>.
+    /// Whether downtime is reported as a probability-weighted mean over the base case and the conditions that have a
+    /// <c>chance</c>. True only for the base case.
     /// </summary>
     internal bool IsWeighted => Chances.All.Count > 0 && Condition is JudgedThere.Calm;
 
@@ -176,7 +179,6 @@ public sealed record Scenario
 
     public required IReadOnlyList<Expectation> Expectations { get; init; }
 
-    /// <summary>The file's format version.</summary>
     public required FileFormat Format { get; init; }
 
     /// <summary>Whether a permanent halt is an acceptable result.</summary>

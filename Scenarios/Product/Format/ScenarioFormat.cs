@@ -11,7 +11,6 @@ public sealed record WrittenScenario(
     RunLength Length, ulong? WarmupViews, Place WarmupAt, IReadOnlyList<WrittenSet> Sets,
     IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars)
 {
-    /// <summary>The question's source position.</summary>
     public required Place QuestionAt { get; init; }
 
     /// <summary>The primary metrics, with source positions.</summary>
@@ -77,10 +76,8 @@ public sealed record WrittenScenario(
     /// <summary>The expanded <c>upgrade-study</c> that produced this scenario; null without one.</summary>
     internal ExpandedStudy? Expanded { get; init; }
 
-    /// <summary>The parsed <c>map</c>, if any.</summary>
     public WrittenMap? Map { get; init; }
 
-    /// <summary>The parsed <c>grid</c>, if any.</summary>
     public WrittenGrid? Grid { get; init; }
 
     /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>
@@ -304,7 +301,6 @@ public static class ScenarioFormat
                 $"there is no set '{expectation.Set}'; {Nearest.Allowed(expectation.Set, names)}");
     }
 
-    /// <summary>Rejects duplicate names in a list.</summary>
     internal static void RefuseSameNames<T>(string what, IReadOnlyList<T> things, Func<T, YamlScalar> nameOf)
     {
         Dictionary<string, Place> seen = new(StringComparer.Ordinal);

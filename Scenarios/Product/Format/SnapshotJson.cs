@@ -54,7 +54,6 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     /// <summary>Copies this JSON value with another path for error messages.</summary>
     public SnapshotJson Named(string path) => this with { Path = path };
 
-    /// <summary>The error for an unexpected value.</summary>
     public FormatException Invalid(string expected)
     {
         const int Longest = 40;

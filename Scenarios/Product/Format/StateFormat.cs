@@ -17,7 +17,6 @@ public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallb
     /// <summary>Whether the next epoch is committed.</summary>
     internal bool IsCommitted { get; init; }
 
-    /// <summary>The snapshot, once it is read.</summary>
     internal ProtocolSnapshot? Snapshot { get; init; }
 
     /// <summary>Fills in the state from its snapshot file, if it names one.</summary>

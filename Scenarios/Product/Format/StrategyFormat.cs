@@ -138,7 +138,6 @@ public static class StrategyFormat
     public static WrittenStrategy Default(Place at) =>
         new(Rolling, at, _ => null, _ => new RollingUpgrade());
 
-    /// <summary>Builds the parser for the given strategies.</summary>
     public static Section<WrittenStrategy> SectionOf(IReadOnlyList<StrategyKind> kinds)
     {
         Field<StrategyKind> name = new("name",

@@ -38,7 +38,8 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         new("rolling", (plan, change) => plan with { New = change.Rules() }) { HasActivation = false };
 
     /// <summary>
-    /// The rolling strategy as FlowSim 0.2.0 planned it: the new rules count as correct from the planned activation on.
+    /// The rolling strategy as FlowSim 0.2.0 planned it: from the planned activation height on, the new image defines
+    /// the correct execution result.
     /// </summary>
     public static readonly StrategySetup RollingOfRelease020 = new(Rolling.Name, (plan, change) =>
         Rolling.Complete(plan, change)

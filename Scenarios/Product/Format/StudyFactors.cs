@@ -86,7 +86,8 @@ internal static class StudyFactors
     }
 
     /// <summary>
-    /// A set's own value for a sweep factor. Setting the factor's section to <c>none</c> also counts.
+    /// The value that a parameter set itself gives to a swept key. If the set turns off the key's whole section with
+    /// <c>none</c>, returns that <c>none</c>.
     /// </summary>
     private static YamlNode? Written(WrittenSet set, string factor)
     {

@@ -69,7 +69,10 @@ public static class SweepFormat
         return [.. combinations.Select(chosen => SetOf(chosen, at))];
     }
 
-    /// <summary>Parses a swept set like an explicit one, so that the same checks apply.</summary>
+    /// <summary>
+    /// Builds the parameter set for one combination of sweep values. It is parsed like an entry of <c>sets</c>, so that
+    /// the same checks apply.
+    /// </summary>
     private static WrittenSet SetOf((YamlScalar Key, YamlScalar Value)[] chosen, Place at)
     {
         YamlEntry[] levels = [.. chosen.Select(one => new YamlEntry(one.Key, one.Value))];

@@ -71,7 +71,6 @@ public static class UpgradeFormat
 
     public static readonly Section<WrittenUpgrade> Section = SectionOf(StrategyFormat.Kinds);
 
-    /// <summary>Builds the <c>upgrade</c> parser for the given strategies.</summary>
     public static Section<WrittenUpgrade> SectionOf(IReadOnlyList<StrategyKind> strategies)
     {
         Field<WrittenStrategy> strategy = new("strategy", StrategyFormat.SectionOf(strategies),
@@ -271,7 +270,10 @@ public static class ActFormat
     };
 }
 
-/// <summary>A parsed change of the specified behaviour, with its image name not yet resolved.</summary>
+/// <summary>
+/// A parsed entry of <c>specified</c>: from this height or version on, the named image defines the correct execution
+/// result.
+/// </summary>
 /// <param name="Height">The first height; null when a version is meant.</param>
 /// <param name="Version">The first version of the protocol state.</param>
 public sealed record WrittenSpecified(YamlScalar Image, Height? Height, ulong Version)

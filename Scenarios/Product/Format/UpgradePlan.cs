@@ -12,7 +12,6 @@ internal sealed record UpgradePlan(string Strategy)
     /// <summary>The YAML keys of <c>strategy</c> other than its name.</summary>
     public YamlMapping Options { get; init; } = Mapping();
 
-    /// <summary>The entries of <c>governance</c>.</summary>
     public IReadOnlyList<YamlNode> Governance { get; init; } = [];
 
     /// <summary>
@@ -40,7 +39,6 @@ internal sealed record UpgradePlan(string Strategy)
 
     private YamlMapping More { get; init; } = Mapping();
 
-    /// <summary>A node selector by names.</summary>
     public static YamlMapping Named(IEnumerable<string> nodes) => Mapping(("nodes", List(nodes.Select(Quoted))));
 
     /// <summary>The plan with a further key of <c>upgrade</c>.</summary>

@@ -10,7 +10,6 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="files">The file and what it includes.</param>
 internal sealed class Diagnosis(Closure files)
 {
-    /// <summary>The maximum number of errors shown.</summary>
     private const int Most = 20;
 
     /// <summary>The maximum number of grid cells examined, which keeps error reporting fast.</summary>

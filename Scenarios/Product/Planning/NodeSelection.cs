@@ -34,7 +34,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     /// <inheritdoc cref="Of(WrittenChoice, string)"/>
     public NodeSet Among(WrittenChoice choice, string purpose, IReadOnlySet<int> taken)
     {
-        // Without a seed, earlier draws are unknown, so no node counts as taken.
+        // Without a seed, it is unknown which nodes earlier selectors drew, so no node counts as taken.
         HashSet<string> names = new(StringComparer.Ordinal);
         if (luck is not null)
             foreach (int node in taken) names.Add(nodes[node].Name);

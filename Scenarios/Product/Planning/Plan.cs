@@ -39,7 +39,8 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     }
 
     /// <summary>
-    /// How many of its set's runs this run stands for. It can exceed 1 when only a sample of the seeds is planned.
+    /// The number of runs of the same parameter set that this run represents. It can exceed 1 when only a sample of the
+    /// seeds is planned.
     /// </summary>
     internal int Weight { get; init; } = 1;
 
@@ -71,8 +72,10 @@ public static class Plan
         return Of(file, isWatched, scenario => scenario.Seeds);
     }
 
-    /// <summary>A plan that is fast to compute at any size: all runs of a small file; for a large file, the first seeds
-    /// and the last of every scenario and set.</summary>
+    /// <summary>
+    /// Plans a sample of a file's runs, to stay fast at any size. A small file yields all its runs. A large file yields
+    /// the first few seeds and the last seed of every scenario and parameter set.
+    /// </summary>
     /// <param name="seed">The selected seed; null for all.</param>
     /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
     /// <exception cref="ScenarioException">The file has too many runs, or an error.</exception>

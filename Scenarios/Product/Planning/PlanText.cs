@@ -283,7 +283,6 @@ public static class LikelyTime
     /// <summary>Estimated CPU time of the runs.</summary>
     public static double Seconds(IEnumerable<PlannedRun> runs) => runs.Sum(run => run.Weight * Seconds(run));
 
-    /// <summary>Estimated CPU time of one run.</summary>
     private static double Seconds(PlannedRun run)
     {
         int[] voters = [.. run.Spec.Nodes.Index()

@@ -25,8 +25,10 @@ internal record PlannedUpgrade(
     /// <summary>Whether a selector's nodes are known.</summary>
     public bool IsSettled(WrittenChoice? choice) => IsOfOneSeed || choice is not { IsDrawn: true };
 
-    /// <summary>Whether to validate a selector in this pass: a fixed one once without a seed, a random one for each
-    /// seed.</summary>
+    /// <summary>
+    /// Whether to validate this node selector now. Fixed selectors are validated once, without a seed; random selectors
+    /// are validated for each seed.
+    /// </summary>
     public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
 
     /// <summary>
@@ -121,8 +123,8 @@ internal sealed record PlannedLength(SimTime End, View Last)
             return new PlannedLength(TimeOf(timeline.PlannedViews, set) + behind, timeline.Stop.View);
         }
 
-        // Without cruise control, views may be faster than their target, so the last view is the stop condition's, not
-        // the planned one.
+        // Without cruise control, views may be faster than their target, so take the last view from the stop condition
+        // instead of the plan.
         return new PlannedLength(timeline.Stop.Time, set.Parameters.CruiseControl.Enabled
             ? new View(timeline.PlannedViews)
             : timeline.Stop.View);

@@ -66,8 +66,10 @@ internal static class PlannedWindow
         ];
     }
 
-    /// <summary>How long the observation window stays open after activation, to include restores of backups from before
-    /// it.</summary>
+    /// <summary>
+    /// How long the observation window stays open after activation, to include nodes that restore a pre-activation
+    /// backup.
+    /// </summary>
     public static SimDuration RestoreTail(RestoreRate rate) => SimDuration.Min(rate.OldestBackup, LongestRestoreTail);
 
     public static SimDuration LongestRestoreTail => SimDuration.FromSeconds(600);
@@ -79,7 +81,7 @@ internal static class PlannedWindow
     /// <summary>
     /// The period of each planned upgrade step, until the nodes that it restarts process blocks again.
     /// </summary>
-    /// <remarks>Under a maximum version, a step can take two more swaps: to the old image, and back.</remarks>
+    /// <remarks>With <c>max-version</c>, a node may need two more image changes: to the old image, and back.</remarks>
     private static IEnumerable<Window> StepsOf(PlannedRun run)
     {
         UpgradeSpec upgrade = run.Spec.Upgrade!;

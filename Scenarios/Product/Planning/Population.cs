@@ -24,7 +24,6 @@ public static class Population
         return all;
     }
 
-    /// <summary>Loads the network's round-trip time matrix.</summary>
     internal static RttMatrix MatrixOf(WrittenNetwork network, Closure files) =>
         (MatrixName.IsPath(network.Rtt.Text) ? RttMatrix.Read(files.Include(network.Rtt)) : RttMatrix.Aws)
             .With(network.ExtraRtt);

@@ -10,10 +10,15 @@ namespace FlowSim.Scenarios.Planning;
 /// </remarks>
 internal static class ReleasedMembers
 {
-    /// <summary>The members that release f6adba19 always hashed, as <c>Type.Member</c>.</summary>
+    /// <summary>
+    /// The C# members, as <c>Type.Member</c>, that FlowSim release f6adba19 included in a run's hash even at their
+    /// default value.
+    /// </summary>
     public static readonly IReadOnlySet<string> Third = Parse(OfThird);
 
-    /// <summary>The members that release 0.2.0 always hashed, as <c>Type.Member</c>.</summary>
+    /// <summary>
+    /// The C# members, as <c>Type.Member</c>, that FlowSim 0.2.0 included in a run's hash even at their default value.
+    /// </summary>
     public static readonly IReadOnlySet<string> Fourth = Parse($"{OfThird} {AddedByFourth}");
 
     private const string AddedByFourth = """

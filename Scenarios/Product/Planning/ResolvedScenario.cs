@@ -222,7 +222,9 @@ public sealed class ResolvedScenario
         return [.. nodes];
     }
 
-    /// <summary>Names the random stream of the k-th entry of a kind, so that entries of other kinds do not affect it.
+    /// <summary>
+    /// Names the random stream that selects nodes for the next scenario entry of this kind. Each kind is numbered
+    /// separately, so that entries of other kinds do not change the selection.
     /// </summary>
     private string Purpose(string kind)
     {

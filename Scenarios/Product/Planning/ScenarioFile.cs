@@ -39,7 +39,6 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// <summary>Reloads the file with at least this many seeds per scenario.</summary>
     public ScenarioFile WithSeeds(int least) => Of(Files, least, Others);
 
-    /// <summary>Reloads the file with additional seeds.</summary>
     public ScenarioFile With(params IReadOnlyList<ulong> seeds) => Of(Files, LeastSeeds, Others, seeds);
 
     /// <summary>Reloads the file with additional variants of a scenario.</summary>

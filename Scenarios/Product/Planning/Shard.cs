@@ -39,7 +39,6 @@ public readonly record struct Shard(int Number, int Count)
     /// <param name="count">The number of shards.</param>
     public static int NumberOf(int place, int count) => place % count + 1;
 
-    /// <summary>The runs of this shard.</summary>
     public IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs)
     {
         (int number, int count) = this;

@@ -15,7 +15,8 @@ internal static class OrderingExpansion
         ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
 
     /// <summary>
-    /// The grid cases simulated for every strategy: the event orderings, <c>as-planned</c> and <c>other-roles-old</c>.
+    /// The grid rows simulated for every strategy: the orders of upgrade events, <c>as-planned</c> and
+    /// <c>other-roles-old</c>.
     /// </summary>
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
@@ -63,7 +64,7 @@ internal static class OrderingExpansion
             },
         };
 
-        // Numbers duplicate names, which sets such as a+b and a-b would produce.
+        // Appends a number to a duplicate name. Sets called a+b and a-b would otherwise get the same name.
         string Free(string name) => Enumerable.Range(1, arms.Length)
             .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
             .First(taken.Add);
@@ -129,8 +130,8 @@ internal static class PlanCriteria
     ];
 
     /// <summary>
-    /// The ordering in which a node joins after the upgrade is announced, and can learn of it only from its bootstrap
-    /// snapshot.
+    /// The order of events in which a node joins after the upgrade is announced, and can learn of it only from its
+    /// bootstrap snapshot.
     /// </summary>
     public static Ordering LateJoin { get; } = new(
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);

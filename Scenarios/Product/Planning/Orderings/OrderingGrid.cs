@@ -37,8 +37,8 @@ internal static class OrderingGrid
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
 
     /// <summary>
-    /// A fourth verifier that leaves after the first epoch. The first epoch thus has three verifiers even without a
-    /// joining node; later, the same three verify every chunk.
+    /// A fourth verifier that leaves after the first epoch. It ensures three verifiers in that epoch even if the tested
+    /// verifier joins later. Afterwards, the remaining three verify every chunk.
     /// </summary>
     private static readonly YamlMapping Leaver = Mapping(("of", Verifiers(4)), ("leaves-after", 0));
 
@@ -64,7 +64,7 @@ internal static class OrderingGrid
         ("grid", Mapping(("strategies", strategies), ("cases", cases))),
         ("duration", Mapping(("time", Seconds(EndSeconds)))), ("may-halt", true));
 
-    /// <summary>Builds the grid strategy for a study arm, with all chunks affected.</summary>
+    /// <summary>Builds the grid column for a study arm, with an upgrade that affects every chunk.</summary>
     public static YamlMapping Strategy(string name, OrderingArm arm)
     {
         string version = PlannedChange.NewVersion(arm.IsPatch);
@@ -103,7 +103,10 @@ internal static class OrderingGrid
             ("upgrade", plan.Written(images, New, StudyText.Of)));
     }
 
-    /// <summary>The two baseline grid cases: all as planned, and other roles left on the old image.</summary>
+    /// <summary>
+    /// The two baseline grid rows: all nodes upgrade as planned, or one consensus, one collection and one access node
+    /// keep the old image.
+    /// </summary>
     public static YamlMapping[] OtherCases() =>
     [
         Mapping(("name", AsPlanned)),
@@ -111,11 +114,14 @@ internal static class OrderingGrid
             UpgradePlan.Named(["consensus-004", "collection-001", "access-001"]), ActivationSeconds - 8, Old)))))),
     ];
 
-    /// <summary>Builds the grid case that simulates an ordering of events.</summary>
+    /// <summary>Builds the grid row that simulates one order of upgrade events.</summary>
     public static YamlMapping Case(Ordering ordering) =>
         Case(ordering, isAlone: ordering.Event is OrderingEvent.None or OrderingEvent.Copy);
 
-    /// <summary>Builds an ordering's grid case, for its own node alone or for both nodes under test.</summary>
+    /// <summary>
+    /// Builds the grid row for one order of upgrade events. The events apply to both nodes under test or, with
+    /// <c>isAlone</c>, only to the node of <c>ordering.Role</c>.
+    /// </summary>
     public static YamlMapping Case(Ordering ordering, bool isAlone)
     {
         (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
@@ -143,9 +149,9 @@ internal static class OrderingGrid
     }
 
     /// <summary>
-    /// The time, in seconds, from which the tested node's outcome counts. For an event after the activation, it is
-    /// shortly before the event, because other orderings cover the earlier time. It is 0 for earlier events, and for
-    /// late upgrades, where no rollout has reached the node.
+    /// The time, in seconds, from which the tested node is observed. If its event follows the activation, observation
+    /// begins shortly before the event, because other grid rows cover the earlier time. It begins at 0 if the event
+    /// precedes the activation, or is a late upgrade of a node that no rollout has reached.
     /// </summary>
     public static int BeginOf(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
@@ -155,8 +161,9 @@ internal static class OrderingGrid
     private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
     /// <summary>
-    /// The time, in seconds, of an event in this upgrade period. The event's downtime and backup fit in the period too.
-    /// An event after the activation occurs once all stopped executors and verifiers are back.
+    /// The time, in seconds, at which to schedule the tested node's event in the given upgrade period. The node's
+    /// downtime and backup also fall in that period. Events after the activation are scheduled once all stopped
+    /// executors and verifiers are back online.
     /// </summary>
     private static int TimeIn(UpgradePeriod period) => period switch
     {

@@ -15,7 +15,8 @@ internal static class OrderingOutcomes
     private static readonly ConcurrentDictionary<(OrderingArm, string), Lazy<OrderingOutcome[]>> Known = [];
 
     /// <summary>
-    /// Simulates an ordering in this process and returns its outcome. One cached run serves both roles.
+    /// Simulates one order of upgrade events in this process and returns the node's outcome. The execution and
+    /// verification roles share one cached run.
     /// </summary>
     public static OrderingOutcome Of(OrderingArm arm, Ordering ordering) =>
         Known.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
@@ -24,7 +25,7 @@ internal static class OrderingOutcomes
             return [.. Ordering.Roles.Select(role => In(run, ordering with { Role = role }))];
         })).Value[ordering.Role == Role.Execution ? 0 : 1];
 
-    /// <summary>Reads the tested node's outcome from the run of an ordering.</summary>
+    /// <summary>Reads the tested node's outcome from the run that simulated this order of events.</summary>
     public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
         if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
@@ -40,13 +41,12 @@ internal static class OrderingOutcomes
     }
 
     /// <summary>
-    /// The tested node's divergence; null if there was none, or it was repaired before the ordering's event.
+    /// The tested node's divergence; null if there was none, or it was repaired before the event under test.
     /// </summary>
     public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
         run.Divergence!.Cases.FirstOrDefault(one => IsOf(ordering, one.Node) && one.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
-    /// <summary>Simulates one grid case under one strategy.</summary>
     public static Measurement Simulate(OrderingArm arm, YamlMapping one)
     {
         YamlMapping scenario = Yaml.Mapping(("name", "ordering"), ("question", "Is this ordering safe?"),

@@ -8,8 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ForkRules
 {
     /// <summary>
-    /// The earliest hard fork among the behaviours of all released images, and whether the newest of those images has
-    /// it.
+    /// Finds the earliest hard fork in any released image, and whether the newest released image also contains that
+    /// fork.
     /// </summary>
     /// <param name="plan">An upgrade with compiled-in forks.</param>
     /// <param name="key">The behaviour key that sets the activation, such as <c>from-height</c>.</param>

@@ -50,7 +50,7 @@ internal static class GovernanceRules
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
             throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; use the "
                 + "strategy 'hcu', or remove this action");
-        // A boundary that no image is too old for is useless, unless it changes a maximum version.
+        // A boundary is useless if every image meets its minimum version, unless it changes a maximum version.
         if (plan.Spec.Strategy.InitialRange is null
             && plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
             throw at.Error($"no image is older than {version}, so this boundary stops no node; write a newer version, "
@@ -80,8 +80,8 @@ internal static class GovernanceRules
     }
 
     /// <summary>
-    /// Rejects a version boundary whose height does not exceed the freeze period, as the contract would. With
-    /// <c>specified</c>, the contract's rejection is simulated instead.
+    /// Rejects a version boundary whose height does not exceed the freeze period, as the contract would. If the upgrade
+    /// has a <c>specified</c> key, the contract's rejection is simulated instead.
     /// </summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
@@ -190,8 +190,8 @@ internal static class GovernanceRules
         upgrade.Images[upgrade.Initial[node]].Version?.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0;
 
     /// <summary>
-    /// Suggests a block range over which to stagger the consensus nodes' stops. It is twice what the median swap delay
-    /// needs, since half the swaps take longer.
+    /// Suggests a block range over which to stagger the consensus nodes' stops. The range allows twice the median time
+    /// to replace a node's image, since half the replacements take longer than the median.
     /// </summary>
     private static string Advice(int all, int spare, SimDuration away, ParameterSet set)
     {

@@ -146,8 +146,8 @@ internal static class ImageRules
             Place at = text.Image.At;
             if (plan.Scenario.Pipeline is null)
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
-            // A <c>specified</c> change at a height must name a different image. A change at a version may keep the
-            // image, which can hold rules for several versions.
+            // An entry of `specified` with a height must switch to another image. An entry with a version may keep the
+            // image, because one image can hold execution rules for several versions.
             if (change.Image == image && change is SpecifiedChange.FromHeight)
                 throw at.Error($"'{text.Image.Text}' is already the specified image before this change; remove the "
                     + "change, or name another image (list an image's errors under its 'bugs')");

@@ -58,7 +58,9 @@ internal static class MaxVersionRules
         }
     }
 
-    /// <summary>Warns if an exact maximum version excludes an image that no boundary allows.</summary>
+    /// <summary>
+    /// Warns if an image is newer than an exact maximum version, and no other version boundary allows it.
+    /// </summary>
     public static IEnumerable<Note> NoBoundary(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
@@ -72,8 +74,10 @@ internal static class MaxVersionRules
                 + $"allows '{image.Name}', so such a node exits with it; add a boundary for version {image.Version}");
     }
 
-    /// <summary>Warns if an image migrates the database before detecting that it is too new, which prevents a
-    /// downgrade.</summary>
+    /// <summary>
+    /// Warns if an image migrates the database before it finds that its own version exceeds the maximum. The node then
+    /// cannot be downgraded.
+    /// </summary>
     public static IEnumerable<Note> NoDowngrade(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];

@@ -85,8 +85,8 @@ internal static class OperatorRules
     }
 
     /// <summary>
-    /// An image that forgets a database migration must be listed after an image with the same version and a newer
-    /// schema.
+    /// Rejects a forgotten-migration action if there is no migration to forget. An image listed before the action's
+    /// image must have the same version and a newer database schema.
     /// </summary>
     private static void RefuseNothingToForget(PlannedUpgrade plan, WrittenAct text, OperatorAct.ForgetMigration forget)
     {

@@ -8,11 +8,12 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that cruise control limits and timeouts are compatible with the target view time.</summary>
 internal static class ParameterRules
 {
-    /// <summary>The gap between an 800 ms view and the maximum view duration in flow-go's defaults.</summary>
+    /// <summary>How far flow-go's default maximum view duration exceeds a target view time of 800 ms.</summary>
     private static readonly SimDuration RoomToSlowDown = SimDuration.FromMilliseconds(110);
 
-    /// <summary>The gap between the maximum view duration and the timeout in flow-go's defaults, for proposal
-    /// propagation.</summary>
+    /// <summary>
+    /// How far flow-go's default timeout exceeds its maximum view duration, leaving time for a proposal to arrive.
+    /// </summary>
     internal static readonly SimDuration RoomToArrive = SimDuration.FromMilliseconds(135);
 
     /// <summary>Rejects parameters from images or governance with which a node would refuse to start.</summary>

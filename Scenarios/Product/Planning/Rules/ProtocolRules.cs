@@ -10,7 +10,6 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates the <c>protocol</c> section and whether the DKGs can complete.</summary>
 internal static class ProtocolRules
 {
-    /// <summary>The number of DKG phases.</summary>
     private const ulong Phases = 3;
 
     /// <summary>The shortest DKG phase in which all participants' messages arrive in time.</summary>

@@ -25,7 +25,7 @@ internal static class QuestionRules
                 + FormattableString.Invariant($"{set.Timeline.PlannedViews} views; write fewer 'warmup-views'"));
     }
 
-    /// <summary>The cases of a grid must name existing nodes.</summary>
+    /// <summary>The rows (<c>cases</c>) of a grid must name existing nodes.</summary>
     public static void Cases(Scenario scenario)
     {
         foreach (WrittenChoice of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Of).OfType<WrittenChoice>())
@@ -33,9 +33,9 @@ internal static class QuestionRules
     }
 
     /// <summary>
-    /// Rejects <c>chance</c> outside a study that measures downtime. With <c>chance</c>, downtime is a weighted sum
-    /// over several runs, so it also rejects expectations on downtime, and downtime limits restricted to a condition
-    /// with a <c>chance</c>.
+    /// Validates <c>chance</c>, the probability of a condition. It needs a study that measures downtime, and makes
+    /// downtime a weighted sum over several runs. Downtime can then have no <c>expect</c> entry, nor a limit restricted
+    /// to a condition with a <c>chance</c>.
     /// </summary>
     public static void Chances(Scenario scenario)
     {

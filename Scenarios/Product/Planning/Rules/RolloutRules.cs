@@ -187,7 +187,9 @@ internal static class RolloutRules
         foreach ((_, Action<int?[]> happen) in Events(plan).OrderBy(entry => entry.At)) happen(has);
     }
 
-    /// <summary>The events that set a node's image or make it unknown, not sorted by time.</summary>
+    /// <summary>
+    /// The planned events that give a node an image or make its image unpredictable, not sorted by time.
+    /// </summary>
     private static List<(SimTime At, Action<int?[]> Happen)> Events(PlannedUpgrade plan)
     {
         List<(SimTime, Action<int?[]>)> events = [];

@@ -103,8 +103,8 @@ internal static class StrategyRules
         : [];
 
     /// <summary>
-    /// The name of the run's strategy or safeguard that flow-go lacks, and a clause saying what flow-go does instead;
-    /// null for none.
+    /// If the run uses a strategy or safeguard that flow-go lacks, returns its name and a clause saying what flow-go
+    /// does instead; otherwise null.
     /// </summary>
     public static (string Name, string Lack)? Ahead(PlannedRun run) =>
         run.Spec.Upgrade?.Strategy.InitialRange is not null ? (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead)

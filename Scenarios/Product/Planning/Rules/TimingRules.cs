@@ -14,7 +14,8 @@ internal static class TimingRules
     private static readonly Latency Fast = new(SimDuration.Zero, 2, SimDuration.Zero, 8);
 
     /// <summary>
-    /// The pessimistic transaction latency. A test checks that it exceeds the highest simulated in mainnet-2025.
+    /// The pessimistic transaction latency. A test checks that it exceeds the highest latency simulated in
+    /// mainnet-2025.
     /// </summary>
     private static readonly Latency Slow = new(SimDuration.FromSeconds(3), 4, SimDuration.FromSeconds(6), 11);
 

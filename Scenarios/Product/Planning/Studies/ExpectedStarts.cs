@@ -37,7 +37,8 @@ internal sealed class ExpectedStarts
     private readonly bool isForEstimate;
 
     /// <summary>
-    /// Per node: when it joins, and when a rollout or its join installs the new image; <c>Never</c> if neither does.
+    /// For each node, the time at which it joins and the time at which it gets the new image. The latter is
+    /// <c>Never</c> unless a rollout installs the image or the node joins with it.
     /// </summary>
     private readonly (SimTime Joined, SimTime Installed)[] times;
     private readonly List<DueEvent> due = [];
@@ -45,9 +46,9 @@ internal sealed class ExpectedStarts
 
     /// <summary>Prepares predictions for one study arm.</summary>
     /// <param name="run">Any run of the arm.</param>
-    /// <param name="isForEstimate">Whether to draw each node's pause at activation and skip the events during it.
-    /// Otherwise every swap takes the median delay; changing that would change the seeds that <c>rare-cause</c> picks
-    /// for existing files.</param>
+    /// <param name="isForEstimate">Whether to draw each node's downtime at activation and skip the events during it.
+    /// Otherwise every image change takes the median delay; changing that would change the seeds that <c>rare-cause</c>
+    /// picks for existing files.</param>
     public ExpectedStarts(PlannedRun run, bool isForEstimate = false)
     {
         this.isForEstimate = isForEstimate;

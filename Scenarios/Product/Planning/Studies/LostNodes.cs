@@ -17,7 +17,7 @@ internal sealed class LostNodes
 
     /// <summary>Prepares predictions for one study arm.</summary>
     /// <param name="run">Any run of the arm.</param>
-    /// <param name="arm">The upgrade mechanism, which determines each ordering's outcome.</param>
+    /// <param name="arm">The upgrade mechanism, which determines the outcome of each order of events.</param>
     public LostNodes(PlannedRun run, OrderingArm arm)
     {
         (this.arm, Starts, isLost) = (arm, new ExpectedStarts(run), new bool[run.Spec.Nodes.Count]);
@@ -30,7 +30,6 @@ internal sealed class LostNodes
     public static SimTime AnnouncementOf(PlannedRun run) =>
         run.Met.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
 
-    /// <summary>Maps the cause of a node start to the event of an ordering.</summary>
     public static OrderingEvent EventOf(CaseKind kind) => kind switch
     {
         CaseKind.Upgrade => OrderingEvent.Upgrade,
@@ -56,7 +55,7 @@ internal sealed class LostNodes
         return count;
     }
 
-    /// <summary>Whether a node diverges or gets stuck after this start. Memoized by ordering.</summary>
+    /// <summary>Whether a node diverges or gets stuck after this start. Cached per order of events.</summary>
     private bool Loses(ExpectedStart start)
     {
         OrderingEvent what = EventOf(start.Kind);

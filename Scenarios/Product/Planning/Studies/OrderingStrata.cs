@@ -23,8 +23,8 @@ internal static class OrderingStrata
     private const ulong FirstScreened = 1UL << 62;
 
     /// <summary>
-    /// With proportional allocation, a stratum's default minimum is the file's seed count divided by this. The three
-    /// rare strata then add at most 15% to the runs.
+    /// With proportional allocation, each stratum gets by default at least one seed per this many seeds in the file.
+    /// The three rare strata then add at most 15% to the runs.
     /// </summary>
     private const int SeedsPerMinSeed = 20;
 
@@ -55,8 +55,8 @@ internal static class OrderingStrata
     }
 
     /// <summary>
-    /// Estimates the strata and their weights. The prediction comes from the study arm with the most predicted diverged
-    /// or stuck nodes in a pilot sample.
+    /// Estimates the strata and their weights. Seeds are classified using one study arm: the one with the most
+    /// predicted diverged or stuck nodes in a pilot sample.
     /// </summary>
     private static (OrderingScreening, LostNodes?) Screen(Scenario scenario)
     {

@@ -7,9 +7,9 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates the share of execution nodes that diverge under <c>hcu</c>, from operator schedules.</summary>
-/// <remarks>A node that starts in an unsafe ordering executes every block from its state to the activation height under
-/// the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the divergence probability
-/// per schedule is computed analytically.</remarks>
+/// <remarks>After an unsafe order of upgrade events, a node executes every block from its stored state to the
+/// activation height under the new rules, and diverges if any of their chunks is affected. Schedules are sampled; the
+/// divergence probability per schedule is computed analytically.</remarks>
 internal sealed class ScheduleEstimator
 {
     private const int Batch = 4_096;
@@ -52,7 +52,7 @@ internal sealed class ScheduleEstimator
             Procedure: { Early: null, Outdated: null },
         } study
         && study.Change.Costs == ReleaseCosts.None
-        // Exclude backups so old that the observation window would miss their restores.
+        // No estimate if backups are so old that the observation window would miss their restores.
         && (variant.Real.Study.RestoreRate?.OldestBackup is not { } age
             || StudyClock.FollowedAge(age, variant.Real.Waves.Length) == age)
         && !(study.RestartsEvery < ShortestInterval(variant.World))
@@ -142,7 +142,8 @@ internal sealed class ScheduleEstimator
         foreach (ExpectedStart start in exposed)
         {
             if (start.Node != node) (node, correct) = (start.Node, 1);
-            // A later start adds risk only for blocks older than those already executed under the new rules.
+            // A node's later start adds risk only if it goes back to older blocks than the node has already executed
+            // under the new rules.
             double left = Math.Min(correct, NoneOf(hazard * (starts.Activation - start.State).TotalSeconds));
             byCause[(int)start.Kind] += correct - left;
             (total, correct) = (total + correct - left, left);

@@ -19,8 +19,8 @@ internal static class SeedScreening
     public const ulong Stride = 100_000_000;
 
     /// <summary>
-    /// The number of random draws that screening may use, a few seconds of work. Every command and shard repeats it;
-    /// workers do not.
+    /// The number of random draws that seed screening may use, a few seconds of work. Every command and shard repeats
+    /// the screening; workers do not.
     /// </summary>
     private const double MostDraws = 2e8;
 

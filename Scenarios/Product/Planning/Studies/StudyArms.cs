@@ -15,9 +15,8 @@ internal static class StudyArms
     /// <summary>
     /// Whether the study expands into a grid instead of sets, to keep the result names of release 0.2.0.
     /// </summary>
-    /// <remarks>
-    /// Those names include the share of affected chunks, so a study that a condition overrides cannot use them.
-    /// </remarks>
+    /// <remarks>Those names include the share of affected chunks, so they cannot be used if a condition overrides the
+    /// study's keys.</remarks>
     public static bool IsGrid(WrittenScenario text) =>
         text.Sets is [{ Study: null, Levels: [] }] && !text.StudyOverrides.Any();
 

@@ -16,8 +16,9 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class StudyClock
 {
     /// <summary>
-    /// A compressed interval must stay this many times as long as divergence detection, a restart and an image swap.
-    /// Derived from Library/Studies/time-compression.yaml.
+    /// After compression, each interval of the study (such as a wave) must be at least this many times as long as the
+    /// slowest of divergence detection, a restart and an image swap. Derived from
+    /// Library/Studies/time-compression.yaml.
     /// </summary>
     public const int Separation = 10;
 
@@ -28,7 +29,7 @@ internal sealed class StudyClock
 
     private static readonly SimDuration Second = SimDuration.FromSeconds(1);
 
-    /// <summary>The minimum medians of compressed downtimes and swap delays.</summary>
+    /// <summary>Compression does not take the median downtime and image swap delay below these values.</summary>
     private readonly SimDuration leastDowntime = SimDuration.FromSeconds(10);
     private readonly SimDuration leastSwapDelay = SimDuration.FromSeconds(20);
 
@@ -130,8 +131,10 @@ internal sealed class StudyClock
         }
     }
 
-    /// <summary>How long the observation window stays open after activation to include restores of backups from before
-    /// it, in real time.</summary>
+    /// <summary>
+    /// How long, in real time, the observation window stays open after activation, to include nodes that restore a
+    /// pre-activation backup.
+    /// </summary>
     public SimDuration RestoreTail { get; }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
@@ -216,8 +219,8 @@ internal sealed class StudyClock
     private static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
     /// <summary>
-    /// Whether the sets differ in an operator delay, and compression would take the shortest below its minimum. The
-    /// sets' delays are then not to scale.
+    /// Whether compression distorts the ratios between the parameter sets' operator delays. It does if their medians
+    /// differ and the shortest would fall below <c>least</c>.
     /// </summary>
     private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration least) =>
         Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
@@ -265,7 +268,8 @@ internal sealed class StudyClock
                 Invariant($"{Separation} times as long as {slowest} ({StudyText.Span(Milliseconds(time))})"));
         }
 
-        // A wave must also fit its restart batches. That is a limit only once downtimes stop shrinking with the factor.
+        // A wave must also be long enough for its batches of restarts. This limits the compression factor only once
+        // downtimes have stopped shrinking with it.
         if (downtime == SimDuration.Zero) yield break;
         long inStep = startUp > SimDuration.Zero ? 1
             : Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;

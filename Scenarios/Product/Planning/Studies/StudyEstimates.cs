@@ -42,8 +42,8 @@ internal sealed class StudyEstimates
     public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
 
     /// <summary>
-    /// All divergence estimates. Only the first of the given sets in which a node can diverge gets its input
-    /// sensitivity.
+    /// All divergence estimates. Only one includes its sensitivity to the study's inputs: that of the first parameter
+    /// set among <c>sets</c> in which a node can diverge.
     /// </summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {
@@ -56,8 +56,8 @@ internal sealed class StudyEstimates
         : estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
 
     /// <summary>
-    /// Measures how each study input changes an estimate, starting from its set's values. Common random numbers give an
-    /// irrelevant input exactly no effect.
+    /// Measures how an estimate changes when each study input is varied from the parameter set's value. All variations
+    /// use the same random numbers, so an irrelevant input shows exactly no effect.
     /// </summary>
     private InputEffect[] EffectsOn(ScheduleEstimate estimate, StudySource source)
     {

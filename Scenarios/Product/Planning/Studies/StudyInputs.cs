@@ -14,7 +14,7 @@ internal sealed class StudyInputs
 {
     private const int Wide = 10, Narrow = 3;
 
-    /// <summary>The longest staging time that a study accepts.</summary>
+    /// <summary>The longest time before activation at which a study may put the new image on disk.</summary>
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly Func<SimDuration, SimDuration>[] Scales =
@@ -178,8 +178,10 @@ internal sealed class StudyInputs
         where (before, after) != study.Procedure.Restarts
         select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
-    /// <summary>Two alternative shares of joining nodes: none, and twice the base case's share of execution nodes, up
-    /// to 50%.</summary>
+    /// <summary>
+    /// Two alternative shares of joining nodes: zero, and twice the share of execution nodes that join in the base
+    /// case, capped at 50%.
+    /// </summary>
     private IEnumerable<Level> Joiners()
     {
         if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;

@@ -50,10 +50,7 @@ internal sealed class StudyPeriod
     /// <summary>Whether the scenario sets <c>divergence-window</c> explicitly.</summary>
     public bool IsWritten { get; }
 
-    /// <summary>
-    /// Whether the observation window includes all of the window that the study would use without
-    /// <c>divergence-window</c>.
-    /// </summary>
+    /// <summary>Whether the observation window contains the study's whole default window.</summary>
     public bool CoversUpgrade { get; }
 
     /// <summary>

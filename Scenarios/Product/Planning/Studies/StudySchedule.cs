@@ -165,8 +165,8 @@ internal sealed class StudySchedule
         (time.Nanoseconds + SimDuration.NanosecondsPerSecond - 1) / SimDuration.NanosecondsPerSecond);
 
     /// <summary>
-    /// The schedule before the first wave of a study that is too short to compress: the minimum that the protocol
-    /// needs.
+    /// Plans the time before the first wave if the rollout is too short to compress. Allows only the minimum time that
+    /// the protocol needs.
     /// </summary>
     private Lead ShortestLead()
     {
@@ -238,9 +238,9 @@ internal sealed class StudySchedule
     private SimDuration Activated(StudyVariant variant) => ActivationTime + HeightLag(variant) + ReadinessLag(variant);
 
     /// <summary>
-    /// When the nodes that stop at activation are back online. Under hcu two swaps occur in sequence, because
-    /// verification nodes reach the height only after execution nodes are back. Catch-up adds 25% to the first swap.
-    /// Manual restarts of verification nodes may take longer.
+    /// The time by which the nodes that stop at activation are back online. Under <c>hcu</c>, two image swaps occur in
+    /// sequence, because verification nodes reach the height only after execution nodes are back. Catch-up adds 25% to
+    /// the first swap. Manual restarts of verification nodes may take longer.
     /// </summary>
     private SimDuration Settled(StudyVariant variant) => Activated(variant) + seal + seal
         + SimDuration.Max(Swap(variant).Times(5, 4) + variant.World.SwapDelay, variant.Overrun);
@@ -279,8 +279,8 @@ internal sealed class StudySchedule
     private long ViewsIn(SimDuration time) => (time.Nanoseconds + view.Nanoseconds - 1) / view.Nanoseconds;
 
     /// <summary>
-    /// Rounds a view count up so that the epoch lasts whole seconds. Leaves it unchanged if that needs a multiple of
-    /// more than 20 views.
+    /// Rounds a view count up so that the epoch lasts whole seconds. Leaves the count unchanged if the rounding step
+    /// would exceed 20 views.
     /// </summary>
     private long Whole(long views)
     {

@@ -114,8 +114,8 @@ internal sealed class StudyWaves
         int canaries = rollout.Canary?.Among(nodes.Length) ?? 0;
         int largest = int.Max(sizes.Max(), canaries);
 
-        // Convert the offline limit: the study's is a share of the initial members' weight, but a rollout's also counts
-        // joiners.
+        // Convert 'max-offline': in a study it is a share of the initial members' weight, but in a rollout the total
+        // weight also includes joining nodes.
         long heaviest = nodes.Max(node => (long)node.Weight);
         long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
             / Everything);
