@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>The empirical coverage of the confidence intervals in studies of one size.</summary>
 /// <param name="Seeds">Seeds per study.</param>
 /// <param name="Printed">
-/// The number of distinct intervals: one per metric and set, and per difference from the baseline.
+/// The number of confidence intervals: one for each metric of each set, and one for each difference from the baseline.
 /// </param>
 /// <param name="Mean">The mean coverage of those intervals.</param>
 /// <param name="Least">The lowest coverage of any interval.</param>
@@ -66,7 +66,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         (string Kind, double Share)[] kinds = [.. found.SelectMany(of => of.Intervals)
             .Where(interval => interval.Seeds == size)
             .GroupBy(interval => interval.Kind, StringComparer.Ordinal)
-            // Skip intervals that at most half of the subsamples have: too few to estimate their coverage.
+            // Skip a confidence interval unless most subsamples yield it; otherwise its coverage cannot be estimated.
             .Where(kind => kind.Count() * 2 > found.Length)
             .Select(kind => (kind.Key, kind.Average(interval => interval.Holds ? 1.0 : 0.0)))];
         if (kinds.Length == 0) return new Coverage(size, 0, double.NaN, double.NaN, "");

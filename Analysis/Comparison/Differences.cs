@@ -29,8 +29,8 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     internal bool IsBeyondMargin => Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0);
 
     /// <summary>
-    /// The sample for the significance test. Where halts censored runs, the leading set gets worst-case values and the
-    /// other set keeps its observed ones, so that censoring cannot create a lead.
+    /// The sample for the significance test. If halts censored some runs, the better-looking set gets worst-case values
+    /// for them and the other set keeps its observed values, so that censoring cannot create a lead.
     /// </summary>
     internal PairedSample? Tested { get => field ?? Sample; private init; }
 
@@ -38,8 +38,8 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     internal Differences? AtWorst { get; private init; }
 
     /// <summary>
-    /// Whether censoring by halts prevents any verdict, however many seeds are added. Up to two censored pairs are
-    /// tolerated if others are uncensored, as halts may prove rare.
+    /// Whether halts censored so many values that more seeds cannot give a verdict. False if only one or two pairs of
+    /// runs are censored and others are not, as halts may prove rare.
     /// </summary>
     internal bool IsCensoredForGood => Typical is { Span: var (least, most), Unfinished: var censored, N: var pairs }
         && (censored > 2 || censored == pairs) && least <= Margin && most >= -Margin
@@ -89,7 +89,7 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         };
     }
 
-    /// <summary>Adds the confidence interval and the e-value of a window metric.</summary>
+    /// <summary>Adds the confidence interval and the e-value of a metric of the observation window.</summary>
     /// <param name="least">The smallest difference that a pair can have.</param>
     /// <param name="most">The largest possible difference.</param>
     private Differences InWindow(IReadOnlyList<Pair> pairs, double least, double most, string unit)

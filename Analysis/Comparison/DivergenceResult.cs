@@ -84,7 +84,7 @@ public sealed record DivergenceArm
     public required string? Drawback { get; init; }
 
     /// <summary>
-    /// Every divergence case (such as a node's restart) of every run, whether or not a rate counts it.
+    /// Every occasion for a node to diverge (upgrade, restart, ...) in every run, even if no rate counts it.
     /// </summary>
     public required IReadOnlyList<WindowedCase> Cases { get; init; }
 
@@ -128,7 +128,6 @@ public sealed record DivergenceArm
     /// <summary>For each run whose sealed chain adopted new rules at an unplanned height, that height.</summary>
     internal IReadOnlyList<ulong> UnplannedChanges { get; init; } = [];
 
-    /// <summary>The share of runs with <see cref="UnplannedChanges"/>.</summary>
     internal Frequency RunsWithUnplannedChange =>
         Frequency.OfRuns(Enumerable.Range(0, Runs).Select(run => run < UnplannedChanges.Count));
 
@@ -184,7 +183,7 @@ public sealed record DivergenceArm
         .CountBy(one => one.Case.Role).Any(role =>
             RunsWithDivergence.Events == 0 || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
 
-    /// <summary>One divergence case for each node that diverged only outside the observation window.</summary>
+    /// <summary>The first divergence of each node that diverged only outside the observation window.</summary>
     internal IEnumerable<WindowedCase> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
         .GroupBy(one => (one.Run, one.Case.Node)).Where(node => !node.Any(one => one.DivergedInWindow))
         .Select(node => node.First());
@@ -251,17 +250,18 @@ public sealed record DivergenceArm
     }
 }
 
-/// <summary>A rate of events among divergence cases, nodes or runs.</summary>
+/// <summary>An event rate, such as diverged restarts among all restarts, or halted runs among all runs.</summary>
 /// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
 public sealed record Frequency(int Events, int Total, Estimate? Rate)
 {
     /// <summary>
-    /// Nodes or runs that had no event before a halt cut their observation short. With any, the rate is a lower bound.
+    /// The number of nodes or runs in which the event had not occurred when a halt ended their observation. If nonzero,
+    /// the rate is a lower bound.
     /// </summary>
     internal int Censored { get; private init; }
 
     /// <summary>Computes the pooled rate over runs.</summary>
-    /// <param name="runs">Events and cases of each run.</param>
+    /// <param name="runs">Each run's numerator and denominator.</param>
     /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
     internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs, bool[]? halted = null) =>
         new(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs))
@@ -297,7 +297,9 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
-    /// <summary>The divergence rate of one case kind, such as restarts; null if none occurred in the window.</summary>
+    /// <summary>
+    /// The divergence rate after one kind of event, such as restarts; null if the observation window had no such event.
+    /// </summary>
     public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
     internal static RoleDivergence Of(

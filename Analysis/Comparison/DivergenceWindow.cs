@@ -14,8 +14,10 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// </summary>
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 
-    /// <summary>The window's last block. If set, a divergence counts by its block height, whenever the node executes
-    /// it, and the follow-up comes after the window. Otherwise a divergence counts by its time.</summary>
+    /// <summary>
+    /// The height of the window's last block. If set, a divergence is in the window if its block is, however late the
+    /// node executes it, and <c>FollowUp</c> begins at <c>Until</c>. If null, the divergence's time decides.
+    /// </summary>
     public ulong? LastHeight { get; init; }
 
     /// <summary>
@@ -29,14 +31,17 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// <summary>The end of observation, including the follow-up. Every run should last this long.</summary>
     internal SimTime ObservedUntil => LastEntry + FollowUp.Times(Factor);
 
-    /// <summary>Whether a run ended before the window did, or before any node executed its last block.</summary>
+    /// <summary>
+    /// Whether a run ended too early: before any node executed <c>LastHeight</c> or, if heights are unavailable, before
+    /// <c>Until</c>.
+    /// </summary>
     internal bool Outlasts(Measurement run) => LastHeight is { } last && run.Divergence!.Heights is { } heights
         ? heights.Executed < last
         : run.Upgrade!.End < Until;
 
     /// <summary>
-    /// Whether a divergence case began after the window. A later upgrade still counts as inside if the node had blocks
-    /// of the window left to process.
+    /// Whether a node's restart, upgrade or similar event came after this window. A late upgrade still counts as inside
+    /// if the node had blocks of the window left to process.
     /// </summary>
     internal bool Precedes(DivergenceCase one) => one.BeganAt > Until
         && !(one.Kind is CaseKind.Upgrade or CaseKind.OldVersion && one.StateHeight < LastHeight);

@@ -65,7 +65,7 @@ public sealed class Family
             : BoundedMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs)));
     }
 
-    /// <summary>Which set leads if both sets' censored runs get worst-case values.</summary>
+    /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
     internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
         ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value), worst.P * FiniteEvidenceFor(pairs) <= 1)
         : default;
@@ -81,8 +81,8 @@ public sealed class Family
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 
     /// <summary>
-    /// Whether the differences count as a hypothesis. A window metric needs at least five pairs that differ; with
-    /// fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
+    /// Whether the differences count as a hypothesis. A metric of the observation window must differ in at least five
+    /// pairs of runs; with fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
     /// </summary>
     private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
         && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
@@ -91,7 +91,7 @@ public sealed class Family
         [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course, StringComparer.Ordinal)];
 }
 
-/// <summary>How a set compares with another in a window metric, with all censored values at their worst.</summary>
+/// <summary>How a parameter set compares with another if every censored value is replaced by its worst case.</summary>
 /// <param name="Sign">1 if the whole confidence interval favours the set beyond the margin, -1 if it favours the other
 /// set, otherwise 0.</param>
 /// <param name="IsSignificant">Whether the sequential test confirms that, at the pair's share of the error rate.

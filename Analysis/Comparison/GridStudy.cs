@@ -27,7 +27,8 @@ public sealed record GridStudy(
     IReadOnlyList<GridScore> Scoreboard)
 {
     /// <summary>
-    /// Stands for the fraction of affected chunks when each rule change keeps its own fraction, and these differ.
+    /// Sentinel for the fraction of affected chunks: the scenario's rule changes each keep their own, different
+    /// fraction.
     /// </summary>
     public const double AsWritten = double.NaN;
 
@@ -59,8 +60,8 @@ public sealed record GridScore(
     string Criterion, IReadOnlyList<GridCondition> Conditions, string Strategy, int Met, int Seeds, int Planned)
 {
     /// <summary>
-    /// Seeds that satisfy the criterion only vacuously: it limits the outcomes of a category of process starts, and a
-    /// grid row's run had no such start. <c>Met</c> excludes these seeds.
+    /// The number of seeds that meet the criterion only vacuously: it is about one category of process starts, and one
+    /// of the seed's runs had no such start. <c>Met</c> excludes these seeds.
     /// </summary>
     public int Idle { get; init; }
 
@@ -121,13 +122,13 @@ public sealed record GridCell(
     public IReadOnlyList<Measurement> Measured { get; init; } = [];
 
     /// <summary>
-    /// The runs of this strategy's first grid row, with which time lost is compared; null in that row.
+    /// The baseline for time lost: this strategy's runs in the first grid row. Null in that row itself.
     /// </summary>
     public IReadOnlyList<Measurement>? First { get; init; }
 
     /// <summary>
-    /// The runs that measure exposure to wrong rules: the same strategy and grid row at the lowest fraction of affected
-    /// chunks.
+    /// The runs used to count chunks processed under the wrong rules. They have this cell's strategy and row, and the
+    /// grid's lowest fraction of affected chunks.
     /// </summary>
     public IReadOnlyList<Measurement> Exposures { get; init; } = [];
 

@@ -14,14 +14,14 @@ internal static class HaltCensoring
         .Where(metric => metric != WindowMetrics.Halted).ToDictionary(metric => metric.Name, StringComparer.Ordinal);
 
     /// <summary>
-    /// The direction in which a halt censors each non-window metric that has a preferred direction. Without the halt,
-    /// counts would have grown, and latencies omit whatever never finished.
+    /// For each whole-run metric with a preferred direction, whether a halt makes its value a lower or an upper bound.
+    /// Without the halt, counts would have grown, and latencies omit whatever never finished.
     /// </summary>
     private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
         .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);
 
-    /// <summary>Whether the run was halted when its divergence window closed, and never recovered.</summary>
+    /// <summary>Whether the run was halted when its observation window closed, and never recovered.</summary>
     public static bool IsHalted(Measurement run) =>
         run[WindowMetrics.Halted.Name] > 0 && !RecoveryMetrics.HasRecovered(run);
 
@@ -38,8 +38,10 @@ internal static class HaltCensoring
                 || (metric.Unit is "share" && value.Value >= 1) ? Bound.None : Bound.AtLeast;
     }
 
-    /// <summary>A window metric's worst case: every node is affected, or execution pauses for the whole window. The
-    /// downtime of an unrepaired halt is unbounded.</summary>
+    /// <summary>
+    /// The worst value that a censored metric could have had: every node is affected, or execution pauses for the whole
+    /// window. The downtime of an unrepaired halt is unbounded.
+    /// </summary>
     public static double AtWorst(Measurement run, string metric, Bounded value) =>
         value.Bound is Bound.None || !OfWindow.TryGetValue(metric, out MetricDefinition? known) ? value.Value
         : known.Unit is "share" ? 1

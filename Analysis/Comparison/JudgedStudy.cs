@@ -73,7 +73,7 @@ public sealed record JudgedThere(string Condition, JudgedStudy Judged)
     /// <summary>Sets that break a limit under this condition and model variant.</summary>
     public IReadOnlyList<string> Out { get; init; } = [];
 
-    /// <summary>How many of the condition and the model variant differ from the default: 0, 1 or 2.</summary>
+    /// <summary>The distance from the base case: 1 for an adverse condition, plus 1 for a model variant.</summary>
     public int Changes => (Condition is JudgedThere.Calm ? 0 : 1) + (Instead.Length > 0 ? 1 : 0);
 
     /// <summary>The name in reports, such as <c>bad-day with jitter=triple</c>.</summary>
@@ -158,7 +158,6 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     /// <summary>Whether reports show a non-primary metric.</summary>
     internal bool IsShown(MetricDefinition metric) => IsOfUpgrade ? metric.IsOfWindow : metric.IsHeadline;
 
-    /// <summary>The runs, grouped by set.</summary>
     internal SetOfRuns[] Groups { get; private init; } = [];
 
     /// <summary>The committee of each set; empty unless their sizes differ.</summary>
@@ -232,9 +231,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
            select set,
     ];
 
-    /// <summary>
-    /// The leading set's comparisons with each non-baseline set. The first metric determines the leader.
-    /// </summary>
+    /// <summary>The comparisons of the best set, by the first metric, with each other non-baseline set.</summary>
     private IEnumerable<Judged> OfLeader(JudgedMetric metric)
     {
         Criterion criterion = Metrics[0].Criterion;

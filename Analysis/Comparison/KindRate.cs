@@ -3,22 +3,23 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>How often divergence cases of one kind, such as restarts, ended in a divergence.</summary>
+/// <summary>
+/// How often one kind of node event, such as a restart, led to a divergence. Each such event is a case.
+/// </summary>
 /// <param name="Diverged">Diverged cases among the counted ones.</param>
 /// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
 /// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
 /// block.</param>
 public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
 {
-    /// <summary>Cases that the rate excludes because their node is stuck.</summary>
+    /// <summary>The number of events (such as restarts) that the rate excludes because their node is stuck.</summary>
     internal int Stuck { get; init; }
 
-    /// <summary>Why none of the cases could diverge; null unless the plan rules out divergence.</summary>
+    /// <summary>Why this rate must be zero; null unless the runs' configuration rules out divergence.</summary>
     internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>
-    /// The combination of old or new image and old or new node state to which this rate is restricted; null for all
-    /// cases of the kind.
+    /// The subgroup that this rate covers, such as a new image on an old node state; null for the overall rate.
     /// </summary>
     internal CaseGroup? Group { get; init; }
 
@@ -29,8 +30,9 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     internal IReadOnlyList<KindRate> Groups { get; init; } = [];
 
     /// <summary>
-    /// Whether this rate, of nodes on the old version at activation, duplicates the rate of upgraded nodes. It does if
-    /// none used the wrong rules or diverged, and some were upgraded later. Reports then refer to the upgrade rate.
+    /// Whether reports replace this rate with a reference to the rate of upgraded nodes. That applies only to the rate
+    /// of nodes still on the old version at activation, if none used the wrong rules or diverged and some were upgraded
+    /// later.
     /// </summary>
     internal bool RepeatsUpgrades { get; init; }
 
@@ -61,7 +63,6 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
         };
     }
 
-    /// <summary>The pooled rate of the given cases.</summary>
     internal static KindRate Pooled(CaseKind kind, IReadOnlyList<WindowedCase> cases) => new(kind,
         Frequency.Of([.. cases.Where(one => one.IsCounted).GroupBy(one => one.Run)
             .Select(run => (run.Count(one => one.Outcome == CaseOutcome.Diverged), run.Count()))]),
@@ -70,8 +71,8 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
 
     /// <summary>
-    /// Returns the reason why a rate is zero by construction, or null if an observed case refutes it. A refutation is
-    /// possible because the run's configuration cannot tell whether a version boundary is announced in time.
+    /// Returns <c>reason</c>, which says why a rate must be zero, or null if the runs contradict it. They can, because
+    /// a run's configuration does not tell whether a version boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
         cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one))

@@ -19,15 +19,17 @@ internal static class OutageLength
         Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
 
     /// <summary>
-    /// The mean outage in seconds, including the runs under adverse conditions that have a probability; null without
-    /// any outage.
+    /// The mean length in seconds of repaired outages; null without any. It includes the runs under adverse conditions
+    /// to which the scenario assigns a probability.
     /// </summary>
     public static double? Seen(IReadOnlyList<Measurement> runs) =>
         runs.SelectMany(WeightedDowntime.TermsOf, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)
             .Average(run => run[RecoveryMetrics.OutageTime.Name]);
 
-    /// <summary>The assumed downtime of a run that the sample missed: the mean, plus the larger of an unseen outage and
-    /// the longest observed downtime.</summary>
+    /// <summary>
+    /// The largest downtime that confidence intervals assume for a run: the sample's mean, plus the larger of
+    /// <c>unseen</c> and the sample's maximum.
+    /// </summary>
     /// <remarks>
     /// Without the mean term, confidence intervals have only 90% coverage at 10 seeds if lognormal outages are
     /// frequent.

@@ -11,7 +11,6 @@ namespace FlowSim.Analysis.Comparison;
 public sealed partial record RobustnessStudy(
     string Scenario, MetricDefinition Metric, IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<SetInWorlds> Sets)
 {
-    /// <summary>The number of distinct seeds.</summary>
     public int Seeds => Worlds[0].Judged.Study.Seeds;
 
     /// <summary>Collects each set's results across conditions and model variants.</summary>

@@ -3,8 +3,10 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The periods before and after a rollout that are compared. They follow from the plan and the divergence
-/// window, not from the run's duration, and are aligned to <see cref="PerformanceBin.Width"/>.</summary>
+/// <summary>
+/// The periods before and after a rollout that are compared. They follow from the rollout's schedule and the
+/// observation window, not from the run's duration, and are aligned to <see cref="PerformanceBin.Width"/>.
+/// </summary>
 public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimTime AfterFrom, SimTime AfterUntil)
 {
     /// <summary>

@@ -95,7 +95,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 
     /// <summary>
     /// The start of the finalization or execution halt that is ongoing at a given time; null without one. Such a halt
-    /// censors divergence cases.
+    /// hides whether nodes would have diverged.
     /// </summary>
     internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
         StalledSince(course, at, "finality", "execution");
@@ -140,7 +140,6 @@ public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed
             stalled.Count(run => run[^1].Until is null));
     }
 
-    /// <summary>The stalls of one run that overlap a window.</summary>
     internal static Outage[] In(LayerCourse run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
         .Where(stall => stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From))];
 }

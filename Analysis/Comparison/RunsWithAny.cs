@@ -36,14 +36,15 @@ internal readonly record struct FollowUp(double ShortestSeconds, double LongestS
         metric.Name.EndsWith(DivergenceMetrics.Undetected.Name, StringComparison.Ordinal);
 
     /// <summary>
-    /// The follow-up of the undetected starts that a metric counts; null for other metrics, or without such starts.
+    /// How long the undetected divergences that a metric counts were observed; null if it counts none.
     /// </summary>
     public static FollowUp? Of(IEnumerable<Measurement> runs, MetricDefinition metric) => !Censors(metric) ? null
         : Of(runs, start => metric == DivergenceMetrics.Undetected
             || metric.Name.Equals($"{ClassMetrics.NameOf(start.Class)}-undetected", StringComparison.Ordinal));
 
     /// <summary>
-    /// The follow-up of the selected undetected starts; null if there are none, or if a run's end is unknown.
+    /// How long the selected processes' undetected divergences were observed; null without any, or if a run's end is
+    /// unknown.
     /// </summary>
     public static FollowUp? Of(IEnumerable<Measurement> runs, Func<ProcessStart, bool> counts)
     {

@@ -77,8 +77,8 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             : null;
 
     /// <summary>
-    /// Estimates the mean of a window metric. A share gets a <c>ClusteredRate</c> interval, unless it is zero by
-    /// construction. The upper end assumes the worst case for censored runs.
+    /// Estimates the mean of a metric of the observation window. A proportion gets a <c>ClusteredRate</c> interval,
+    /// unless it is zero by construction. The upper end assumes the worst case for censored runs.
     /// </summary>
     private static Estimate? InWindow(SetOfRuns set, MetricDefinition metric)
     {
@@ -113,7 +113,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             return share with { Unit = unit, IsRange = true };
         }
 
-        // Clamp only a proper interval at 0: an open end signals missing information.
+        // Clamp the lower end at 0 only for a finite confidence interval: an infinite end signals missing information.
         return Estimate.OfMean(runs, unit) is { HasInterval: true, HasSpread: true, Bound: Bound.None } mean
             ? mean with { Low = Math.Max(0, mean.Low), IsRange = true }
             : Estimate.OfMean(runs, unit);
@@ -148,7 +148,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
 /// </param>
 public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
 {
-    /// <summary>Both runs' worst-case values of a window metric.</summary>
+    /// <summary>Both runs' values, with each censored one replaced by its worst case.</summary>
     internal (double This, double Other) AtWorst { get; init; }
 }
 
@@ -205,8 +205,9 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
     /// <summary>
-    /// The largest value that confidence intervals assume for a run's window metric. Times and counts have no useful
-    /// bound, so their intervals are approximate: they use the observed maximum, the planned pause or an unseen outage.
+    /// The largest per-run value that confidence intervals assume for a metric of the observation window. Times and
+    /// counts have no useful bound, so it is approximated from the observed maximum, the planned execution pause or the
+    /// assumed outage length.
     /// </summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
@@ -215,11 +216,10 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         : Values(metric.Name).Select(one => one.Value).Append(
             metric == WindowMetrics.Paused ? Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds : 1).Max();
 
-    /// <summary>A window metric of every run, with worst-case values for censored runs.</summary>
+    /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>
     internal double[] AtWorst(string metric) =>
         [.. measured[metric].Select(one => HaltCensoring.AtWorst(one.Run, metric, one.Value))];
 
-    /// <summary>How many seeds this set and another have in common.</summary>
     public int CommonSeeds(SetOfRuns other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
 

@@ -56,7 +56,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
     public RareBreach? RareOf(string set, RunsThere there)
     {
-        // A window metric's limit applies to its mean, which already includes rare runs.
+        // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
         if (string.Equals(set, Than, StringComparison.Ordinal) || Limit.Metric.IsOfWindow) return null;
         Bounded[] all = [.. FiguresOf(set, there)];
         Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Math.Max(
@@ -94,7 +94,6 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
             : FiguresOf(set, there).Count() >= Median.Fewest
                 && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
 
-    /// <summary>The per-run values that the limit applies to.</summary>
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)
     {
         string metric = Limit.Metric.Name;

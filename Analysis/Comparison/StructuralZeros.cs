@@ -37,7 +37,7 @@ public enum StructuralZero : byte
 /// <remarks>
 /// These checks are sufficient, not necessary. They cover execution and verification nodes. An execution node can also
 /// inherit a wrong state from a backup, a peer or a seal, so its restores, copies and joins are safe only where no node
-/// can diverge at all. Where images differ in their leader rule, any node can.
+/// can diverge at all. If images differ in their leader rule, a node of any role can diverge.
 /// </remarks>
 internal sealed class StructuralZeros
 {
@@ -94,7 +94,10 @@ internal sealed class StructuralZeros
             .Select(set => set.Boundary).Prepend(first)
             .All(range => !Old.MeetsMinimumOf(range) || upgrade.Images[1].Exceeds(range));
 
-    /// <summary>Whether a fault can delay sealing the boundary's announcement until after the boundary.</summary>
+    /// <summary>
+    /// Whether the run has faults, which could delay the seal of a version boundary's announcement until the chain has
+    /// passed that boundary.
+    /// </summary>
     private bool IsDisturbed =>
         run is not { NodeFaults.Count: 0, LinkFaults.Count: 0, Liars.Count: 0, Outages: null };
 

@@ -1,8 +1,8 @@
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>
-/// A part of a divergence result that time compression may bias. Compression shortens operators' time but not protocol
-/// time. Each listed part depends on protocol time, or varied with the compression factor in
+/// A part of a divergence result that time compression may bias. Compression shortens operators' schedules but not the
+/// protocol's timing. Each listed part depends on protocol time, or varied with the compression factor in
 /// Library/Studies/time-compression.yaml.
 /// </summary>
 public enum TimedFigure : byte

@@ -93,8 +93,9 @@ public sealed record AnswerThere(
     private int Sign => Claim is Statistics.Claim.Differs ? Math.Sign(Figure!.Value) : 0;
 
     /// <summary>
-    /// Whether this undecided variant may reverse the assumed model's verdict with more seeds or longer runs. It may if
-    /// runs lack the metric, or if the typical or mean difference opposes that verdict by more than the margin.
+    /// Whether this model variant, which has no verdict yet, may reverse the assumed model's verdict with more seeds or
+    /// longer runs. It may if runs lack the metric, or if the typical or mean difference opposes that verdict by more
+    /// than the margin.
     /// </summary>
     /// <param name="margin">The equivalence margin.</param>
     public bool MayContradict(AnswerThere assumed, double margin)

@@ -69,8 +69,8 @@ public static class WindowValues
         };
 
     /// <summary>
-    /// A run's value of a metric, for checks against expectations, grid criteria and <c>MapStudy</c> outcomes. In a
-    /// halted run, the execution pause becomes a lower bound; event counts stay as observed.
+    /// A run's value of a metric, for checking against a limit (an expectation, a grid criterion or a <c>MapStudy</c>
+    /// outcome). If the run halted, its execution pause is a lower bound; event counts stay as observed.
     /// </summary>
     public static Bounded? Find(Measurement run, string metric) =>
         metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && HaltCensoring.IsHalted(run)

@@ -4,8 +4,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>
-/// The outcome of a divergence case when the observation window closes. Only <c>Diverged</c>, <c>NotDiverged</c> and
-/// <c>Censored</c> count in rates.
+/// The outcome of a divergence case (a node's upgrade, restart, ...) when the observation window closes. Only
+/// <c>Diverged</c>, <c>NotDiverged</c> and <c>Censored</c> count in rates.
 /// </summary>
 public enum CaseOutcome : byte
 {
@@ -15,7 +15,8 @@ public enum CaseOutcome : byte
     /// <summary>The case had no divergence in the observation window.</summary>
     NotDiverged,
 
-    /// <summary>The node had not yet diverged when a halt, or the end of the run or window, cut the case short.
+    /// <summary>
+    /// The node had not yet diverged when a halt, or the end of the run or window, ended its observation.
     /// </summary>
     Censored,
 
@@ -25,7 +26,9 @@ public enum CaseOutcome : byte
     /// <summary>The node had already diverged when the case began.</summary>
     AlreadyDiverged,
 
-    /// <summary>The case began outside the window, or is a restart, restore or copy too late for a full follow-up.
+    /// <summary>
+    /// The event was outside the observation window, or was a restart, restore or disk copy too near its end to be
+    /// observed long enough.
     /// </summary>
     OutsideWindow,
 
@@ -33,7 +36,7 @@ public enum CaseOutcome : byte
     Stuck,
 }
 
-/// <summary>A divergence case with its outcome in a window.</summary>
+/// <summary>An occasion for a node to diverge, such as a restart, with its outcome in the observation window.</summary>
 /// <param name="DivergedInWindow">Whether the case has a divergence in the window, whenever it began.</param>
 public sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)

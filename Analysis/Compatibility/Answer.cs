@@ -14,7 +14,6 @@ public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
     /// <summary>The leading set; null for none.</summary>
     public string? Set { get; init; }
 
-    /// <summary>The sentences and then the drawbacks, as lines of text.</summary>
     public IEnumerable<string> Lines => Against is null ? Sentences : [.. Sentences, Against];
 
     public static Answer Of(JudgedStudy judged)
@@ -37,7 +36,6 @@ public static class RankingText
     /// <summary>
     /// The sentence that states the ranking; null for fewer than three sets, or a metric without a preferred direction.
     /// </summary>
-    /// <param name="judged">The study.</param>
     /// <param name="metric">A primary metric.</param>
     public static string? Of(JudgedStudy judged, JudgedMetric metric) =>
         judged.Study.Sets.Count < 3 || metric.Criterion.IsHigherGood is null ? null
@@ -90,8 +88,8 @@ public static class MapAnswer
 public static class SensitivityTable
 {
     /// <summary>
-    /// Builds a table of the first tracked quantity under each model variant. The title has one sentence for every
-    /// tracked quantity.
+    /// Builds a table of the analysis's first result under each model variant. The title has one sentence for every
+    /// result.
     /// </summary>
     /// <param name="study">The study.</param>
     /// <param name="notes">Notes below the table.</param>
@@ -112,7 +110,6 @@ public static partial class SensitivityText
 public static partial class AnswerTable
 {
     /// <summary>The first table of the study's statement.</summary>
-    /// <param name="judged">The study.</param>
     /// <param name="named">Metrics that the scenario names besides its primary metrics.</param>
     public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>
         ResultTables.Of(SetEvaluation.Of(judged, named), isShort: true)[0];
@@ -134,7 +131,6 @@ public static partial class RobustnessTable
 public static partial class RobustnessText
 {
     /// <summary>A sentence that says whether a set is robust.</summary>
-    /// <param name="study">The study.</param>
     /// <param name="ahead">The set to test; null for the best sets under the assumed model.</param>
     public static IReadOnlyList<string> Of(RobustnessStudy study, string? ahead) =>
         [RobustnessStatement.Answer(ResultOf(study, ahead), DecisionOf(study), study.Seeds)];

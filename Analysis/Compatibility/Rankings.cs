@@ -44,7 +44,7 @@ public sealed partial record Shortlist
 public sealed partial record RobustnessStudy
 {
     /// <summary>
-    /// A set's largest deficit to another set under any condition and model variant, by point estimate.
+    /// The most by which a set's point estimate trails another set's, over all conditions and model variants.
     /// </summary>
     public double FarthestBehind(SetInWorlds set)
     {

@@ -15,7 +15,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
     /// <summary>The recommended set; the baseline if no change is recommended.</summary>
     public FoundSet ToTake => Advised(TuneAdvice.Change) ?? Home;
 
-    /// <summary>The set that leads the baseline without a significant verdict; null if there is none.</summary>
+    /// <summary>The set that looks better than the baseline, but not significantly; null if there is none.</summary>
     public FoundSet? Candidate => Advised(TuneAdvice.Inconclusive);
 
     /// <summary>Compares the sets that a parameter search found with the baseline.</summary>
@@ -65,7 +65,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
             : null;
 
     /// <summary>
-    /// A set's deficit to the best set, in equivalence margins, summed over primary metrics and conditions.
+    /// How far a set trails the best set, in equivalence margins, summed over primary metrics and conditions.
     /// </summary>
     /// <remarks>
     /// Split into two methods, as overload resolution would compile nested Sum and Min lambdas over a thousand times.

@@ -43,7 +43,6 @@ internal sealed class CaseRecorder
         if (scene.Run.MayDisputeLeaders) rejectedLeaders = new RejectedLeaders();
     }
 
-    /// <summary>Builds the log of all divergence cases so far.</summary>
     public DivergenceLog Log()
     {
         ILookup<string, Detection> detections = starts.Closed()
@@ -145,7 +144,7 @@ internal sealed class CaseRecorder
             isBug: scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0, isInherited);
     }
 
-    /// <summary>Classifies a case's image and state as old or new, relative to an activation.</summary>
+    /// <summary>Classifies a node's image and state as old or new, relative to one activation of new rules.</summary>
     /// <remarks>
     /// If the image is too old for the last activation that the node's state has passed, that activation is used.
     /// Otherwise the next activation is used, if there is one.
@@ -168,14 +167,14 @@ internal sealed class CaseRecorder
     {
         (Downtime since, down[node]) = (down[node], default);
         nodes[node].Start();
-        // A joining node first polls for a root snapshot; its case begins once it has one.
+        // A joining node first polls for a root snapshot; its join is recorded only once it has one.
         if (scene.Run.Nodes[node].FirstEpoch > 0 && runs.Head.Value == 0) return;
         CaseKind? kind = nodes[node].HasBegun ? since.KindOf(runs.Image != scene.ImageOf(node))
             : at == SimTime.Zero ? CaseKind.FirstStart
             : CaseKind.Join;
         if (kind is null) return;
-        // An upgrade during a restore is a separate divergence case. Use of the wrong rules is attributed to the case
-        // opened last, so open the upgrade last before activation, and the restore last after activation.
+        // An upgrade during a restore is recorded as two events. Use of the wrong rules is attributed to the one
+        // recorded last: the upgrade if the new rules are not yet active, otherwise the restore.
         CaseKind[] kinds = !since.HasSeparateUpgrade || runs.Image == scene.ImageOf(node) ? [kind.Value]
             : activated.Count == 0 ? [kind.Value, CaseKind.Upgrade]
             : [CaseKind.Upgrade, kind.Value];
@@ -282,8 +281,8 @@ internal sealed class CaseRecorder
         public bool HasSeparateUpgrade => Disk is not null && Installed is not null && InstalledAt != ReplacedAt;
 
         /// <summary>
-        /// The kind of divergence case that the next start opens; null for an automatic restart after the node exited
-        /// by itself.
+        /// How the node's next start counts (upgrade, restart, ...); null for an automatic restart after the node
+        /// exited by itself.
         /// </summary>
         public CaseKind? KindOf(bool hasOtherImage)
         {

@@ -217,7 +217,7 @@ public static class DivergenceMetrics
     }
 }
 
-/// <summary>The metrics of one class of process starts.</summary>
+/// <summary>The metrics of one category of process starts, such as <c>upgraded-early</c>.</summary>
 public sealed class ClassMetrics
 {
     private readonly RejoinClass of;
@@ -286,12 +286,12 @@ public static class Sensitivity
     /// <summary>The random stream that decides which chunks a rule change affects.</summary>
     internal static Luck.Purpose DrawsOf(RunSpec run) => new Luck(run.Seed).For("sensitive chunk");
 
-    /// <summary>The probability that a chunk's result differs between two behaviours.</summary>
+    /// <summary>The probability that a chunk's result differs between two sets of execution rules.</summary>
     public static double Between(Behaviour a, Behaviour b) => Between(a, b, _ => true);
 
     /// <summary>
-    /// The probability that a chunk's result differs, counting only the selected parts that the two behaviours do not
-    /// share.
+    /// The probability that a chunk's result differs between two sets of execution rules, counting only the differences
+    /// that <c>counts</c> selects.
     /// </summary>
     internal static double Between(Behaviour a, Behaviour b, Func<Behaviour, bool> counts) =>
         1 - a.Parts.Concat(b.Parts).GroupBy(part => part.Key).Where(same => same.Count() == 1)

@@ -62,7 +62,7 @@ public sealed class DivergenceObserver : IMeter
     public DivergenceLog Log => cases.Log() with { Performance = performance?.Bins };
 
     /// <summary>
-    /// Called when a divergence case first diverges. If the network's own results define the correct rules (a rolling
+    /// Called for each new divergence of a node. If the network's own results define the correct rules (a rolling
     /// upgrade), the call waits until the rules at that height are known.
     /// </summary>
     public Action<DivergenceCase>? Diverged { get; init; }
@@ -85,7 +85,8 @@ public sealed class DivergenceObserver : IMeter
     public int Outdated { get; private set; }
 
     /// <summary>
-    /// The share of queries for a past block's version on which nodes give no agreed answer; null without queries.
+    /// The share of queries "which version applied to this past block?" that a node cannot answer, or on which nodes
+    /// disagree; null without queries.
     /// </summary>
     public double? Ambiguity { get; private set; }
 

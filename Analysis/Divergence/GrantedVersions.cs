@@ -8,8 +8,8 @@ namespace FlowSim.Analysis.Divergence;
 /// <summary>Tracks which of the version boundaries and versions requested by governance the chain has accepted so
 /// far.</summary>
 /// <remarks>
-/// A pending governance call counts as accepted while the next block could accept it. So a block's rules are decided
-/// once it is executed or finalized, whichever comes first.
+/// A pending governance call is assumed to succeed as long as it would succeed in the next block. So a block's rules
+/// are decided once it is executed or finalized, whichever comes first.
 /// </remarks>
 internal sealed class GrantedVersions
 {

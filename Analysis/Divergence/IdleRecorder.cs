@@ -72,7 +72,7 @@ internal sealed class IdleRecorder
             case Notice.Runs { Image: var image }:
                 (watch.ReadyAt, watch.HearsSince) = (ReadyAt(node, at), null);
                 if (image == scene.ImageOf(node)) break;
-                // A different image is a new attempt, so earlier failures were not permanent.
+                // The new image may succeed where the previous one failed, so the node no longer counts as stuck.
                 (watch.HasExited, watch.FirstWithImage) = (false, cases[node].FirstOfStart);
                 watch.Open?.StuckAt = null;
                 break;
@@ -91,8 +91,8 @@ internal sealed class IdleRecorder
             bool isStuck = period is { Until: null, StuckAt: { } since } && !own.IsDiverged
                 && HasGoneOn(scene.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
             int first = period.FirstCase;
-            // An outdated node can stop just before the activation. Attribute its idle period to the OldVersion case
-            // that the activation opens.
+            // An outdated node can stop just before the new rules activate. Attribute its idle period to being on the
+            // old version, not to its preceding start.
             if (period.HasWorkedInFirst && first + 1 < own.Indexes.Count
                 && all[own.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
             for (int i = first; i < own.Indexes.Count && !(all[own.Indexes[i]].BeganAt > period.Until); i++)
@@ -144,8 +144,8 @@ internal sealed class IdleRecorder
     }
 
     /// <summary>
-    /// Opens an idle period, attributed to the node's first divergence case without progress, or else to its latest
-    /// case.
+    /// Opens an idle period. It is attributed to the node's first event (upgrade, restart, ...) since it last made
+    /// progress or, without one, to its latest event.
     /// </summary>
     private void Open(int node, SimTime from, int? begun = null)
     {
@@ -155,13 +155,15 @@ internal sealed class IdleRecorder
         periods.Add(watch.Open = new Period(node, from, hasWorked ? watch.Worked - 1 : watch.Worked, hasWorked));
     }
 
-    /// <summary>A node's state since its last progress. Its divergence cases are numbered per node.</summary>
+    /// <summary>
+    /// A node's state since its last progress. Its events (upgrades, restarts, ...) are numbered per node.
+    /// </summary>
     private sealed class Watch
     {
-        /// <summary>The node's number of divergence cases when it last made progress.</summary>
+        /// <summary>How many events (upgrades, restarts, ...) the node had had when it last made progress.</summary>
         public int Worked { get; set; }
 
-        /// <summary>The node's first divergence case with its current image.</summary>
+        /// <summary>The index of the node's first event (such as an upgrade) with its current image.</summary>
         public int FirstWithImage { get; set; }
 
         /// <summary>When the node's process will have loaded its state.</summary>
@@ -170,7 +172,7 @@ internal sealed class IdleRecorder
         /// <summary>When the node's process began receiving blocks.</summary>
         public SimTime? HearsSince { get; set; }
 
-        /// <summary>The node's number of divergence cases at <see cref="HearsSince"/>.</summary>
+        /// <summary>How many events (upgrades, restarts, ...) the node had had at <see cref="HearsSince"/>.</summary>
         public int HeardIn { get; set; }
 
         /// <summary>Whether the node has exited by itself with its current image.</summary>

@@ -41,7 +41,6 @@ public sealed class Layer(Layer? finality = null)
         while ((ulong)reached.Count <= height.Value) reached.Add(at);
     }
 
-    /// <summary>Whether the stage is stalled.</summary>
     public bool StandsStill(SimTime at) => at > reached[^1] + Tolerance;
 
     /// <summary>The stalls: gaps between heights that exceed the tolerance.</summary>

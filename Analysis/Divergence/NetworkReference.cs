@@ -16,7 +16,7 @@ internal sealed class NetworkReference
     private readonly Luck.Purpose chance;
     private readonly IBehaviours[] behaviours;
 
-    /// <summary>For each image, the index of the first of the consecutive images that share its rules.</summary>
+    /// <summary>For each image, the index of the image that introduced its execution rules.</summary>
     private readonly int[] rulesOf;
     private readonly int[] running;
 

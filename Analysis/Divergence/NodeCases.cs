@@ -18,17 +18,27 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     private int observed = -1;
 
     /// <summary>
-    /// The latest divergence case that changed the node's image, its disk or the rules that apply to it.
+    /// The index of the latest event (upgrade, restore, ...) that changed the node's image, its disk or the rules that
+    /// apply to it.
     /// </summary>
     private int cause = -1;
 
-    /// <summary>The node's ongoing use of the wrong rules: its case, and the heights covered so far.</summary>
+    /// <summary>
+    /// The node's ongoing use of the wrong rules: the index of the event (such as a restart) that caused it, and the
+    /// heights covered so far.
+    /// </summary>
     private (int Case, Height First, Height Last)? exposure;
 
-    /// <summary>The unrepaired divergence: its case, its height, and whether a version mismatch caused it.</summary>
+    /// <summary>
+    /// The unrepaired divergence: the index of the event (such as a restart) that led to it, its height, and whether a
+    /// version mismatch caused it.
+    /// </summary>
     private (int Case, Height Height, bool WasExposed)? wrong;
 
-    /// <summary>The case that installed the node's image, and the first height processed with that image.</summary>
+    /// <summary>
+    /// The index of the event (such as an upgrade) that installed the node's image, and the first height processed with
+    /// that image.
+    /// </summary>
     private (int Case, Height? First) installed;
 
     private string imageAtDivergence = "";
@@ -36,13 +46,14 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
     public bool HasBegun => latest >= 0;
 
-    /// <summary>Whether the node has diverged and is not repaired.</summary>
     public bool IsDiverged => wrong is not null;
 
     /// <summary>The indexes of the node's cases in the shared list.</summary>
     public IReadOnlyList<int> Indexes => indexes;
 
-    /// <summary>The number of cases that the node had before its current process started.</summary>
+    /// <summary>
+    /// The number of events (upgrades, restarts, ...) that the node had before its current process started.
+    /// </summary>
     public int FirstOfStart { get; private set; }
 
     /// <summary>Marks a process start; call it before opening that start's divergence cases.</summary>
@@ -61,14 +72,13 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         {
             WasDiverged = wrong is not null,
             StateHeight = stateHeight,
-            // A node on the old version should stop at the boundary, so its case counts as observed even if the node
+            // A node on the old version should stop at the version boundary, so it counts as observed even if it
             // processes no further block.
             ObservedAt = kind == CaseKind.OldVersion ? at : null,
         });
         if (hasNewRules || kind != CaseKind.Restart) cause = latest;
     }
 
-    /// <summary>Sets the latest divergence case's <c>ObservedAt</c>, if it is unset.</summary>
     public void Observe(SimTime at)
     {
         if (observed == latest) return;
@@ -101,8 +111,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     }
 
     /// <summary>
-    /// Records an executed block. If it is the process's first, lowers <c>StateHeight</c> of the process's divergence
-    /// cases to below that block, because a rollback or fork may have rewound the node.
+    /// Records an executed block. A process's first block shows where the node really resumed, as a rollback or fork
+    /// may have rewound it. So the recorded <c>StateHeight</c> is lowered to below that block.
     /// </summary>
     public void Executes(Height height)
     {
@@ -117,8 +127,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 
     private void Expose(Height height, SimTime at)
     {
-        // Extend the current period under the wrong rules, unless a later divergence case has rewound the node below
-        // that period's first height.
+        // Extend the current period under the wrong rules, unless a later event, such as a restore, has rewound the
+        // node below that period's first height.
         if (exposure is { } current && (height >= current.First || current.Case == cause))
         {
             exposure = current with { Last = height > current.Last ? height : current.Last };

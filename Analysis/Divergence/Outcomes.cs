@@ -28,7 +28,6 @@ public interface IOutcome
 {
     long Count { get; }
 
-    /// <summary>Handles a node's notice.</summary>
     void On(Scene scene, in TraceEvent entry)
     {
     }

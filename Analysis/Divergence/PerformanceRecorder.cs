@@ -17,7 +17,6 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
 
-    /// <summary>Creates a recorder if any image has its own processing or start-up times; otherwise null.</summary>
     public static PerformanceRecorder? Of(RunSpec run) => run.HasImageCosts ? new(run) : null;
 
     public void On(in TraceEvent entry)

@@ -79,7 +79,6 @@ public sealed class Specification
     /// </summary>
     internal NetworkReference? Network { get; }
 
-    /// <summary>Creates the reference model of a run with an upgrade.</summary>
     public static Specification Of(RunSpec run) => new(run);
 
     /// <summary>Whether the contract or the protocol state has permanently refused a rule change.</summary>
@@ -154,8 +153,9 @@ public sealed class Specification
         strategy.BehavioursOf(images[image], known ?? atOnce).Of(result.Height, result.State, result.Timestamp);
 
     /// <summary>
-    /// Whether an image supports a rule change. It does if it is the change's own image, or meets the change's version
-    /// boundary. Without a boundary, it must be at least as new and handle the change's version.
+    /// Whether an image supports a rule change. It does if it introduces the change, or meets the minimum version of
+    /// the change's boundary. Without a boundary, it must be at least as new as the introducing image, and support the
+    /// change's protocol or execution version.
     /// </summary>
     public bool IsNewFor(SpecifiedChange change, int image)
     {
@@ -187,7 +187,6 @@ public sealed class Specification
     /// </summary>
     public Height? FirstOf(SpecifiedChange change) => standing.Contains(change) ? change.First(sporked) : null;
 
-    /// <summary>Handles the next finalized block.</summary>
     internal void Finalized(Block block)
     {
         if (granted?.Finalized(block) == true) Follow(granted);
@@ -311,8 +310,10 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
     private readonly Dictionary<BlockId, Commitment> specified = [];
     private readonly Dictionary<ResultId, (BlockId Block, bool IsWrong)> known = [];
 
-    /// <summary>Results with incorrect events, and their descendants: their ids differ although their states may
-    /// not.</summary>
+    /// <summary>
+    /// Results with incorrect events, and their descendants: their ids differ from the correct results' ids, even if
+    /// their end states are correct.
+    /// </summary>
     private readonly HashSet<ResultId> ofWrongEvents = [];
 
     /// <summary>A block's correct end state; null if no node has executed it.</summary>

@@ -135,7 +135,9 @@ public sealed class StartRecorder(Scene scene)
         Found(facts, Detector.ChunkFault, node, verdict.At);
     }
 
-    /// <summary>Records a detection for an incorrect result's executors and the verifiers that misjudged it.</summary>
+    /// <summary>
+    /// Marks the divergence as detected for the nodes that computed an incorrect result or misjudged it.
+    /// </summary>
     internal void Found(ResultFacts facts, Detector by, int finder, SimTime at)
     {
         if (!facts.IsWrong) return;
@@ -200,7 +202,9 @@ public sealed class StartRecorder(Scene scene)
 /// <summary>A process start whose outcome is still being recorded.</summary>
 internal sealed class OpenStart(ProcessStart start)
 {
-    /// <summary>Incorrect blocks this close together share one entry, to keep records small.</summary>
+    /// <summary>
+    /// Incorrect blocks at most this many heights apart are stored as one range, to keep records small.
+    /// </summary>
     private const ulong Near = 10;
 
     private readonly HashSet<BlockId> blocks = [];
@@ -216,7 +220,6 @@ internal sealed class OpenStart(ProcessStart start)
     private SimTime? repairedAt;
     private bool hasWrongHistory;
 
-    /// <summary>Whether the process has diverged and is not repaired.</summary>
     public bool IsWrong => manifest is not null && repairedAt is null;
 
     public bool HasWrongBlocks => wrong.Count > 0;

@@ -53,7 +53,8 @@ public sealed class VersionAnswers
     }
 
     /// <summary>
-    /// The share of version queries about past blocks without an agreed answer; null without queries.
+    /// The share of queries for a past block's version that a node cannot answer, or on which nodes disagree; null
+    /// without queries.
     /// </summary>
     /// <param name="newest">The highest sealed height.</param>
     /// <param name="isUp">Selects the nodes to query.</param>

@@ -2,7 +2,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The event that opens a node's divergence case.</summary>
+/// <summary>The kind of event after which a node may diverge.</summary>
 /// <remarks>Run records store the number, so a new kind goes last.</remarks>
 public enum CaseKind : byte
 {
@@ -25,7 +25,7 @@ public enum CaseKind : byte
     OldVersion,
 
     /// <summary>
-    /// The node started with the run. This kind matters only for nodes that diverge before any other case.
+    /// The node started with the run. This matters only if it diverges before any other event listed here.
     /// </summary>
     FirstStart,
 }
@@ -35,7 +35,6 @@ public enum CaseKind : byte
 /// activation.
 /// </summary>
 /// <param name="Node">The node's name.</param>
-/// <param name="Role">The node's role.</param>
 /// <param name="Kind">The event that opened the case.</param>
 /// <param name="Image">The image that the node ran from then on.</param>
 /// <param name="BeganAt">When the process started, or the new rules were activated.</param>
@@ -49,13 +48,17 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
     /// </summary>
     public SimTime? ObservedAt { get; init; }
 
-    /// <summary>When the node's next divergence case began or the node diverged; null if neither happened.</summary>
+    /// <summary>
+    /// When the node diverged or had its next event (upgrade, restart, ...); null if neither happened.
+    /// </summary>
     public SimTime? EndedAt { get; init; }
 
-    /// <summary>The period in which this case made the node use the wrong rules; null if it never did.</summary>
+    /// <summary>
+    /// The period in which this event (such as a restart) made the node use the wrong rules; null if it never did.
+    /// </summary>
     public Outage? Exposure { get; init; }
 
-    /// <summary>The divergence that belongs to this case; null for none.</summary>
+    /// <summary>The divergence attributed to this event; null for none.</summary>
     public NodeDivergence? Divergence { get; init; }
 
     /// <summary>

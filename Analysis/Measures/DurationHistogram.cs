@@ -54,7 +54,6 @@ public sealed class DurationHistogram
         AddAt(Math.Max(0, sample.Nanoseconds) / SimDuration.NanosecondsPerMillisecond, 1);
     }
 
-    /// <summary>Adds another histogram's samples.</summary>
     public void Add(DurationHistogram other)
     {
         for (int bin = 0; bin < other.used; bin++) AddAt(bin, other.counts[bin]);

@@ -8,7 +8,6 @@ public sealed record EndedOutages(SimDuration Finalization, SimDuration Sealing)
     /// <summary>A stall of this length or more is an outage.</summary>
     internal static readonly SimDuration Shortest = SimDuration.FromSeconds(60);
 
-    /// <summary>Creates the record; null unless a stall is long enough to be an outage.</summary>
     internal static EndedOutages? Of(SimDuration finalization, SimDuration sealing) =>
         SimDuration.Max(finalization, sealing) < Shortest ? null : new EndedOutages(finalization, sealing);
 }

@@ -7,6 +7,5 @@ public sealed record SplitMesh(SimTime Since, string Topic);
 
 /// <summary>The first message of a run that was too large for gossip.</summary>
 /// <param name="Since">When the sender tried to publish the message.</param>
-/// <param name="Kind">The message's kind.</param>
 /// <param name="Bytes">The message's size.</param>
 public sealed record OversizedMessage(SimTime Since, MessageKind Kind, long Bytes);

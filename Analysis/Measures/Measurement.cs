@@ -121,7 +121,6 @@ public interface IMeter
     /// <summary>Handles a trace event from a node of any role.</summary>
     void On(in TraceEvent entry);
 
-    /// <summary>Called when the run ends.</summary>
     void End(SimTime at)
     {
     }

@@ -23,7 +23,7 @@ public sealed record MetricDefinition(
     public bool CountsCases => Criterion == Criterion.NoneIsBest;
 
     /// <summary>
-    /// Whether this is a window metric: computed after the run, within the scenario's divergence window. Its estimates
+    /// Whether this is a window metric: computed after the run, within the scenario's observation window. Its estimates
     /// are means with 95% confidence intervals. Run records do not store it.
     /// </summary>
     public bool IsOfWindow { get; internal init; }
@@ -59,13 +59,12 @@ public sealed record MetricDefinition(
     /// </summary>
     public MetricDefinition? Among { get; init; }
 
-    /// <summary>The metric's precondition, in addition to its meter's; null for none.</summary>
+    /// <summary>What a run needs for this metric, beyond <c>MeterKind.Needs</c>; null for nothing more.</summary>
     public Requirement? Needs { get; init; }
 
     /// <summary>The metric's name in prose.</summary>
     public string Called => Headline ?? Label ?? Name;
 
-    /// <summary>The column heading: name and unit.</summary>
     public string Heading => $"{Name} [{Unit}]";
 
     /// <summary>
@@ -114,7 +113,6 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
     /// <summary>A criterion whose margin is in the metric's unit.</summary>
     public static Criterion Absolute(Good good, double width, string why) => new(good, new Margin(width, false), why);
 
-    /// <summary>The direction in words.</summary>
     public string Direction => Good switch
     {
         Good.Neither => "no direction",
@@ -179,7 +177,6 @@ internal static class MarginReasons
 
 /// <summary>A precondition that a run's spec must meet for a metric to be measured.</summary>
 /// <param name="Text">The precondition in words, such as <c>a pipeline</c>.</param>
-/// <param name="IsMet">Whether a run meets the precondition.</param>
 public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 {
     public static readonly Requirement Pipeline = new("a 'pipeline'", spec => spec.Pipeline is not null);

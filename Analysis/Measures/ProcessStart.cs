@@ -81,8 +81,8 @@ public sealed record ProcessStart(
     public IReadOnlyList<WrongBlocks> Wrong { get; init; } = [];
 
     /// <summary>
-    /// The first detection by each detector, in time order. If there is none since the start, it lists the earlier
-    /// detections of the inherited diverged state.
+    /// Each detector's first detection of this process's divergence, in time order. Without any, a process that
+    /// inherited a diverged state lists that state's earlier detections.
     /// </summary>
     public IReadOnlyList<Detection> Detections { get; init; } = [];
 

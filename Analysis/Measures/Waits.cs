@@ -24,7 +24,7 @@ public sealed class Waits(DurationHistogram over)
     /// <summary>Adds a censored wait, by its age.</summary>
     public void AddOpen(SimDuration age) => open.Add(age);
 
-    /// <summary>Whether an open wait's age exceeds every completed wait.</summary>
+    /// <summary>Whether an unfinished wait has already lasted longer than every completed one.</summary>
     public bool IsLongest(SimDuration age) => over.Total == 0 || age > over.Longest;
 
     /// <summary>The mean in seconds; open waits count once they are longer than any that ended.</summary>

@@ -183,10 +183,10 @@ public sealed class RandomArrivals(SimDuration patience)
     private readonly Queue<Stretch> young = new();
     private SimTime since;
 
-    /// <summary>Discards the arrivals included in a warm-up block.</summary>
+    /// <summary>Discards the transactions that arrived before a warm-up block was built.</summary>
     public void Dismiss(SimTime built) => since = SimTime.Max(since, built);
 
-    /// <summary>Completes the arrivals included in a block built at <paramref name="built"/>.</summary>
+    /// <summary>Records the latency of the transactions in a block built at <paramref name="built"/>.</summary>
     public void Serve(SimTime built, SimTime at)
     {
         if (built <= since) return;
@@ -207,6 +207,6 @@ public sealed class RandomArrivals(SimDuration patience)
 
     private void Count(Stretch stretch) => waits.Add(stretch.Served - stretch.To, stretch.Served - stretch.From);
 
-    /// <summary>The arrival period that one block covers.</summary>
+    /// <summary>The period in which one block's transactions arrived.</summary>
     private readonly record struct Stretch(SimTime From, SimTime To, SimTime Served);
 }

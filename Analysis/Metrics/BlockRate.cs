@@ -16,7 +16,8 @@ public sealed class BlockRate(ObservedCommittee committee)
     { FlowGo = "consensus_compliance_finalized_blocks_per_second", Headline = "block rate" };
 
     /// <summary>
-    /// How many target view times a node may wait for its first or second block before the wait affects its rate.
+    /// How long, in target view times, a node may take to finalize its first or second block before that delay lowers
+    /// its block rate.
     /// </summary>
     private const int PatienceViews = 10;
 

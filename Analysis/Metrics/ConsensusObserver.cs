@@ -333,7 +333,6 @@ public sealed class ForkWatch
     /// <summary>When a second block was finalized at one height; null if never.</summary>
     public SimTime? Since { get; private set; }
 
-    /// <summary>Handles a process start or stop.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Stopped) isUp[node] = false;

@@ -97,7 +97,7 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
     }
 
     /// <summary>
-    /// Whether this extreme is the run's last error and is off schedule, so the true extreme may be larger.
+    /// Whether the run ended off schedule at this extreme of the controller's error, which may thus have grown further.
     /// </summary>
     private bool IsLeaving(double extreme) =>
         Math.Abs(extreme) > Recovery.BandSeconds && extreme.Equals(previousError);

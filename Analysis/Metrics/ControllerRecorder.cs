@@ -46,7 +46,6 @@ internal sealed class ControllerRecorder
         slot.DTermSum += config.Kd * observation.DerivativeSeconds;
     }
 
-    /// <summary>Records that a node entered a view.</summary>
     public void Entered(Notice.EnteredView entry)
     {
         if (entry.ByTc) window.At(entry.View.Value - 1).EndedByTc = true;
@@ -73,7 +72,6 @@ internal sealed class ControllerRecorder
         if (last is null || now != last with { View = now.View }) settings.Add(now);
     }
 
-    /// <summary>Handles a node's start, stop or parameter change.</summary>
     public void Heard(int node, Notice notice)
     {
         switch (notice)

@@ -47,8 +47,8 @@ public sealed class EpochEnds(ObservedCommittee committee)
     }
 
     /// <summary>
-    /// Handles a node that bootstraps mid-chain. Its epoch never moves back, so a node that restarts from an older root
-    /// counts only once per epoch end.
+    /// Handles a node that bootstraps mid-chain. Its recorded epoch never decreases, so a node that restarts from an
+    /// older root is not counted twice as having finished an epoch.
     /// </summary>
     public void Joined(int node, Block head)
     {

@@ -56,7 +56,6 @@ public sealed class FinalityTimes(ObservedCommittee committee)
 
     public Waits Waits { get; } = new(new DurationHistogram());
 
-    /// <summary>Handles a process start or stop.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Started) (isUp[node], upSince[node]) = (true, at.Nanoseconds);

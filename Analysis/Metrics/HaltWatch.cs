@@ -69,8 +69,8 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     }
 
     /// <summary>
-    /// Records a view entry, and keeps the newest view's longest timeout, which delays the chain. Timeouts differ, as
-    /// some nodes have counted more failed views.
+    /// Records that a node entered a view. Keeps the longest timeout of any node in the newest view, as it delays the
+    /// chain. Timeouts differ because some nodes have counted more failed views.
     /// </summary>
     public void Enter(Notice.EnteredView view, SimTime at)
     {
@@ -79,7 +79,6 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         if (view.View > Entered) (Entered, enteredAt, timeout) = (view.View, at, view.Timeout);
     }
 
-    /// <summary>Handles a process start, stop or refused start.</summary>
     public void Heard(int node, Notice notice, SimTime at)
     {
         switch (notice)
@@ -139,7 +138,9 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         return standsStill ? new Halt(finalizedAt, timeout) : null;
     }
 
-    /// <summary>Views that a live chain may need to finalize a block if this share of leaders is online.</summary>
+    /// <summary>
+    /// The number of views that a live chain may need to finalize a block if this share of leaders is online.
+    /// </summary>
     private static double MostViews(double present) =>
         WaitsOfTheUnlucky * (1 + present + present * present) / (present * present * present);
 
@@ -163,7 +164,8 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     }
 
     /// <summary>
-    /// When the last vote-blocking fault ended, among those that began by <c>begun</c> and ended by <c>end</c>.
+    /// The latest end time of a fault that can block votes. Only faults that began by <c>begun</c> and ended by
+    /// <c>end</c> count.
     /// </summary>
     private SimTime HeldUpUntil(SimTime begun, SimTime end)
     {

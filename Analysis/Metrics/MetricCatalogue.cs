@@ -50,7 +50,6 @@ public sealed class RunObserver : IProbe
     private readonly DivergenceObserver? divergence;
     private SimTime? endedAt;
 
-    /// <summary>An observer of one run, whose first views are a warm-up.</summary>
     public RunObserver(RunKey key, RunSpec spec, ulong warmupViews)
         : this(key, spec, warmupViews, filters: true)
     {
@@ -175,7 +174,7 @@ public static class FirstNames
         return figure > 0 && ClassNow(old[..figure]) is { } of ? of + old[figure..] : null;
     }
 
-    /// <summary>The current name for a legacy start class; otherwise null.</summary>
+    /// <summary>The current name for a legacy category of process start; otherwise null.</summary>
     public static string? ClassNow(string old) => Classes.GetValueOrDefault(old);
 
     /// <summary>A metric's legacy name, or its current one if never renamed.</summary>

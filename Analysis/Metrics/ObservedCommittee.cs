@@ -13,7 +13,6 @@ public sealed class ObservedCommittee
 {
     private readonly bool[] members;
 
-    /// <summary>The committee of a run whose first views are a warm-up.</summary>
     public ObservedCommittee(NodeDirectory directory, ulong warmupViews)
     {
         Epochs = directory.Epochs.All;

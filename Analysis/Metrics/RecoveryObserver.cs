@@ -58,7 +58,7 @@ internal sealed class RecoveryObserver(SimDuration alert) : IMeter
 
     /// <summary>
     /// Whether operators acted during a stall, after an alert or diagnosis. A stall that ends before any runbook step,
-    /// or that a step itself causes, needed no recovery.
+    /// or that a runbook step caused, needed no recovery.
     /// </summary>
     private bool NeededSteps(Outage stall) => steps.Exists(step => !(stall.Until <= step) && (stall.From + alert < step
         || diagnoses.Exists(found => stall.From + Layer.Tolerance < found && found <= step)));

@@ -242,7 +242,6 @@ public sealed class ViewWindow
         end = firstView;
     }
 
-    /// <summary>The oldest view in the window.</summary>
     public ulong Oldest => oldest;
 
     /// <summary>Returns a view's slot, advancing the window if the view is new.</summary>

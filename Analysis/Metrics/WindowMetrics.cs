@@ -5,8 +5,8 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>
-/// The metrics that rank an upgrade study's arms. All but <c>Downtime</c> count only within the study's observation
-/// window.
+/// The metrics that rank the alternatives in an upgrade study. All but <c>Downtime</c> count only within the study's
+/// observation window.
 /// </summary>
 public static class WindowMetrics
 {

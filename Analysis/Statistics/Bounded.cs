@@ -31,7 +31,6 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
     /// <summary>The largest possible true value.</summary>
     public double High => Bound is Bound.AtLeast or Bound.InPart ? double.PositiveInfinity : Value;
 
-    /// <summary>The absolute value.</summary>
     public Bounded Magnitude => Bound switch
     {
         Bound.AtLeast when Value < 0 => new Bounded(0, Bound.AtLeast),

@@ -27,9 +27,9 @@ internal static class ClusteredRate
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
         (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
-        // A sample can miss rare failing runs that also have more cases than others. So also compute each bound with
-        // the opposite outcome in all sampled cases and the largest run as the added one, and take the wider. Without
-        // that, coverage falls to 77%.
+        // A sample can miss rare failing runs that are also larger than others. So also compute the upper bound as if
+        // only one added run of the largest size had events, and the lower bound as if only that run had none. Keep the
+        // wider bounds; without that, coverage falls to 77%.
         double low = rate == 0 ? 0 : Math.Min(Quantile([.. sample, (0, mean)], Tail),
             Quantile([.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)], Tail));
         double high = rate == 1 ? 1 : Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail),

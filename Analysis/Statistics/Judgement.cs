@@ -116,7 +116,7 @@ public static class SeedsNeeded
     /// <summary>The two-sided normal quantile for 80 % power.</summary>
     private const double TwoSided = 1.28;
 
-    /// <summary>The expected extreme of about forty normal differences, in standard deviations.</summary>
+    /// <summary>The expected maximum of about forty normally distributed differences, in standard deviations.</summary>
     private const double UsualWorst = 2.2;
 
     /// <summary>The total seeds that would likely give a verdict; null if even the maximum is too few.</summary>

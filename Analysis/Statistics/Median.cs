@@ -99,7 +99,6 @@ public sealed record RunQuantile(double Q, double Value, double Low, double High
         return quantile with { Low = low.Low, High = high.High, Bound = Bounded.Of(low.Value, high.Value) };
     }
 
-    /// <summary>The value's censoring.</summary>
     public Bound Bound { get; init; }
 
     /// <summary>For instance <c>p95 0.41 (0.30 to 0.52)</c>, or <c>(0.30 or more)</c>.</summary>

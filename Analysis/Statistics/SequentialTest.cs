@@ -57,14 +57,16 @@ public static class SequentialTest
         return Evidence(tested.N, tested.N * off * off);
     }
 
-    /// <summary>Whether significantly more than half of the pairs have the mean's sign.</summary>
+    /// <summary>
+    /// Whether significantly more than half of the paired differences have the same sign as their mean.
+    /// </summary>
     private static bool IsMostly(PairedSample sample) =>
         IsMostly(sample.N, sample.Mean < 0 ? sample.Below : sample.Above);
 
     /// <summary>Whether <c>there</c>, a count of pairs, is a significant majority of n.</summary>
     internal static bool IsMostly(int n, int there) => 2 * there > n && OfSigns(n, there) >= Most;
 
-    /// <summary>The end of the margin on the side of the mean.</summary>
+    /// <summary>The equivalence margin, with the sign of the sample's mean.</summary>
     private static double End(PairedSample sample, double margin) => sample.Mean < 0 ? -margin : margin;
 
     /// <summary>The e-value of n differences with the same sign.</summary>
@@ -140,10 +142,8 @@ public sealed record PairedSample(int N, double Mean, double Deviation)
         };
     }
 
-    /// <summary>The smallest difference.</summary>
     public double Least { get; init; } = Mean;
 
-    /// <summary>The largest difference.</summary>
     public double Most { get; init; } = Mean;
 
     /// <summary>Pairs whose difference is certainly negative.</summary>

@@ -19,8 +19,8 @@ internal static class StratifiedShare
     private const double Tail = (1 - Estimate.Confidence) / 2;
 
     /// <summary>
-    /// The share of the error rate spent on the stratum weights. It is small, as the weights come from far more
-    /// schedules than there are runs.
+    /// The fraction of the error rate spent on estimating the stratum weights. It is small, as the weights come from a
+    /// far larger sample (operator schedules, computed without simulating) than the outcomes.
     /// </summary>
     private const double OfWeights = 0.05;
 
