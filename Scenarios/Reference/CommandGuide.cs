@@ -94,7 +94,6 @@ internal static class CommandGuide
 }
 
 /// <summary>Commands under one heading of the help.</summary>
-/// <param name="Title">The heading.</param>
 /// <param name="Commands">The command names, each with its examples' arguments.</param>
 internal sealed record CommandGroup(string Title, IReadOnlyList<(string Name, string[] Examples)> Commands)
 {

@@ -62,7 +62,6 @@ internal sealed class Page
     public static string Anchor(string heading) => "#" + string.Concat(heading.ToLowerInvariant()
         .Where(c => char.IsAsciiLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
 
-    /// <summary>Appends a second-level heading.</summary>
     public void Heading(string heading) => Line($"## {heading}");
 
     /// <summary>Appends a paragraph.</summary>
@@ -165,8 +164,10 @@ internal sealed class KeysPage
         }
     }
 
-    /// <summary>Whether to document a key in this section. Some set and condition overrides appear under the scenario's
-    /// key instead.</summary>
+    /// <summary>
+    /// Whether to document a key's nested keys under this section. Some keys that a set or condition overrides are
+    /// documented only under the scenario.
+    /// </summary>
     private static bool IsHome(Shape section, Field field) =>
         (section != SetFormat.Section && section != OtherWorldFormat.Section)
         || field.Key is not ("state" or "upgrade" or "upgrade-study");

@@ -52,7 +52,7 @@ public sealed class Answers(BenchPlan plan, CancellationToken cancel)
 
 /// <summary>Worker task for end-to-end runs: each item is a scenario file in a folder that the caller
 /// deletes.</summary>
-/// <param name="order">Holds the seed count per set; empty for all.</param>
+/// <param name="order">Holds the number of seeds per parameter set; empty for all seeds.</param>
 public sealed class AnswerWork(WorkOrder order) : IWork
 {
     public const string Kind = "answers";

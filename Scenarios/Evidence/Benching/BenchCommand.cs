@@ -88,12 +88,12 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
 /// size.</param>
 /// <param name="ShippedSizes">Committee sizes without faults, with flow-go's default timeout.</param>
 /// <param name="Repeats">Measurements per value, each with its own seed.</param>
-/// <param name="Messages">Target deliveries per measurement; determines the views.</param>
+/// <param name="Messages">Target deliveries per measurement; determines the number of views.</param>
 /// <param name="FewestViews">Minimum views per measurement.</param>
-/// <param name="MemoryViews">Views of the shorter of the two runs whose memory is compared.</param>
+/// <param name="MemoryViews">The length, in views, of the shorter of the two runs whose memory is compared.</param>
 /// <param name="WeekViews">Simulated views from which a mainnet week's CPU time is extrapolated.</param>
-/// <param name="HoldEvents">Events of the event queue benchmark.</param>
-/// <param name="RolesViews">Views of the shorter of two runs of all five roles.</param>
+/// <param name="HoldEvents">The number of events in the event queue benchmark.</param>
+/// <param name="RolesViews">The length, in views, of the shorter of two runs of all five roles.</param>
 /// <param name="Rounds">Rounds of the parallel benchmark; each runs one worker, then both, then the other.</param>
 /// <param name="AnswerFiles">The templates of <c>flowsim new</c> that are timed end to end.</param>
 /// <param name="AnswerSeeds">Seeds per parameter set of those templates; null for all.</param>
@@ -145,7 +145,7 @@ public sealed record BenchPlan(
         Math.Max(FewestViews, (long)(Messages / MessagesPerView(nodes, withFaults)));
 
     /// <summary>
-    /// Expected messages per view: a proposal and a vote per node, or all-to-all timeouts if it fails.
+    /// Expected messages per view: a proposal and a vote per node, or all-to-all timeouts if the view fails.
     /// </summary>
     private static double MessagesPerView(int nodes, bool withFaults)
     {
@@ -213,7 +213,6 @@ public sealed record Machine(
 {
     private const string CpuInfo = "/" + "proc/cpuinfo";
 
-    /// <summary>This machine.</summary>
     public static Machine Here { get; } = new(
         CpuModel(), Environment.ProcessorCount,
         Math.Round(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / Math.Pow(2, 30), 1),

@@ -107,7 +107,7 @@ public readonly record struct MemoryReading(long ManagedPeak, long Live, long Re
 /// time out in some of the longest views; their broadcasts would distort the measured scaling.</remarks>
 public static class BenchWorld
 {
-    /// <summary>A run of a given committee size and length, in a slightly longer epoch.</summary>
+    /// <summary>A run of a given committee size and length. Its epoch is slightly longer than the run.</summary>
     /// <param name="nodes">Consensus nodes.</param>
     /// <param name="offline">Share of permanently offline nodes.</param>
     /// <param name="isPatient">Whether the timeout is 2.5 s, instead of flow-go's default.</param>

@@ -7,10 +7,12 @@ using FlowSim.Scenarios.Workers;
 namespace FlowSim.Scenarios.Evidence.Benching;
 
 /// <summary>Parallel efficiency benchmark: the same work on each of two cores alone, and on both at once.</summary>
-/// <remarks>Two cores of a shared machine may differ in speed by half, and swap ranks within minutes. So each worker is
-/// pinned to a core, and compared with its own solo speed on that core. Cores may also share caches, memory or
-/// execution units. As a control, a queue-only loop shares and allocates nothing, so its slowdown is due to the
-/// machine.</remarks>
+/// <remarks>
+/// Two cores of a shared machine may differ in speed by half, and swap ranks within minutes. So each worker is pinned
+/// to a core, and compared with its own solo speed on that core. Cores may also share caches, memory or execution
+/// units. For comparison, the event queue benchmark runs in the same way. It shares and allocates nothing, so its
+/// slowdown is due to the machine.
+/// </remarks>
 public static class ParallelRuns
 {
     private const int Workers = 2;
@@ -165,8 +167,9 @@ public static class Cores
 }
 
 /// <summary>A repeatable benchmark job of a few seconds.</summary>
-/// <param name="RunViews">Views of a run of mainnet's committee, oracles on; 0 for the queue-only loop.</param>
-/// <param name="HoldEvents">Events of the queue-only loop, if selected.</param>
+/// <param name="RunViews">The number of views to simulate with mainnet's committee and oracles on; 0 runs the event
+/// queue benchmark instead.</param>
+/// <param name="HoldEvents">The number of events in the event queue benchmark.</param>
 public sealed record BenchJob(long RunViews, long HoldEvents, ulong Seed)
 {
     private const int BarePending = 1000;
@@ -208,7 +211,7 @@ public sealed partial class BenchWork : IWork
 {
     public const string Kind = "jobs";
 
-    /// <summary>The order that makes a worker accept jobs.</summary>
+    /// <summary>The work order that configures a worker process for benchmark jobs.</summary>
     public static WorkOrder Order { get; } = WorkOrder.Of(Kind, "");
 
     /// <summary>Runs a job on a worker.</summary>

@@ -48,8 +48,8 @@ internal sealed class ConsensusRecordings : IRunRecordings
     }
 
     /// <summary>
-    /// Simulates a run and compares each view with its recording. Times may differ by up to the duration of one view's
-    /// disk writes, which is a known difference. All other values must agree.
+    /// Simulates a run and compares each view with its recording. A timing deviation of up to one view's disk write
+    /// time counts as a known difference from flow-go. All other values must agree.
     /// </summary>
     private static void CompareViews(RunSpec spec, List<RecordedRow> rows, Comparison comparison)
     {

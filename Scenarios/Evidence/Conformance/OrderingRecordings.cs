@@ -3,8 +3,10 @@ using FlowSim.Scenarios.Embedding;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
-/// <summary>The recorded outcomes of a flow-go execution node in the event orderings of a height-coordinated
-/// upgrade.</summary>
+/// <summary>
+/// Replays the recorded outcomes of a flow-go execution node for different orders of the events in a height-coordinated
+/// upgrade.
+/// </summary>
 /// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
 internal sealed class OrderingRecordings : IRunRecordings
 {

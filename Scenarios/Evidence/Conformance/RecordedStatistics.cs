@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 /// <remarks>
 /// flow-go's run is one sample. A statistic agrees if it lies in the 99.9 % prediction interval from ten seeds of the
 /// same scenario, widened by the recorded value's rounding. A statistic outside the interval is reported, but is a
-/// mismatch only if its deviation also exceeds the metric's equivalence margin, below which sets count as equal.
+/// mismatch only if its deviation also exceeds the metric's equivalence margin, below which parameter sets count as
+/// equal.
 /// </remarks>
 internal static class RecordedStatistics
 {

@@ -131,8 +131,8 @@ internal sealed class SealingRecordings : IRunRecordings
         public HashSet<NodeId> Exited { get; } = [];
 
         /// <summary>
-        /// Two heights from the first exit of a node on an execution fork: the fork's height, and the height of the
-        /// next block to be built.
+        /// Recorded when the first node exits on an execution fork: the fork's height, and the height of the next block
+        /// to be built.
         /// </summary>
         public (ulong Fork, ulong Due)? FirstExit { get; private set; }
 

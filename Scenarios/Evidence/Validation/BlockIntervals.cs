@@ -11,7 +11,7 @@ public sealed class BlockIntervals : IPublishedFigures
     private const ulong WarmupViews = 100;
 
     /// <summary>
-    /// The limit of a short block interval, in seconds. Intervals stay below it if leaders publish immediately.
+    /// Block intervals below this many seconds count as short. They occur when leaders publish immediately.
     /// </summary>
     private const double Short = 0.6;
 

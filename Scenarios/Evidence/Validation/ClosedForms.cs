@@ -8,7 +8,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
-/// <summary>Values of closed forms, computed elsewhere (Scenarios/Data/closed-forms.csv).</summary>
+/// <summary>Precomputed values of closed-form formulas (Scenarios/Data/closed-forms.csv).</summary>
 internal static class ClosedForms
 {
     private static readonly Dictionary<string, double> Values = Read();

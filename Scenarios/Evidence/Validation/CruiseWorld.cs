@@ -105,10 +105,8 @@ internal sealed class ErrorCurve(int node) : IProbe
             points.Add((seen.View.Value, seen.ErrorSeconds));
     }
 
-    /// <summary>The largest error from one view to another.</summary>
     public double Max(ulong from, ulong to) => Extreme(from, to, Math.Max);
 
-    /// <summary>The smallest error from one view to another.</summary>
     public double Min(ulong from, ulong to) => Extreme(from, to, Math.Min);
 
     /// <summary>
@@ -224,7 +222,8 @@ internal sealed class CruisePartition : IPublishedFigures
     private const double PublishedCrossing = 535;
 
     /// <summary>
-    /// The mean view time during recovery in the published plot, where 100 s are made up before the error crosses zero.
+    /// The mean view time during recovery in the published plot, where the network makes up a 100 s delay by the time
+    /// that the controller's error crosses zero.
     /// </summary>
     private const double Recovering = CruiseWorld.Tau - 100 / (PublishedCrossing - PublishedStart);
 

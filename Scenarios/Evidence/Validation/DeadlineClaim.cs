@@ -119,7 +119,6 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
         return () => new DeadlineRow(percent, how, cells());
     }
 
-    /// <summary>A line of the table.</summary>
     public string ToText()
     {
         Estimate share = Proportion.Of(OnTime, Runs);
@@ -170,8 +169,10 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
         {{(bad > 0 ? $"faults: [ {{ crash: {{ role: consensus, count: {Count(bad)} }}, during: 0s.. }} ]" : "")}}
         """).Select(spec => late > 0 ? Parted(spec, late) : spec)];
 
-    /// <summary>Turns some of the offline nodes into late leaders, evenly spaced because neighbours share a
-    /// region.</summary>
+    /// <summary>
+    /// Turns some of the offline nodes into late leaders. They are picked at even intervals, because adjacent nodes in
+    /// the list share a region.
+    /// </summary>
     private static RunSpec Parted(RunSpec spec, int late)
     {
         var crash = (NodeFault.Crash)spec.NodeFaults[0];

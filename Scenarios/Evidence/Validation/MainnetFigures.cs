@@ -222,7 +222,9 @@ internal sealed class EpochLosses : IPublishedFigures
     private static double[] Of(RunFigures[] runs, MetricDefinition metric) => [.. runs.Select(run => run[metric])];
 }
 
-/// <summary>How far a small committee's view time falls below its controllers' target.</summary>
+/// <summary>
+/// Measures how far a small committee's mean view time falls below the target of its block-time controllers.
+/// </summary>
 internal sealed class SevenNodes : IPublishedFigures
 {
     private const string Source = "devnet, August 2024";

@@ -49,7 +49,7 @@ internal sealed class PauseBacktest : IPublishedFigures
 
     /// <summary>
     /// The median minutes until an operator restarts a node, scaled so that the simulated median pause matches
-    /// mainnet's before the ledger service.
+    /// mainnet's median from before execution nodes had a ledger service.
     /// </summary>
     private static double Half(double[] byHand) => OperatorSpec.Assumed.SwapDelay.Value(1UL << 63)
         / (60.0 * SimDuration.NanosecondsPerSecond)
@@ -174,7 +174,6 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
     public string ToText() => string.Create(CultureInfo.InvariantCulture,
         $"{Mean:F2}; {Median(Minutes):F2} ({Minutes[0]:F2} to {Minutes[^1]:F2}, n={Minutes.Count})");
 
-    /// <summary>The median of ascending numbers.</summary>
     public static double Median(IReadOnlyList<double> ascending) =>
         (ascending[(ascending.Count - 1) / 2] + ascending[ascending.Count / 2]) / 2;
 
@@ -284,7 +283,9 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
 
-    /// <summary>The expected second smallest operator delay among the execution nodes, in minutes.</summary>
+    /// <summary>
+    /// The expected second-shortest time, in minutes, that an execution node's operator takes to react.
+    /// </summary>
     private static double Second(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 

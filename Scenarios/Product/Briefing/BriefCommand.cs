@@ -14,7 +14,6 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="order">The upgrade.</param>
 /// <param name="options">The run options; their file is the node list.</param>
 /// <param name="output">Receives progress and conclusions.</param>
-/// <param name="error">Receives errors.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
 public sealed class BriefCommand(
     BriefOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
@@ -87,7 +86,7 @@ public sealed class BriefCommand(
     }
 
     /// <summary>
-    /// Prints the operators' tasks and writes the runbook's unsimulated sections first, in case they are needed
+    /// Prints the operators' tasks and writes a preliminary runbook before simulating, in case they are needed
     /// urgently.
     /// </summary>
     private void WriteFirst(BriefOrder order, string file, ResultsFolder folder)

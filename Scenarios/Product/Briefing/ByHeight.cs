@@ -24,8 +24,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     private static readonly SimDuration Late = SimDuration.FromSeconds(20);
 
     /// <summary>
-    /// How long before the upgrade height governance can last call off the upgrade: the version beacon contract's usual
-    /// freeze period of 1,000 blocks, plus time to execute a transaction.
+    /// The minimum lead time for governance to cancel the upgrade: the version beacon contract's usual freeze period of
+    /// 1,000 blocks, plus time to execute a transaction.
     /// </summary>
     private static readonly SimDuration Frozen = SimDuration.FromSeconds(900);
 
@@ -104,15 +104,16 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
 
     /// <summary>
     /// The most common outdated version in the first of the given roles that has outdated nodes. Callers omit roles
-    /// that skip HCUs, as their versions may be too old to execute current blocks.
+    /// that are not upgraded in HCUs, as their versions may be too old to execute current blocks.
     /// </summary>
     private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
         .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.Of(role)).Select(inventory.Current)))
         .FirstOrDefault(version => version is not null);
 
     /// <summary>
-    /// The version for the boundary: it stops every execution node's old build and admits its new one, build suffix
-    /// included. If possible it also admits the access nodes' new builds, as they check the boundary too.
+    /// The version that the version boundary requires. It is above every execution node's old build and not above its
+    /// new one, build suffix included. If possible it also admits the access nodes' new builds, as they check the
+    /// boundary too.
     /// </summary>
     private static SemanticVersion BoundaryOf(Inventory inventory, SemanticVersion previous)
     {
@@ -233,8 +234,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     }
 
     /// <summary>
-    /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height also wait for the block that is
-    /// due at their time, in case the chain is late.
+    /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for both their scheduled time
+    /// and the height expected by then, in case the chain is late.
     /// </summary>
     private PlannedRollout[] RolloutsOf(BriefOrder order, SimDuration height, params NodeSpec[] without) =>
     [

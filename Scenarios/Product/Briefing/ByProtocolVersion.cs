@@ -46,8 +46,10 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
     }
 
     /// <summary>The restart schedule of the outdated nodes.</summary>
-    /// <remarks>Canaries go first if some role has no upgraded node yet, and some role has several outdated nodes. The
-    /// main window is fixed either way, so times do not shift as the node list is updated.</remarks>
+    /// <remarks>
+    /// Canaries go first if some role has no upgraded node yet, and some role has several outdated nodes. The other
+    /// nodes' restart window is the same with or without canaries, so times do not shift as the node list is updated.
+    /// </remarks>
     internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;

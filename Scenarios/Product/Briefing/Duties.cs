@@ -36,8 +36,8 @@ internal static class Duties
             + $"{chore.What} {chore.When}.";
 
     /// <summary>
-    /// A task's nodes. A task from another assembly's playbook lists no nodes, so the outdated nodes of its roles are
-    /// used.
+    /// A task's nodes. Tasks of a user-defined <c>Playbook</c> list none, so they get all outdated nodes of their
+    /// roles.
     /// </summary>
     private static NodeSpec[] MembersOf(Chore chore, BriefOrder order) =>
         [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];

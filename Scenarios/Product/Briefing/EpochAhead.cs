@@ -136,9 +136,9 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
 }
 
 /// <summary>The lengths of a network's epochs and their phases.</summary>
-/// <param name="Views">Views of an ordinary epoch.</param>
+/// <param name="Views">The number of views in an ordinary epoch.</param>
 /// <param name="Seconds">The epoch's target duration, in whole seconds.</param>
-/// <param name="DkgPhaseViews">Views of each of the three DKG phases.</param>
+/// <param name="DkgPhaseViews">The number of views in each of the three DKG phases.</param>
 /// <param name="SafetyThreshold">Views before an epoch's end by which the next one must be committed.</param>
 /// <param name="ExtensionViews">Views by which EFM extends an epoch.</param>
 public sealed record EpochLengths(
@@ -146,7 +146,7 @@ public sealed record EpochLengths(
 {
     private const ulong Phases = 3;
 
-    /// <summary>Views of the staking phase, which precedes the DKG.</summary>
+    /// <summary>The number of views in the staking phase, which precedes the DKG.</summary>
     public ulong StakingViews { get; init; }
 
     /// <summary>The next epoch cannot begin if at least this fraction of consensus nodes lacks a random beacon key.
@@ -164,7 +164,7 @@ public sealed record EpochLengths(
         ExtensionViews = saved.ExtensionViews ?? ExtensionViews,
     };
 
-    /// <summary>Views of the whole DKG.</summary>
+    /// <summary>The number of views in the whole DKG.</summary>
     public ulong KeyViews => Phases * DkgPhaseViews;
 
     /// <summary>
@@ -173,7 +173,8 @@ public sealed record EpochLengths(
     public ulong LeastAfterStaking => KeyViews + 2 * SafetyThreshold;
 
     /// <summary>
-    /// The usual views after the staking phase: 150% of the minimum, to allow for nodes that finish the DKG late.
+    /// The default number of views after the staking phase: 150% of the minimum, to allow for nodes that finish the DKG
+    /// late.
     /// </summary>
     public ulong UsualAfterStaking => LeastAfterStaking + LeastAfterStaking / 2;
 

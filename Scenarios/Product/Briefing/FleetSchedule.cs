@@ -38,8 +38,8 @@ internal sealed record PlanStep(
     public bool IsScripted { get; init; }
 
     /// <summary>
-    /// How long one canary per role runs before this step's window begins; null without canaries. The canaries restart
-    /// in their own window, which begins at the upgrade's reference time.
+    /// The soak time: how long the canaries (one node per role) run the new version before this step's window begins;
+    /// null without canaries. Their own restart window begins at the upgrade's reference time.
     /// </summary>
     public SimDuration? Soak { get; init; }
 }
@@ -78,7 +78,6 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
         Inventory.Newer.Where(one => !Steps.Any(step => step.Nodes.Contains(one.Node)));
 
-    /// <summary>The nodes in all plan steps of the given kind.</summary>
     public IEnumerable<NodeSpec> Nodes(StepKind kind) =>
         Steps.Where(step => step.Kind == kind).SelectMany(step => step.Nodes);
 
@@ -124,8 +123,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     /// <summary>
     /// Converts a limit on the number of offline nodes to a limit on their weight, in millionths of the role's weight.
-    /// The result is too small for <c>MostOffline</c> + 1 of the lightest nodes, unless the heaviest node alone needs
-    /// that much.
+    /// The limit admits only <c>MostOffline</c> of the lightest nodes, but is never below the heaviest node's weight.
     /// </summary>
     private long ShareOf(BatchLimit limit)
     {

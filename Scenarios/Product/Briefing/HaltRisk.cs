@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>How often an HCU halts sealing if operators follow the plan. Shares of chunks are in millionths.</summary>
 /// <param name="Asked">The share of chunks that the user's release changes.</param>
 /// <param name="Simulated">The share at which procedures were compared.</param>
-/// <param name="Compared">The plan's halts in that comparison, on a reduced network.</param>
-/// <param name="Whole">The plan's halts on the whole node list, at the user's share.</param>
+/// <param name="Compared">The plan's halt rate in that comparison, on a reduced network.</param>
+/// <param name="Whole">The plan's halt rate on the whole node list, at the user's share.</param>
 internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, Frequency Whole)
 {
     /// <summary>

@@ -11,7 +11,9 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="clusters">The number of collection clusters.</param>
 public sealed class LateNodes(BriefOrder order, int clusters)
 {
-    /// <summary>The runbook section's heading if nodes upgrade over days, until an activation view.</summary>
+    /// <summary>
+    /// The heading of this runbook section when nodes upgrade over days and governance then sets an activation view.
+    /// </summary>
     public const string MaySet = "May governance set the view today?";
 
     /// <summary>How long the network must stay live with outdated nodes, in seconds.</summary>
@@ -99,7 +101,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     /// <summary>
     /// How many outdated nodes the runbook permits. After an HCU, verification nodes may stay outdated indefinitely. So
-    /// their limit is one less than a chunk's verifiers, too few to ever halt sealing.
+    /// their limit is one less than the number of verifiers per chunk, which is too few to halt sealing.
     /// </summary>
     private int Permitted(Role role) => role == Role.Verification && order is { Playbook: ByHeight, ChunkShare: > 0 }
         ? Preparations.PerChunk - 1

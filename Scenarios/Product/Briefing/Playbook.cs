@@ -59,7 +59,9 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>The share of chunks that an outdated verification node does not approve.</summary>
     public virtual double ChunksRefused => 1;
 
-    /// <summary>Whether nodes upgrade over days, until governance sets a deadline.</summary>
+    /// <summary>
+    /// Whether nodes upgrade over days, and governance then sets an activation view as their deadline.
+    /// </summary>
     public virtual bool HasDeadline => false;
 
     /// <summary>The simulated time of the upgrade's reference moment, such as the upgrade height.</summary>

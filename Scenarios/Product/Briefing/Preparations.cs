@@ -258,8 +258,8 @@ internal sealed class Spares(Inventory inventory, int clusters)
 {
     /// <summary>
     /// How many nodes of a role may be offline, whichever they are. For collection nodes the limit is per cluster; for
-    /// execution and access nodes it is null. For verification nodes it is a third, but never as many as verify one
-    /// chunk.
+    /// execution and access nodes it is null. For verification nodes it is a third of them, but always below the number
+    /// of verifiers per chunk.
     /// </summary>
     public int? Of(Role role) => role switch
     {

@@ -12,13 +12,14 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
 {
     /// <summary>
     /// Bounds on the simulated share of changed chunks, in millionths. Below <c>Lowest</c>, detecting a difference in
-    /// halts needs hundreds of seeds. The first pilot uses at most <c>HighestFirst</c>, as above that all procedures
-    /// may halt in every run.
+    /// halts needs hundreds of seeds. The first pilot study uses at most <c>HighestFirst</c>, because at higher shares
+    /// all procedures may halt in every run.
     /// </summary>
     private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
 
     /// <summary>
-    /// How many pilot runs must halt. Procedures differ most if the worst one halts in many runs, but not all.
+    /// How many pilot runs must halt for a share of changed chunks to be chosen. Procedures differ most if the worst
+    /// one halts in many runs, but not all.
     /// </summary>
     private const int EnoughHalts = ProcedureStudy.PilotSeeds / 2;
 
@@ -37,8 +38,8 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     }
 
     /// <summary>
-    /// The share of changed chunks to simulate: the user's, clamped, then doubled until the baseline procedure halts
-    /// often enough, but not beyond <c>Highest</c>.
+    /// Chooses the share of changed chunks to simulate. Starts from the user's share, clamped, and doubles it until the
+    /// baseline procedure halts often enough, but not beyond <c>Highest</c>.
     /// </summary>
     private long? Share(VerifierTiming baseline)
     {

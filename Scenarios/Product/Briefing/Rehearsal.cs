@@ -47,7 +47,6 @@ public sealed partial record Rehearsal(string Name, string If)
     public static string ImageOf(SemanticVersion version) =>
         "v" + Regex.Replace(version.ToString().ToLowerInvariant(), "[^a-z0-9]+", "-").Trim('-');
 
-    /// <summary>Formats a duration for a scenario file.</summary>
     public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
 
     /// <summary>The text of a scenario file with the planned upgrade and its variants.</summary>

@@ -12,8 +12,8 @@ namespace FlowSim.Scenarios.Briefing;
 internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
 {
     /// <summary>
-    /// The diagnosis time when recovery is simulated. It is long enough for a diverged node to halt the network first,
-    /// if it does.
+    /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
+    /// before operators act.
     /// </summary>
     private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
 

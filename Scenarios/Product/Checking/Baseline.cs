@@ -57,8 +57,8 @@ public static class BaselineText
     private const string First = Family + "1";
 
     /// <summary>
-    /// Marks a format 1 digest in a newer baseline. Such digests remain if <c>--accept</c> selected only other
-    /// scenarios.
+    /// Marks a format 1 digest in a newer baseline. A scenario keeps its old digests until an <c>--accept</c> includes
+    /// it.
     /// </summary>
     private const string OldMark = "1:";
     private const string AcceptedMark = "accepted ";
@@ -313,7 +313,9 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>Whether a planned run has this run's key or inputs.</summary>
     public bool IsOf(PlannedRun run) => run.Key == Key || HasInputsOf(run);
 
-    /// <summary>Whether a current run has the inputs of this one, whichever release hashed them.</summary>
+    /// <summary>
+    /// Whether a current run has the same inputs as this run, even if another FlowSim release hashed them.
+    /// </summary>
     internal bool HasInputsOf(RunLine now) =>
         now.Planned is { } run ? HasInputsOf(run) : Asked.Equals(now.Asked, StringComparison.Ordinal);
 

@@ -43,7 +43,9 @@ internal sealed class ChangeTests
     /// <summary>The metrics that changed by more than their margin, in the order of reports.</summary>
     public IReadOnlyList<MovedFigure> Moved { get; }
 
-    /// <summary>For each set with a changed run, the runs that are in both the baseline and the file.</summary>
+    /// <summary>
+    /// For each parameter set with a changed run, the runs that are in both the baseline and the scenario file.
+    /// </summary>
     public static IEnumerable<ComparedRun[]> ChangedSets(IEnumerable<ComparedRun> runs) => runs
         .Where(run => run is { Before: not null, Now: not null }).GroupBy(run => (run.Key.Scenario, run.Key.Set))
         .Where(set => set.Any(run => !run.IsUnchanged)).Select(set => set.ToArray());
@@ -69,8 +71,8 @@ internal sealed class ChangeTests
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.Known.Append(SafetyMeasure.HaltedAtEnd)
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
-        // With an upgrade, divergence and halts are primary metrics too. Several metrics measure each, so take the
-        // first that the baseline has.
+        // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
+        // first one that the baseline contains.
         MetricDefinition?[] ofUpgrade = !set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name) ? [] :
         [
             First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),

@@ -81,8 +81,8 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
 
     /// <summary>
-    /// Report lines on where the trace of the replayed run <see cref="Asked"/> first differs from an older build's;
-    /// empty without an older build.
+    /// Report lines that say where the trace of run <see cref="Asked"/> first differs between this build and an older
+    /// one; empty without an older build.
     /// </summary>
     public IReadOnlyList<string> Beginning { get; init; } = [];
 
@@ -93,8 +93,10 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
             && (run.HasParted || run.Recounted.Count > 0))
         .MinBy(run => run.HasParted ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
 
-    /// <summary>The run to replay with an older build: <see cref="First"/>, or else a changed run with edited inputs,
-    /// which the build may have affected too.</summary>
+    /// <summary>
+    /// The run to replay with an older build: <see cref="First"/>, or else a changed run with edited inputs, since the
+    /// new build may have contributed to its change.
+    /// </summary>
     public ComparedRun? Asked => First
         ?? Runs.FirstOrDefault(run => run is { Now: not null, IsAskedOtherwise: true, IsUnchanged: false });
 
@@ -134,9 +136,9 @@ public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
     /// <summary>
-    /// Whether the run's change may come from either an edit of the scenario file or the FlowSim release. Releases can
-    /// expand the same <c>upgrade-study</c> into different runs, and old baselines have no hash of the YAML to reveal
-    /// an edit.
+    /// True if it is unknown whether an edit of the scenario file or a new FlowSim release changed the run. Releases
+    /// can expand the same <c>upgrade-study</c> into different runs, and old baselines have no hash of the YAML to
+    /// reveal an edit.
     /// </summary>
     internal bool IsCauseUnknown { get; init; }
 
@@ -255,9 +257,9 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
     internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
 
     /// <summary>
-    /// Whether a primary, headline or failure metric is not judged better, worse or equivalent, but worsened with a
-    /// confidence interval that excludes 0. The multiple-testing adjustment guards against false gains and must not
-    /// hide a loss.
+    /// Whether a primary, headline or failure metric probably worsened: the confidence interval of its change excludes
+    /// 0, although the test calls it neither better, worse nor equivalent. The multiple-testing adjustment guards
+    /// against false gains and must not hide a loss.
     /// </summary>
     internal bool IsLikelyLoss => Claim is Claim.Undecided or Claim.Incomplete or Claim.Differs
         && Metric.Criterion.IsHigherGood is { } isHigherGood && (IsPrimary || Metric.IsHeadline || Metric.IsTrouble)
@@ -265,7 +267,8 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
 
     /// <summary>
     /// All changed metrics, the primary ones first. Within each group, significantly worse metrics come first, then
-    /// likely losses. Ties go by verdict, then window and headline metrics first, then by catalogue order.
+    /// probably worse ones. The remaining sort keys are: verdict, divergence-window metrics first, headline metrics
+    /// first, catalogue order.
     /// </summary>
     /// <param name="criteria">The comparison criteria, by scenario.</param>
     public static IReadOnlyList<MovedFigure> Of(

@@ -82,8 +82,8 @@ public sealed class CheckCommand(
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
             check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
-        // Update the history even if new seeds did not finish. Skip it if runs with the file's seeds are missing, as
-        // their median would be partial.
+        // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
+        // are missing, as their median would be partial.
         string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
         foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,

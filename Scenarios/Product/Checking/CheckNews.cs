@@ -82,7 +82,7 @@ internal static class CheckNews
         KeyNumber added = new("Findings in runs with new seeds", Invariant($"{findings} of {check.NewRuns.Count}"),
             "halts, divergence and missed expectations")
         { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
-        // The summary has room for only three key numbers, so a safety change displaces one of these two.
+        // The summary has room for only three key numbers. If a safety change takes one, show only one of the next two.
         if (check.Safety.Count == 0 || failed == 0) yield return metrics;
         if (check.Safety.Count == 0 || failed > 0)
             yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
@@ -128,7 +128,6 @@ internal static class CheckNews
         : check.Changed.Where(run => run is { IsAskedOtherwise: true, Before: not null, Now: not null })
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct(StringComparer.Ordinal);
 
-    /// <summary>A changed metric with its verdict.</summary>
     private static string Line(MovedFigure moved) => $"{CheckText.Verdict(moved.Claim)}: "
         + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
 

@@ -187,7 +187,6 @@ public static class CheckText
                 .. alike.First()[2..]])];
     }
 
-    /// <summary>A changed metric in one line.</summary>
     internal static string Moved(MovedFigure moved)
     {
         string[] row = RowOf(moved);
@@ -198,7 +197,8 @@ public static class CheckText
     public static string AcceptCommand(Check check) =>
         $"{CommandHint.Program} check {Quote.Argument(check.File)}{check.Options} --accept \"reason\"";
 
-    /// <summary>The command that finds the first difference from an older build; null if the build changed no run.
+    /// <summary>
+    /// The command that finds the first difference from an older build; null if no run with unedited inputs changed.
     /// </summary>
     public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
         : Invariant($"{CommandHint.Program} diff {Quote.Argument(check.File)} ")

@@ -22,7 +22,8 @@ public sealed record HistoryEntry(
     internal const string Current = Family + "1";
 
     /// <summary>
-    /// Scenario keys that cannot affect runs with new seeds, so editing them does not restart the pooling.
+    /// Scenario keys that cannot affect runs with new seeds, so runs from before and after an edit of them can be
+    /// pooled.
     /// </summary>
     private static readonly HashSet<string> Neutral =
         new(["question", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);

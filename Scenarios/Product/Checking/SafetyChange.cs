@@ -18,8 +18,8 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
 
     /// <summary>
-    /// The measures of halts, incorrect seals and divergence, in order of severity. Each entry has metrics of the
-    /// divergence window, and whole-run metrics in order of preference.
+    /// The measures of halts, incorrect seals and divergence, in order of severity. <c>InWindow</c> metrics cover the
+    /// divergence window. <c>InRun</c> metrics cover the whole run; the first available one is used.
     /// </summary>
     public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
     [
@@ -106,7 +106,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <summary>All safety changes: rises before falls, then by severity, then the largest first.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
     /// <param name="tests">The paired tests of those runs.</param>
-    /// <param name="screened">The scenarios with a rare cause.</param>
+    /// <param name="screened">The names of the <c>rare-cause</c> studies.</param>
     public static IReadOnlyList<SafetyChange> Of(
         IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
     {

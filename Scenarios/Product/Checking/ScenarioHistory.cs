@@ -50,7 +50,7 @@ internal sealed class ScenarioHistory
     /// </summary>
     public string? Change { get; }
 
-    /// <summary>The dates in the pool that have new seeds.</summary>
+    /// <summary>The dates of the checks that ran new seeds since the scenario or simulator last changed.</summary>
     public IReadOnlyList<DateOnly> Nights =>
         [.. pooled.Where(one => one.Check.HasNewSeeds).Select(one => one.Night)];
 
@@ -63,7 +63,7 @@ internal sealed class ScenarioHistory
     /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
     public bool HasCourse => nights.Length > 1 || HasPool;
 
-    /// <summary>States the pooled dates, and the change that started the pool.</summary>
+    /// <summary>A heading that states which dates' runs are pooled, and which change excludes earlier runs.</summary>
     public string Heading => Nights switch
     {
         [] => $"{Name}: no new seeds since the {Change} changed",
@@ -72,7 +72,7 @@ internal sealed class ScenarioHistory
             + (Change is null ? "" : $"; the {Change} changed, which started a new pool"),
     };
 
-    /// <summary>Instructions for finishing the pool's unfinished runs, if there are any.</summary>
+    /// <summary>Instructions for completing any unfinished runs of the pooled checks.</summary>
     public IEnumerable<string> Notes
     {
         get
@@ -94,7 +94,7 @@ internal sealed class ScenarioHistory
         }
     }
 
-    /// <summary>A chart for each primary or expected metric.</summary>
+    /// <summary>A chart for each metric that is primary or has an expectation.</summary>
     public IEnumerable<MetricHistory> Charts()
     {
         (DateOnly Night, HistoryEntry.Checked Check)[] shown = [.. nights.TakeLast(MostNights)];
@@ -126,8 +126,8 @@ internal sealed class ScenarioHistory
     }
 
     /// <summary>
-    /// A set's pooled event rates. After a violation or a fork, it is unknown whether the run would have had other
-    /// events.
+    /// A parameter set's rates of adverse events over the pooled checks. A run that forked or violated an invariant
+    /// counts as unknown for events that it did not have.
     /// </summary>
     private IEnumerable<PooledRate> RatesOf(PlannedRun set)
     {

@@ -37,7 +37,9 @@ public sealed partial class TunedScenario
 // Released API, replaced by Proposer, which drops parameter changes without effect.
 public sealed partial class TrialRuns
 {
-    /// <summary>For each other set, whether its traces with one seed are identical to the given set's.</summary>
+    /// <summary>
+    /// For each of the other parameter sets, whether it produces the same traces as the given set. One seed is tested.
+    /// </summary>
     public IReadOnlyList<bool> AreSame(Point set, IReadOnlyList<Point> others)
     {
         string[] digests = [.. Make([(set, 0), .. others.Select(other => (other, 0))],

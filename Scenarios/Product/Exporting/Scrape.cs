@@ -7,7 +7,6 @@ namespace FlowSim.Scenarios.Exporting;
 /// <summary>A run as a Prometheus server sees it: at a fixed interval it scrapes flow-go's metrics from each node.
 /// </summary>
 /// <remarks>An offline node yields only <c>up</c>, as 0. Its counters start from 0 when it is back.</remarks>
-/// <param name="run">The run.</param>
 /// <param name="nodes">The nodes that are scraped, by their index in the run.</param>
 /// <param name="every">The scrape interval.</param>
 public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration every) : IProbe
@@ -28,7 +27,10 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
     /// <summary>The number of transactions in each block that has any.</summary>
     private readonly Dictionary<BlockId, int> transactions = [];
 
-    /// <summary>The first finalized block with a receipt for each result; it determines the chunk assignment.</summary>
+    /// <summary>
+    /// For each execution result, the first finalized block with a receipt for it. That block determines the chunk
+    /// assignment.
+    /// </summary>
     private readonly Dictionary<ResultId, BlockId> incorporatedIn = [];
 
     private SimTime next = SimTime.Zero + every;

@@ -26,7 +26,7 @@ internal sealed class Attendance
     private readonly Silence[] silences;
 
     /// <summary>
-    /// For each missed leader turn, how many nodes the outages found so far put offline at that time.
+    /// For each missed leader turn, the number of nodes that were offline then, according to the outages found so far.
     /// </summary>
     private readonly int[] away;
 
@@ -142,8 +142,8 @@ internal sealed class Attendance
         foreach (Silence silence in silences.Where(silence => !silence.IsTaken))
         {
             double own = (silence.Until.View!.Value - silence.From.View!.Value) * PerView;
-            // Skip a silence with too few missed turns: a node outside the committee proposes nothing either, but
-            // misses no turns.
+            // Skip this period without proposals if too few leader turns were missed: a node outside the committee
+            // proposes nothing either, but misses no turns.
             if (silence.End - silence.First - silence.Explained * own < own / 2) continue;
             double evidence = 0;
             for (int i = silence.First; i < silence.End; i++) evidence += weights[away[i]];
@@ -255,7 +255,7 @@ internal sealed class Attendance
 /// <param name="Until">The end.</param>
 internal sealed record Absence(string? Node, int Nodes, double From, double Until)
 {
-    /// <summary>Whether the chain stalled, which implies that a third or more were offline.</summary>
+    /// <summary>Whether the chain stalled, which implies that at least a third of the nodes were offline.</summary>
     public bool IsHalt { get; init; }
 
     public double Seconds => Until - From;

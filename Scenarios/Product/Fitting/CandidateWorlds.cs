@@ -18,7 +18,6 @@ namespace FlowSim.Scenarios.Fitting;
 /// <param name="seeds">Runs of each model.</param>
 /// <param name="options">Run options; their file is the generated scenario.</param>
 /// <param name="output">Receives progress.</param>
-/// <param name="error">Receives errors.</param>
 /// <param name="columns">Terminal width; null if output is redirected.</param>
 internal sealed class CandidateWorlds(
     KnownNetwork measured, int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
@@ -49,7 +48,10 @@ internal sealed class CandidateWorlds(
     /// Missing entries are 0.</param>
     /// <param name="needsRuns">False if the models' settings suffice, without simulation.</param>
     /// <param name="cancel">Cancels; finished runs are kept.</param>
-    /// <returns>The assumptions and then the parameters; one of <see cref="ExitCode"/> if runs are missing.</returns>
+    /// <returns>
+    /// The candidate models of each assumption and then each parameter, and an <see cref="ExitCode"/> that tells
+    /// whether runs are missing.
+    /// </returns>
     /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
     public (IReadOnlyList<Doubt> Doubts, int Code) Simulate(YamlMapping profile, NodeParameters parameters,
         IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
@@ -169,8 +171,8 @@ internal sealed class CandidateWorlds(
         [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
 
     /// <summary>
-    /// The processing time that an assumption is about, with its median under each choice. Null unless all alternatives
-    /// vary that one time and nothing else.
+    /// The processing time that an assumption varies, with its median in each candidate model. Null unless all
+    /// alternatives vary that one time and nothing else.
     /// </summary>
     private static DoubtedCost? CostOf(Assumption assumption, YamlMapping world)
     {
@@ -210,7 +212,7 @@ internal sealed class CandidateWorlds(
 /// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
 /// <param name="Because">Why it is uncertain.</param>
 /// <param name="Choices">The assumption itself, then its alternatives.</param>
-/// <param name="Held">The choice that is held fixed while other assumptions vary.</param>
+/// <param name="Held">The index of the choice that is held fixed while other assumptions vary.</param>
 /// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
 internal sealed record Doubt(
     string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost)
@@ -231,5 +233,5 @@ internal sealed record Candidate(string Name, Scenario World, IReadOnlyList<Meas
 }
 
 /// <summary>An unknown processing time. It may have any value between the simulated ones.</summary>
-/// <param name="Medians">Its median by choice, in seconds.</param>
+/// <param name="Medians">Its median in each candidate model, in seconds.</param>
 internal sealed record DoubtedCost(string Key, IReadOnlyList<double> Medians);

@@ -21,7 +21,10 @@ internal sealed class Dashboard
 
     private const string RangeQuery = "save the result of Prometheus' query_range for ten minutes or more";
 
-    /// <summary>Seconds per view below which a node that is far behind is catching up, not on another chain.</summary>
+    /// <summary>
+    /// A node that is far behind counts as catching up, rather than on another chain, if it takes less than this many
+    /// seconds per view.
+    /// </summary>
     private const double CatchingUp = 0.1;
 
     private static readonly Regex RoleName = new(
@@ -34,7 +37,6 @@ internal sealed class Dashboard
     private readonly HashSet<string> outliers = new(StringComparer.Ordinal);
 
     /// <summary>Selects the main chain's series and estimates its view rate.</summary>
-    /// <param name="metrics">All series.</param>
     /// <param name="chain">The chain that headers name; null if they name none.</param>
     /// <param name="use">Records what is used and ignored.</param>
     /// <exception cref="ScenarioException">The series are from several networks.</exception>
@@ -279,8 +281,8 @@ internal sealed class Dashboard
             changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());
         }
 
-        // Count the independent values. Each leader has its own publication delay, so nodes add up. Target durations do
-        // not, as all controllers see the same blocks.
+        // Count the independent samples. Each leader has its own publication delay, so the nodes' counts add up. For
+        // target durations take the largest count, as all controllers see the same blocks.
         int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
         if (independent < Fewest)
         {

@@ -83,7 +83,6 @@ internal sealed class DataFile : IDisposable
         if (EndsWithinLine) yield return line.ToString();
     }
 
-    /// <summary>The error for a line or value longer than <see cref="LongestToken"/>.</summary>
     public ScenarioException TooLong() => new($"{Name}: a line or value is longer than 16 MiB; check the export");
 
     public void Dispose() => source.Dispose();

@@ -48,7 +48,6 @@ internal sealed class DataUse
 
     public IReadOnlyList<IgnoredData> Ignored => ignored;
 
-    /// <summary>The HTML report's section that lists the used and the ignored data.</summary>
     public SheetPart Part => new("Which data were used?", used.Count == 0 ? "None." : "")
     {
         Points = [.. used.Select(line => ("Used", line)), .. ignored.Select(one => ("Ignored", one.ToString()))],
@@ -71,7 +70,6 @@ internal sealed class DataUse
         ignored.Add(new IgnoredData(reason, text, 1));
     }
 
-    /// <summary>Prints the lists of used and ignored data.</summary>
     public void Write(TextWriter output)
     {
         Write(output, "Used", used);

@@ -2,9 +2,9 @@ namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>Compares measurements with the candidate models.</summary>
 /// <remarks>
-/// A choice is rejected if every model with it fits much worse than the best model, whatever the other choices are. So
-/// nothing is claimed that another assumption, flag or gain could explain equally well. If even the best model fits
-/// poorly, distances are divided by its misfit, which makes verdicts inconclusive rather than wrong.
+/// A choice (one possible value of an assumption) is rejected if every model with it fits much worse than the best
+/// model. So nothing is claimed that another assumption, flag or gain could explain equally well. If even the best
+/// model fits poorly, distances are divided by its misfit, which makes verdicts inconclusive rather than wrong.
 /// </remarks>
 internal sealed class Fit
 {
@@ -28,7 +28,7 @@ internal sealed class Fit
 
     /// <summary>Fits the models to the measurements.</summary>
     /// <param name="witnesses">The measurements.</param>
-    /// <param name="doubts">The assumptions to test; their held choices are all the same model.</param>
+    /// <param name="doubts">The assumptions to test; all must share one base model.</param>
     public Fit(IReadOnlyList<IWitness> witnesses, IReadOnlyList<Doubt> doubts)
     {
         Held = doubts[0].Choices[doubts[0].Held];
@@ -176,12 +176,14 @@ internal sealed record Indication(Doubt Doubt, IReadOnlyList<double> Against, IR
     public Saying Saying => Against[0] > 1 ? Saying.Contradicted : Left.Count == 1 ? Saying.Settled : Saying.Open;
 
     /// <summary>
-    /// The choice for the next fitting round's base model: the current one or, if that is rejected, the best.
+    /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,
+    /// the best-fitting one.
     /// </summary>
     public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Best;
 
     /// <summary>
-    /// The choice for the fitted profile: the original assumption or, if that is rejected, the best-fitting choice.
+    /// The index of this assumption's value in the fitted profile: the original value or, if that is rejected, the
+    /// best-fitting one.
     /// </summary>
     public int InProfile => Against[0] <= 1 ? 0 : Best;
 

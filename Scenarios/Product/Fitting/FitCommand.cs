@@ -8,12 +8,10 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>The verb <c>fit</c>: tests a profile's assumptions against measurements of a network.</summary>
-/// <param name="files">The files with the data.</param>
 /// <param name="profile">The initial profile.</param>
 /// <param name="seeds">Runs of each candidate model.</param>
 /// <param name="options">Run options, including the results folder.</param>
 /// <param name="output">Receives progress and answers.</param>
-/// <param name="error">Receives errors.</param>
 /// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, int seeds, RunOptions options,
     TextWriter output, TextWriter error, int? columns)

@@ -50,8 +50,8 @@ internal sealed record ProfileCheck(double? Distance, int Statistics, double Vie
 internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Leaders, string LeadersFrom)
 {
     /// <summary>
-    /// The most seconds by which the block-time controllers let the chain drift from its schedule at either end of the
-    /// period. A larger drift means that the network's target view time is not the profile's.
+    /// The largest drift from the schedule, in seconds, that the block-time controllers allow at the ends of the
+    /// measured period. A larger drift means that the network's target view time is not the profile's.
     /// </summary>
     private const double OffPlan = 3;
 

@@ -110,7 +110,6 @@ internal static class FitText
         return figures.Length == 0 ? "nothing that was simulated" : string.Join("; ", figures);
     }
 
-    /// <summary>Prints the fit's results for a terminal.</summary>
     public static void Write(TextWriter output, FitResult result)
     {
         output.Write($"{Reproduction(result)}{Caveat(result.Fit)}\n");

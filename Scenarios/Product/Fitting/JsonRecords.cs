@@ -4,8 +4,6 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>Picks block headers, Prometheus series and error responses out of JSON tokens, at any depth.</summary>
-/// <param name="headers">Receives the headers.</param>
-/// <param name="metrics">Receives the series.</param>
 /// <param name="use">Records the error responses.</param>
 internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples metrics, DataUse use)
 {

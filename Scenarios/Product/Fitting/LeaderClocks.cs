@@ -63,8 +63,8 @@ internal sealed class LeaderClocks
             leader => leader.Key, StringComparer.Ordinal))
         {
             double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(one => one.Seconds).Order()];
-            // Ignore pushed timestamps: after a leader whose clock is far ahead, the next leaders write the parent's
-            // timestamp plus 1 ms.
+            // Ignore timestamps that were forced forward: after a leader whose clock is far ahead, the next leaders
+            // write the parent's timestamp plus 1 ms.
             if (IsAhead([.. leader.Where(one => !one.IsPushed).Select(one => one.Seconds)], soonest))
                 wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
             else if (Behind(first, then, late) is > Least and var behind)

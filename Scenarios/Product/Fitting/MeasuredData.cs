@@ -27,7 +27,6 @@ internal sealed class MeasuredData
     private readonly MetricSamples metrics;
     private readonly PingLog pings;
 
-    /// <summary>Reads the named input files.</summary>
     public MeasuredData(IReadOnlyList<string> names, Func<string, Stream> open, CancellationToken cancel = default)
     {
         (metrics, pings) = (new MetricSamples(Use), new PingLog(Use));

@@ -71,8 +71,10 @@ internal sealed class NodeParameters
     private const string Shortest = "cruise-ctl-min-view-duration";
     private const string Fallback = "cruise-ctl-fallback-proposal-duration";
 
-    /// <summary>Mainnet's margins, in seconds: from the target view time to the maximum view duration, and from there
-    /// to the timeout.</summary>
+    /// <summary>
+    /// Mainnet's values, in seconds. The headroom is the maximum view duration minus the target view time. The margin
+    /// is the minimum timeout minus the maximum view duration.
+    /// </summary>
     private const double UsualHeadroom = 0.110, UsualMargin = 0.135;
 
     private static readonly Place Here = new("the fitted parameters", 1, 1);

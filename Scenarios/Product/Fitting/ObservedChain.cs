@@ -146,8 +146,8 @@ internal sealed class ObservedChain
     }
 
     /// <summary>
-    /// Drops header pairs that are many blocks apart if their block rate differs from the latest such pair's. This
-    /// keeps years-old data out of the rate.
+    /// Drops each long gap between headers whose block rate differs from that of the latest long gap. This keeps
+    /// years-old data out of the rate.
     /// </summary>
     private (Header From, Header To)[] WithLastPace((Header From, Header To)[] steps)
     {

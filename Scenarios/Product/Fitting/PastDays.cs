@@ -29,8 +29,9 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     public long Seconds => (long)(blocks[^1].Seconds - start);
 
     /// <summary>The target view time: the profile's, if the period is consistent with it.</summary>
-    /// <remarks>Controllers catch up after a stall, so the target lies between the means with and without
-    /// stalls.</remarks>
+    /// <remarks>
+    /// Controllers catch up after a stall, so the target lies between the mean view times with and without stalls.
+    /// </remarks>
     private double ViewSeconds
     {
         get

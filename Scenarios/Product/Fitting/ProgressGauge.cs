@@ -46,7 +46,8 @@ internal sealed class ProgressGauge
         ChainSpeed regular = new(views, knowsViews, seconds);
         ChainSpeed whole = new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
         if (views <= 0) return;
-        // Prefer the end-to-end rate if it is nearer the median: it is correct for a node that caught up completely.
+        // Prefer the rate from first to last sample if it is nearer the median rate: it is correct for a node that
+        // caught up completely.
         Speed = whole.Views > 0 && Math.Abs(whole.PerView - usual) < Math.Abs(regular.PerView - usual)
             ? whole
             : regular;

@@ -72,7 +72,6 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     private double LostPerThousand => 1000 * (1 - (blocks.Count - 1) / (double)Math.Max(1, who.Views));
 
     /// <summary>The HTML report.</summary>
-    /// <param name="runs">The simulated runs.</param>
     /// <param name="difference">Sentences on the effect of other flags; empty if none were given.</param>
     /// <param name="notes">Caveats about the data.</param>
     /// <param name="use">What was used and ignored.</param>
@@ -92,7 +91,6 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ],
         [$"Simulated with {Build.Name}.", .. notes]);
 
-    /// <summary>Prints the comparison table.</summary>
     public void Write(TextWriter output, IReadOnlyList<Measurement> runs)
     {
         SheetPart beside = Beside(runs);

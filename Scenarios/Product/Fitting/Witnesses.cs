@@ -63,8 +63,8 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
     ];
 
     /// <summary>
-    /// Block intervals per sample window: all measured ones, if they fit into a simulated run. Otherwise the longest
-    /// length that divides a run and discards little data.
+    /// The number of block intervals per sample window: all measured ones, if they fit into a simulated run. Otherwise
+    /// the largest size that splits a run into equal windows and discards few measured intervals.
     /// </summary>
     private static int LengthFor(int times)
     {
@@ -104,7 +104,6 @@ internal static class Rhythm
     public static IReadOnlyList<double> Resolution { get; } =
         [.. Quantiles.Select(_ => 0.005), .. OfMean.Select(_ => 0.01), 0.02, 0.02];
 
-    /// <summary>The statistics of a sequence of intervals.</summary>
     public static double[] Of(IReadOnlyList<double> intervals)
     {
         double[] sorted = [.. intervals];
