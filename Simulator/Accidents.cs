@@ -6,10 +6,8 @@ namespace FlowSim;
 /// <summary>Injects random crashes and outages, independently per node.</summary>
 /// <remarks>The time to a node's next failure depends only on the seed, the node's key and its failure count.
 /// Operators, if any, restart the node; otherwise it restarts automatically.</remarks>
-/// <param name="nodes">The population.</param>
-/// <param name="luck">The run's randomness.</param>
 /// <param name="operations">The operators; null where there are none.</param>
-/// <param name="give">Schedules an order for a node.</param>
+/// <param name="give">Schedules an operation on a node, such as a stop or start.</param>
 internal sealed class Accidents(
     IReadOnlyList<NodeSpec> nodes, Luck luck, Operations? operations, Action<SimTime, int, Order> give)
 {
@@ -18,7 +16,7 @@ internal sealed class Accidents(
     /// <summary>Schedules the first failures. Outages and crashes are drawn separately, so a node may have
     /// both.</summary>
     /// <param name="outages">Fixed-length outages; null for none.</param>
-    /// <param name="crashes">Crash rates; operators take their usual restart time.</param>
+    /// <param name="crashes">Crash rates; a crashed node is down for an ordinary restart.</param>
     /// <param name="isSpared">Whether to skip a role's crash at a given time; later crashes keep their times.</param>
     public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
     {

@@ -26,7 +26,6 @@ internal sealed class Alarms(Agenda agenda, int nodes)
 
     /// <summary>Whether a dequeued timer event expires now. An early event is requeued; a stale one is
     /// dropped.</summary>
-    /// <param name="due">The entry.</param>
     /// <param name="now">When it was dequeued.</param>
     /// <param name="input">The input for its node.</param>
     public bool Fires(in Event due, SimTime now, out InputKind input)

@@ -70,7 +70,7 @@ internal sealed class Arrivals
         agenda.Push(at, EventClass.Call, node, node, call);
     }
 
-    /// <summary>Handles a client call's arrival: if it is the newest call, schedules the next.</summary>
+    /// <summary>Schedules the next client call when the most recently generated one arrives.</summary>
     public void Came(ClientCall call)
     {
         if (ReferenceEquals(call, newest)) Next();

@@ -90,8 +90,8 @@ internal sealed class Boot
                 BeginAtRoot(node, disks[node]);
         }
 
-        // A restore may find its backup discarded by the spork and start from the root instead. This unused ledger
-        // keeps the root in the archive.
+        // The spork discards all backups, so a node that is restored later may need the root block. This otherwise
+        // unused ledger keeps the archive from pruning that block.
         if (spec.Upgrade.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
             _ = new Ledger(archive, snapshot.Head.Height);
         return (highest, snapshot.Head);
@@ -104,7 +104,6 @@ internal sealed class Boot
         BeginAtRoot(node, fleet.DiskOf(node));
     }
 
-    /// <summary>Replaces a disk's content by the spork's root.</summary>
     private void BeginAtRoot(int node, NodeDisk disk)
     {
         disk.Chain?.Discard();
@@ -247,7 +246,8 @@ internal sealed class JoiningNodes
     /// <summary>Whether a node joins after the run has begun.</summary>
     public bool IsLater(int node) => spec.Nodes[node].FirstEpoch > 0;
 
-    /// <summary>A joining node's configuration: like an operator, it knows only some access nodes.</summary>
+    /// <summary>A joining node's configuration. Each attempt to fetch a snapshot goes to a random access
+    /// node.</summary>
     public JoinStart Of(int node, NodeId identity, Func<Snapshot, ICore> born) => new(identity,
         spec.Nodes[node].FirstEpoch, protocol.Joining,
         attempt => servers[(int)Luck.Below(draws.Draw(keys[node], attempt), servers.Count)], born);

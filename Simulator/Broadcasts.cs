@@ -5,7 +5,6 @@ namespace FlowSim;
 
 /// <summary>A log of broadcast timeout objects, with each one's pending receivers.</summary>
 /// <remarks>Each receiver's arrival time is computed on demand from the logged broadcast.</remarks>
-/// <param name="nodes">How many nodes the run has.</param>
 /// <param name="longest">The maximum latency of a copy after sending.</param>
 internal sealed class Broadcasts(int nodes, SimDuration longest)
 {
@@ -38,14 +37,12 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         log[count++] = broadcast;
     }
 
-    /// <summary>Marks the newest timeout object as pending for a node: it is either read later, or only counted as
+    /// <summary>Marks the newest timeout object as pending for a node. If the node never reads it, it still counts as
     /// delivered.</summary>
     public void Open(int node) => open[(count - 1) * words + (node >> 6)] |= 1UL << (node & 63);
 
-    /// <summary>Removes a timeout object that is pending for a node, and returns its arrival.</summary>
-    /// <param name="number">The object's number.</param>
-    /// <param name="node">The node.</param>
-    /// <param name="copy">The copy.</param>
+    /// <summary>Removes a timeout object that is pending for a node, and returns the node's copy.</summary>
+    /// <param name="number">The object's log index.</param>
     /// <returns>False if no copy is pending.</returns>
     public bool TryTake(long number, int node, out Copy copy)
     {

@@ -8,9 +8,9 @@ namespace FlowSim;
 
 /// <summary>Delivers receipts and guarantees in batches, just before their receiver's next event.</summary>
 /// <remarks>
-/// Most of these messages change only their receiver's memory, which nothing reads before that event. The receiver
-/// gets them in order and with their arrival times, so the run is the same as with an event for each. A batch saves the
-/// event queue, and finds the node's state in the CPU cache.
+/// Most of these messages change only their receiver's memory, which nothing reads before that event. The receiver gets
+/// them in order and with their arrival times, so the run is the same as with an event for each. A batch avoids event
+/// queue operations, and finds the node's state in the CPU cache.
 /// </remarks>
 /// <param name="deliveries">The run's counts by kind of message.</param>
 internal sealed class DeferredDelivery(
@@ -20,8 +20,8 @@ internal sealed class DeferredDelivery(
 
     private readonly Effects effects = new();
 
-    /// <summary>The furthest position reached in the event order. The current event may lie before it, as an event can
-    /// schedule one of an earlier class in the same instant.</summary>
+    /// <summary>The highest sort key (time, then order) of any event so far. The current event's key may be lower, as
+    /// an event can schedule a higher-priority one for the same instant.</summary>
     private (SimTime At, ulong Order) reached;
 
     /// <summary>The number of arrivals handled without a queue event.</summary>

@@ -10,7 +10,7 @@ internal static class DkgPeriods
 {
     /// <summary>The non-overlapping DKG periods in which a role has no random crashes or restores. Covers the epochs
     /// that begin by the given time.</summary>
-    /// <remarks>One restart can cost a key share or the whole DKG: consensus nodes take part in it, and access and
+    /// <remarks>One restart can lose a key share or make the DKG fail: consensus nodes take part in it, and access and
     /// collection nodes carry their transactions.</remarks>
     public static IEnumerable<Window> Pauses(RunSpec spec, Role role, SimTime by) =>
         spec is { Upgrade.Operators.QuietDkg: true, Protocol: not null }

@@ -146,7 +146,8 @@ internal sealed class Engines
         return collectionLedgers[node] ??= new CollectionLedger(collections);
     }
 
-    /// <summary>A process's virtual machine: its image's behaviours, or one behaviour for every block.</summary>
+    /// <summary>A process's virtual machine. It follows the image's execution rules or, without an image, the node's
+    /// fixed rules.</summary>
     /// <remarks>A process is identified by its node and latest finalized block. So a restart during a finalization
     /// stall keeps the id, and repeats the same random outcomes.</remarks>
     private VirtualMachine MachineOf(int node, EngineStart start) => new(start.Image is { } image
@@ -209,7 +210,7 @@ internal static class Genesis
         var contracts = SystemContracts.Root(planner, setup);
         if (protocol.BeginsCommitted && planner.After(setup, []) is { } next)
         {
-            // The DKG ended before the run, so nodes carry their current key over, as into a recovery epoch.
+            // The DKG ended before the run, so the next epoch reuses the current beacon keys, as a recovery epoch can.
             epochs = epochs with
             {
                 Next = EpochEntry.Of(next, EpochPlanner.Commit(next.Counter, next.Clusters, keys.GroupKey,

@@ -7,7 +7,7 @@ namespace FlowSim;
 /// <summary>A random crash or restore.</summary>
 /// <param name="Node">The index of its node.</param>
 /// <param name="At">When it is due.</param>
-/// <param name="State">The time that the node's state dates from: the crash, or the backup.</param>
+/// <param name="State">When the state that the node restarts with was saved: at the crash or the backup.</param>
 public readonly record struct DueEvent(int Node, SimTime At, SimTime State);
 
 /// <summary>Predicts, without simulating, whether a seed schedules a random crash or restore in a role.</summary>

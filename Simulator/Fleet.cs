@@ -19,7 +19,6 @@ internal sealed class Fleet
 
     /// <summary>Creates the nodes, all down and with empty disks.</summary>
     /// <param name="boot">Makes a node's core from its disk.</param>
-    /// <param name="nodes">How many nodes there are.</param>
     public Fleet(Func<int, NodeDisk, DiskLoss, ICore> boot, int nodes)
     {
         this.boot = boot;
@@ -43,11 +42,10 @@ internal sealed class Fleet
     /// <summary>When a node's pause ends; in the past if it is not paused.</summary>
     public SimTime StandsUntil(int node) => processes[node].StandsUntil;
 
-    /// <summary>Whether an internal event belongs to the running process.</summary>
+    /// <summary>Whether an internal event was queued after its node's current process started.</summary>
     public bool IsCurrent(in Event due) => due.Sequence >= processes[due.Node].BornAt;
 
-    /// <summary>Starts a process from its disk, or from the root when there is nothing on it.</summary>
-    /// <param name="node">The node.</param>
+    /// <summary>Starts a process from its disk, or from the root block if the disk is empty.</summary>
     /// <param name="sequence">The number of the next event.</param>
     /// <param name="lost">What is missing from the disk.</param>
     public void Start(int node, long sequence, DiskLoss lost)
@@ -67,7 +65,6 @@ internal sealed class Fleet
         processes[node].Running = default;
     }
 
-    /// <summary>A node's disk as it is now.</summary>
     public NodeDisk DiskOf(int node)
     {
         NodeDisk disk = disks[node];
@@ -90,7 +87,6 @@ internal sealed class Fleet
         return true;
     }
 
-    /// <summary>Deletes a backup, if it exists.</summary>
     public void DropBackup(int node, int backup)
     {
         if (backups.Remove((node, backup), out NodeDisk? disk)) disk.Chain?.Discard();

@@ -7,9 +7,10 @@ namespace FlowSim;
 /// <remarks>
 /// <para>A chain may be slow but live, with offline leaders and growing timeouts. So the run has no time limit, and
 /// ends early only on a permanent stall.</para>
-/// <para>A connected quorum leaves a view within about two timeouts. The limit is three, plus ten minutes for slow
-/// links and nodes, plus the length of a random outage, if any. It counts from the end of the last obstacle: a fault,
-/// or a consensus node awaiting its operator's restart. The run waits at most a day for either.</para>
+/// <para>A connected quorum leaves a view within about two timeouts. A stall counts as permanent after three timeouts,
+/// plus ten minutes for slow links and nodes, plus the length of a random outage, if any. That time runs from the end
+/// of the last obstacle: a fault, or a consensus node awaiting its operator's restart. The run waits at most a day for
+/// either.</para>
 /// </remarks>
 internal sealed class Patience
 {

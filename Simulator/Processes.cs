@@ -27,8 +27,6 @@ internal sealed class Processes
     private SimTime clock;
 
     /// <summary>Connects the nodes' processes to the event queue and the observers.</summary>
-    /// <param name="spec">The run.</param>
-    /// <param name="agenda">The event queue.</param>
     /// <param name="boot">Makes cores.</param>
     /// <param name="fleet">The processes and disks.</param>
     /// <param name="observation">Receives the notices.</param>
@@ -62,7 +60,7 @@ internal sealed class Processes
             new RandomRestores(rate, upgrade, spec.Nodes, new Luck(spec.Seed), operations!, Take, IsSpared).Begin();
     }
 
-    /// <summary>Takes a node's pending backups once it has a state.</summary>
+    /// <summary>Takes a node's pending backups once it has bootstrapped.</summary>
     public void Bootstrapped(SimTime now, int node)
     {
         if (waitingBackups.Count == 0 || fleet.ChainOf(node) is null) return;
@@ -131,9 +129,6 @@ internal sealed class Processes
     public void End(SimTime now) => operations?.End(now);
 
     /// <summary>Stops a node's process and notifies the observers and operators.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="node">The node.</param>
-    /// <param name="cause">Why the process stops.</param>
     /// <param name="why">The reason that an outdated process reported.</param>
     public void Stop(SimTime now, int node, StopCause cause, Notice? why = null)
     {

@@ -70,7 +70,6 @@ internal static class SporkRoot
 /// notices, and the node bootstraps from the root.
 /// </remarks>
 /// <param name="snapshot">The root snapshot.</param>
-/// <param name="nodes">How many nodes there are.</param>
 internal sealed class SporkStart(Snapshot snapshot, int nodes)
 {
     private readonly bool[] isDue = new bool[nodes];
@@ -81,7 +80,6 @@ internal sealed class SporkStart(Snapshot snapshot, int nodes)
     public bool IsDue(int node) => isDue[node];
 
     /// <summary>The disk with which a node begins at the root.</summary>
-    /// <param name="node">The node.</param>
     /// <param name="left">Its previous disk; null for none.</param>
     public Disk Prepare(int node, Disk? left)
     {

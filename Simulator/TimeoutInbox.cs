@@ -3,13 +3,11 @@ namespace FlowSim;
 /// <summary>A timeout object in flight to one node.</summary>
 /// <param name="At">When it arrives.</param>
 /// <param name="Sequence">Its arrival's event sequence number.</param>
-/// <param name="Message">The object.</param>
 internal readonly record struct Copy(SimTime At, long Sequence, Message.Timeout Message)
 {
     /// <summary>Whether the timeout object arrives before an event.</summary>
     public bool IsBefore(in Event other) => other.FollowsArrival(At, Sequence);
 
-    /// <summary>The event of the copy's arrival at a node.</summary>
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, Message.Signer.Index, Message);
 }
 
@@ -52,7 +50,6 @@ internal sealed class TimeoutInbox
     }
 
     /// <summary>Finds the timeout objects that arrive before an event, in arrival order.</summary>
-    /// <param name="until">The event.</param>
     /// <param name="places">Receives a sort key for each: arrival time in the high bits, index in the low bits.</param>
     /// <returns>How many there are.</returns>
     public int Arrived(in Event until, ref ulong[] places)

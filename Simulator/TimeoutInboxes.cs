@@ -276,7 +276,6 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     }
 
     /// <summary>Computes a node's wake-up time: until then, its timeout objects can trigger no action.</summary>
-    /// <param name="node">The node.</param>
     /// <param name="now">All earlier events are processed.</param>
     private void Plan(int node, SimTime now)
     {
@@ -324,8 +323,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         vigil.Seen = broadcasts.End;
     }
 
-    /// <summary>Moves a node's outstanding timeout objects to the main event queue, as on a change to its
-    /// process.</summary>
+    /// <summary>Moves a node's outstanding timeout objects to the main event queue, for example when its process starts
+    /// or stops.</summary>
     private void Recall(int node, in Event order)
     {
         for (long number = broadcasts.First; number < broadcasts.End; number++)
@@ -364,7 +363,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         /// <summary>The log index of the first broadcast that the node has not examined.</summary>
         public long Seen;
 
-        /// <summary>How many timeout objects the node could count without acting, as of its last update.</summary>
+        /// <summary>How many timeout objects the node could count without reaching a weight threshold, as of its last
+        /// update.</summary>
         public int Left;
 
         /// <summary>How many more timeout objects may be sent to the node before it can reach a threshold.</summary>

@@ -20,8 +20,8 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
     public void Forget(int node) => viewPersisted[node] = SimTime.Zero;
 
     /// <summary>When a message signed now may be sent.</summary>
-    /// <remarks>Votes and timeout objects wait until the safety data is persisted; a proposal's is persisted
-    /// already.</remarks>
+    /// <remarks>Votes and timeout objects wait until the safety data is persisted; for a proposal, that is part of
+    /// building it.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Vote or Message.Timeout
             ? processing.Persisted(MaySign(now, node), node, message)
@@ -71,8 +71,6 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
 
     /// <summary>Schedules a job's completion.</summary>
     /// <param name="now">True time.</param>
-    /// <param name="node">The node.</param>
-    /// <param name="job">The job.</param>
     /// <param name="offset">How far the node's clock is ahead.</param>
     public void Begin(SimTime now, int node, Job job, SimDuration offset)
     {

@@ -139,7 +139,6 @@ internal sealed partial class World
         }
     }
 
-    /// <summary>Takes the next event of the run; false if there is none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryPop(out Event due)
     {
@@ -212,7 +211,6 @@ internal sealed partial class World
         }
     }
 
-    /// <summary>Drops the previous process's pending work.</summary>
     private void Forget(int node)
     {
         alarms.Clear(node);

@@ -41,7 +41,8 @@ internal sealed class Gossip
     private Message? refused;
 
     /// <param name="report">Emits a trace event for a node.</param>
-    /// <param name="firstHops">For each selective sender, the nodes to which it sends on the main chain.</param>
+    /// <param name="firstHops">For each Byzantine node that sends selectively, the receivers of its main-chain
+    /// messages.</param>
     public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
         NodeSet?[] firstHops, Audiences audiences, Links links, Weather weather, ulong[] keys, Luck luck,
         Action<int, Notice> report)

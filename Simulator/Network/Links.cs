@@ -138,7 +138,7 @@ public sealed class Links
         /// <summary>The earliest time at which the uplink is free.</summary>
         internal SimTime FreeFrom(SimTime at) => links.FreeFrom(from, at);
 
-        /// <summary>A base latency with the largest jitter and a spike.</summary>
+        /// <summary>The worst-case latency: the given base latency plus the largest jitter and a spike.</summary>
         internal SimDuration AtWorst(SimDuration path) => links.AtWorst(path);
 
         private SimDuration Latency(int to) => Jittered(new SimDuration(paths[links.regions[to]]), to);

@@ -3,16 +3,14 @@ namespace FlowSim.Network;
 /// <summary>A copy of a receipt or guarantee in a node's mailbox.</summary>
 /// <param name="At">When it arrives.</param>
 /// <param name="Sequence">The sequence number of its arrival event.</param>
-/// <param name="Message">The receipt or guarantee.</param>
 internal readonly record struct Mail(SimTime At, long Sequence, int From, Message Message)
 {
-    /// <summary>Creates the event for this copy's arrival at a node.</summary>
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, From, Message);
 }
 
 /// <summary>
-/// Saves events by holding receipts and guarantees in per-node mailboxes, outside the event queue, while their receiver
-/// cannot react to them.
+/// Reduces the event count by holding receipts and guarantees in per-node mailboxes, outside the event queue, while
+/// their receiver cannot react to them.
 /// </summary>
 internal sealed class Mailboxes
 {
@@ -47,7 +45,7 @@ internal sealed class Mailboxes
 
     public int CountOf(int node) => boxes[node].Count;
 
-    /// <summary>No mail arrives at the node before this time.</summary>
+    /// <summary>A lower bound on the arrival times in a node's mailbox.</summary>
     public SimTime EarliestOf(int node) => boxes[node].Earliest;
 
     /// <summary>Stores a copy in flight; false if it must go through the event queue.</summary>

@@ -78,7 +78,7 @@ public sealed class Processing
             : new SimDuration(long.MaxValue / 2);
     }
 
-    /// <summary>Switches a node to the processing times of its new process's image.</summary>
+    /// <summary>Switches a node to the processing times of the software image that it now runs.</summary>
     internal void Runs(int node, int image) => ofNode[node] = ofImage[ofImage.Length == 1 ? 0 : image];
 
     /// <summary>Submits a received message for validation.</summary>
@@ -127,26 +127,27 @@ public sealed class Processing
         return PoolOf(done)?.TryGoOn(node, done, out from, out next) == true;
     }
 
-    /// <summary>When a validation that starts now ends.</summary>
+    /// <summary>The completion time of a validation that starts now.</summary>
     public SimTime CheckEnd(SimTime now, int node, int from, Message message) =>
         End(now, node, CostOf(node, from, message));
 
-    /// <summary>When a proposal begun now is built, signed and persisted.</summary>
+    /// <summary>The time at which a proposal is built, signed and persisted, if work starts now.</summary>
     public SimTime Built(SimTime now, int node, Message.Proposal proposal) =>
         Persisted(End(now, node, Drawn(SpecOf(node).BuildProposal, build[node], proposal.Occasion)), node, proposal);
 
-    /// <summary>When safety data written now for a message is on disk, so that the message may leave.</summary>
+    /// <summary>The time at which a message may be sent, if the disk write of its safety data starts now.</summary>
     /// <remarks>Only consensus messages that a node signs change its safety data.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Proposal or Message.Vote or Message.Timeout
             ? End(now, node, Drawn(SpecOf(node).Persist, persist[node], message.Occasion))
             : now;
 
-    /// <summary>When the liveness data of a view, written now, is on disk (pacemaker/view_tracker.go).</summary>
+    /// <summary>The completion time of a disk write of a view's liveness data that starts now
+    /// (pacemaker/view_tracker.go).</summary>
     internal SimTime PersistedView(SimTime now, int node, View view) =>
         End(now, node, Drawn(SpecOf(node).Persist, persistView[node], view.Value));
 
-    /// <summary>When a job begun now is done.</summary>
+    /// <summary>The completion time of a job that starts now.</summary>
     public SimTime Done(SimTime now, int node, Job job) => job switch
     {
         Job.Execute execute => End(now, node, Drawn(SpecOf(node).ExecuteBlock, work[node], job.Occasion)
@@ -233,7 +234,7 @@ public sealed class Processing
     private static SimDuration Drawn(Quantiles cost, Luck.Purpose purpose, ulong occasion) =>
         new(cost.IsConstant ? cost.Least : cost.Value(purpose.Draw(occasion)));
 
-    /// <summary>When work that starts now ends. A slowdown fault stretches only the part done while it is
+    /// <summary>The completion time of work that starts now. A slowdown fault stretches only the part done while it is
     /// active.</summary>
     private SimTime End(SimTime now, int node, SimDuration work) =>
         slow.Length == 0 ? now + work : SlowedEnd(now, node, work);

@@ -48,7 +48,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         return new Routes(query.Mesh, peers, query.Origin, copies, routes, null);
     }
 
-    /// <summary>The routes of a message that does not leave its publisher.</summary>
+    /// <summary>Returns routes that reach no other member, for a message that does not leave its publisher.</summary>
     public Routes Nowhere(in RouteQuery wanted)
     {
         var none = new Route[wanted.Mesh.Members.Length];
@@ -57,7 +57,8 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         return new Routes(wanted.Mesh, peers, wanted.Origin, 0, none, null);
     }
 
-    /// <summary>Adds routes to the members that the mesh missed: by announcements, and by paused nodes that resume.
+    /// <summary>Adds routes to the members that the mesh missed. They get the message after an IHAVE announcement, or
+    /// from a paused node that resumes.
     /// </summary>
     public Routes Recover(in RouteQuery wanted, Routes pushed)
     {

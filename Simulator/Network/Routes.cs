@@ -54,8 +54,8 @@ internal sealed class Routes
     /// <summary>Whether a member that is online has no route.</summary>
     public bool MissesSome { get; }
 
-    /// <summary>Whether cut links separate all members without a route from those with one; null until
-    /// needed.</summary>
+    /// <summary>Whether a network partition separates all members without a route from those with one; null until
+    /// computed.</summary>
     public bool? IsPartitioned { get; set; }
 
     /// <summary>A component-wise upper bound on all routes.</summary>

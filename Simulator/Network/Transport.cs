@@ -10,7 +10,7 @@ internal delegate bool PastJudge(int node, Message message);
 /// <summary>Stores broadcast timeout objects while they are in flight.</summary>
 internal interface IGatherer
 {
-    /// <summary>Takes a broadcast, and returns the number of receivers for which it is stale.</summary>
+    /// <summary>Stores a broadcast, and returns the number of receivers for which it is stale.</summary>
     int Gather(in Broadcast broadcast);
 }
 
@@ -43,7 +43,7 @@ internal sealed class Transport(
     /// <summary>The number of copies that were already stale when sent.</summary>
     public long Spared { get; private set; }
 
-    /// <summary>Takes broadcast timeout objects; null if each copy is delivered individually.</summary>
+    /// <summary>Stores broadcast timeout objects in flight; null if each copy is delivered individually.</summary>
     public IGatherer? Gatherer { get; set; }
 
     /// <summary>

@@ -23,7 +23,7 @@ public sealed class Workers(int nodes, int workersPerNode)
 
     /// <summary>Queues a message for a worker.</summary>
     /// <param name="capacity">
-    /// The queue's capacity; null exempts this message, which then does not count towards it.
+    /// The queue's capacity; if null, the message is always queued and does not count towards the limit.
     /// </param>
     /// <returns>False if the queue is full.</returns>
     public bool TryWait(int node, int from, Message message, int? capacity)
@@ -37,7 +37,7 @@ public sealed class Workers(int nodes, int workersPerNode)
         return true;
     }
 
-    /// <summary>Puts a message at the head of the queue, exempt from the limit.</summary>
+    /// <summary>Puts a message at the head of the queue, even if the queue is full.</summary>
     internal void WaitFirst(int node, int from, Message message)
     {
         ref Backlog backlog = ref backlogs[node];
@@ -75,7 +75,6 @@ public sealed class Workers(int nodes, int workersPerNode)
     /// <summary>Whether all of a node's workers are busy.</summary>
     public bool IsBusy(int node) => backlogs[node].Busy == workersPerNode;
 
-    /// <summary>How many messages wait for a worker.</summary>
     public int Waiting(int node) => backlogs[node].Count;
 
     /// <summary>Drops a node's running and queued work.</summary>
@@ -85,7 +84,8 @@ public sealed class Workers(int nodes, int workersPerNode)
         backlogs[node] = default;
     }
 
-    /// <summary>The index of the node's worker that holds a message, or of an idle one for null; -1 if none.</summary>
+    /// <summary>The index of the node's worker that holds a message; -1 if none does. A null message finds an idle
+    /// worker.</summary>
     private int Find(int node, Message? message)
     {
         int first = node * workersPerNode;

@@ -77,7 +77,8 @@ public sealed class ByView<T>
 
     public bool TryGet(View view, [MaybeNullWhen(false)] out T value) => values.TryGetValue(view.Value, out value);
 
-    /// <summary>Drops the values far below the given view, which is finalized or newly built.</summary>
+    /// <summary>Drops the values of views far below the given one, the view of a finalized or newly built
+    /// block.</summary>
     public void Prune(View front)
     {
         if (front.Value < Remembered) return;

@@ -11,8 +11,8 @@ namespace FlowSim.Oracles;
 /// and how fast.</summary>
 /// <remarks>
 /// <para>The network is stable once the last fault has ended; only crashes may be permanent. From then on, an honest
-/// node is healthy if no fault could have cost it a message. A node may lack blocks if it was temporarily down, was on
-/// the receiving end of loss or a partition, or is a follower that was slow or paused (its short queue may have
+/// node is healthy if no fault could have made it miss a message. A node may lack blocks if it was temporarily down,
+/// was on the receiving end of loss or a partition, or is a follower that was slow or paused (its short queue may have
 /// overflowed). It is healthy again once sync has had time to fetch them (<see cref="CatchUp"/>), and never without
 /// sync. Liveness is required once the healthy nodes are a quorum of the newest view's committee.</para>
 /// <para>Liveness is never required with a selective sender, which leaves gaps at honest nodes without any fault; if a
@@ -26,7 +26,8 @@ public sealed class Calm
 {
     private const long Million = 1_000_000;
 
-    /// <summary>A quorum must know the epoch of the upcoming views; this caps how many views ahead.</summary>
+    /// <summary>The maximum number of upcoming views whose epoch a quorum must know before liveness is
+    /// required.</summary>
     private const ulong MostReserve = 10;
 
     private readonly Cast cast;
@@ -77,7 +78,7 @@ public sealed class Calm
     /// <summary>How much a node may have missed, from best to worst.</summary>
     private enum Attendance
     {
-        /// <summary>No fault could have cost the node a message.</summary>
+        /// <summary>No fault could have made the node miss a message.</summary>
         There,
 
         /// <summary>The node may lack blocks, but is up and reachable once the network is stable.</summary>
@@ -93,7 +94,7 @@ public sealed class Calm
     /// <summary>When lagging nodes must have caught up; never, if not required.</summary>
     public SimTime BackFrom { get; private set; }
 
-    /// <summary>When liveness becomes required of the healthy nodes; never, if not required.</summary>
+    /// <summary>The time from which the healthy nodes must make progress; never, if not required.</summary>
     public SimTime OwedFrom { get; private set; }
 
     /// <summary>Whether any node has exited or been ejected.</summary>
@@ -114,7 +115,7 @@ public sealed class Calm
     /// </remarks>
     public SimDuration LongestView { get; }
 
-    /// <summary>Whether no fault could have cost a node a message.</summary>
+    /// <summary>Whether no fault could have made a node miss a message.</summary>
     public bool WasThere(NodeId node) => Of(node) == Attendance.There;
 
     /// <summary>Whether a node may lack blocks but can fetch them.</summary>
@@ -124,7 +125,7 @@ public sealed class Calm
     public bool IsLedByFit(View view, SimTime at) => cast.LeaderOf(view) is { } leader
         && (WasThere(leader) || (WasAway(leader) && at >= BackFrom));
 
-    /// <summary>Records a node's exit; nothing is expected of it even if it is restarted.</summary>
+    /// <summary>Records a node's exit; liveness checks then ignore the node, even after a restart.</summary>
     internal void Lose(NodeId node)
     {
         HasLost = true;
@@ -167,8 +168,8 @@ public sealed class Calm
         Review(at);
     }
 
-    /// <summary>Re-evaluates liveness after views or epoch knowledge advance; nodes that do not know the upcoming
-    /// views' epoch are exempt.</summary>
+    /// <summary>Re-evaluates whether liveness is required, after the highest view advances or a node learns an epoch.
+    /// Only nodes that know the upcoming views' epoch count towards the quorum.</summary>
     internal void Reach(View highest, SimTime at)
     {
         horizon = new View(highest.Value + reserve);
@@ -203,7 +204,7 @@ public sealed class Calm
         if (!fault.MayLose) return;
         foreach (int node in fault.Receivers.Members) Note(node, Attendance.Away);
 
-        // With gossip, any node may depend on a relay behind the fault.
+        // With gossip, any node may miss messages that are relayed over the faulty link.
         if (cast.Spec.Network.Gossip is null) return;
         for (int node = 0; node < attendance.Length; node++) Note(node, Attendance.Away);
     }

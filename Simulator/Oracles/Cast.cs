@@ -8,8 +8,9 @@ using FlowSim.Specs;
 namespace FlowSim.Oracles;
 
 /// <summary>The oracles' node registry: which invariants apply to each node, and what it can know.</summary>
-/// <remarks>Byzantine nodes are exempt, and so are twins and their originals: each is honest, but their shared identity
-/// is not. A node that loses its disk is exempt too, as it has forgotten what it signed.</remarks>
+/// <remarks>The invariants for honest nodes do not apply to Byzantine nodes, or to twins (processes that share an
+/// identity): each twin is honest, but together they may equivocate. Nor do they apply to a node that loses its disk,
+/// as it has forgotten what it signed.</remarks>
 public sealed class Cast : NodeDirectory
 {
     private readonly bool[] isHonest;
@@ -46,7 +47,7 @@ public sealed class Cast : NodeDirectory
     /// <summary>Whether a node is never paused and never has a clock offset.</summary>
     public bool IsPunctual(NodeId node) => isPunctual[node.Index];
 
-    /// <summary>Whether a node knows a view's epoch, and so whether it is a member.</summary>
+    /// <summary>Whether a node knows a view's epoch, and so can tell whether it is in that view's committee.</summary>
     public bool Knows(NodeId node, View view) => view <= knownUntil[node.Index];
 
     /// <summary>Since when a node has known the epoch of a view; never, if it does not know it.</summary>
@@ -176,7 +177,6 @@ public class NodeDirectory
     private readonly EpochCommittees committees;
     private View sporkedAt;
 
-    /// <param name="spec">The run's specification.</param>
     /// <param name="first">The epochs that all nodes know from the start; by default as the spec says.</param>
     public NodeDirectory(RunSpec spec, IReadOnlyList<CommittedEpoch>? first = null)
     {

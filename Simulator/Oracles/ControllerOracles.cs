@@ -4,9 +4,9 @@ using FlowSim.ProtocolState;
 namespace FlowSim.Oracles;
 
 /// <summary>
-/// Checks that the controller's output is clamped. Schedule drift and oscillation are metrics, not invariants: a small
-/// committee runs ahead if blocks are observed at construction, as in an earlier flow-go, and flow-go's default gains
-/// oscillate across distant regions.
+/// Checks that the block time controller's output is clamped. Schedule drift and oscillation are metrics, not
+/// invariants: a small committee runs ahead if blocks are observed at construction, as in an earlier flow-go, and
+/// flow-go's default gains oscillate across distant regions.
 /// </summary>
 internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
     "The cruise controller's target is its output, clamped to the configured limits.", cast)
@@ -28,8 +28,9 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
 }
 
 /// <summary>
-/// Checks that the controller observes each view at most once. A jump over several views is one observation, so two
-/// consecutive timeouts are one error to correct. Whether the correction oscillates is a metric, not an invariant.
+/// Checks that the block time controller observes each view at most once. A jump over several views is one observation,
+/// so two consecutive timeouts are one error to correct. Whether the correction oscillates is a metric, not an
+/// invariant.
 /// </summary>
 internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
     "The cruise controller observes strictly increasing views.", cast)
@@ -83,9 +84,9 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
 }
 
 /// <summary>
-/// Checks the controller's error against the epoch schedule. The controller learns of an epoch extension just after its
-/// node does, so the schedules of the node's last few protocol states are accepted too. Nodes restored from an old disk
-/// are exempt.
+/// Checks the block time controller's error against the epoch schedule. The controller learns of an epoch extension
+/// just after its node does, so the schedules of the node's last few protocol states are accepted too. Nodes restored
+/// from an old disk are not checked.
 /// </summary>
 internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
@@ -207,7 +208,7 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 /// <summary>
 /// Checks when leaders publish. If the parent is the controller's newest observed block, the target publication time
 /// counts from that observation; otherwise it is the build time. A disabled controller uses the build time plus its
-/// fallback delay. A node that is ever paused or has a clock offset is exempt, as its local time differs.
+/// fallback delay. A node that is ever paused or has a clock offset is not checked, as its local time differs.
 /// </summary>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)

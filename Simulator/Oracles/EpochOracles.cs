@@ -125,8 +125,8 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
 }
 
 /// <summary>
-/// Checks that every block lies within an epoch; with on-chain epochs, within that of its own protocol state. The last
-/// block's QC may move nodes to a view beyond the last epoch; that view has no leader.
+/// Checks that every block lies within an epoch. With on-chain epochs, that must be the epoch in the block's own
+/// protocol state. The last block's QC may move nodes to a view beyond the last epoch; that view has no leader.
 /// </summary>
 internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
     "Epochs follow each other without gap or overlap, and every block lies within one.", cast)
@@ -323,7 +323,7 @@ internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
 }
 
 /// <summary>
-/// Checks notifications of protocol state changes. The first block after a root or a restored disk is exempt.
+/// Checks notifications of protocol state changes. The first block after a root or a restored disk is not checked.
 /// </summary>
 internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
     "A node is notified of each protocol state change exactly once, when it finalizes the block.", cast)

@@ -6,7 +6,7 @@ namespace FlowSim.Oracles;
 /// </summary>
 internal sealed class ExecutionFollowsTheChain : Oracle
 {
-    /// <summary>Minimum heights retained: half a day of mainnet.</summary>
+    /// <summary>The minimum number of heights retained: half a day of mainnet blocks.</summary>
     private const int Remembered = 1 << 16;
 
     private readonly Record?[] records;
@@ -131,7 +131,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             Complete(ExecutionResult.OfRoot(root));
         }
 
-        /// <summary>Bootstraps from a sealed result and the blocks from there to a head.</summary>
+        /// <summary>Resets the record to a bootstrap snapshot's sealed result and head block.</summary>
         public void Begin(Block head, Seal seal)
         {
             blocks = new BlockTable<Known>();

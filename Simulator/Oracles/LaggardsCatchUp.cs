@@ -8,11 +8,11 @@ namespace FlowSim.Oracles;
 
 /// <summary>
 /// Checks, every few heights, that healthy and lagging nodes finalize a block by a deadline. A node that missed no
-/// message gets one maximum view duration. A lagging node gets the time that sync may need for its missing blocks. It
-/// may stay behind by the sync tolerance, as a follower does not request a smaller gap, and a participant abandons
-/// requests by ID after some attempts. Finalization at an ejected node sets no deadline: it collects votes, but its
-/// proposals are rejected, so the others may lack the QC. A node is checked only for blocks whose epoch it knew when
-/// they were finalized.
+/// message is allowed one maximum view duration. A lagging node is allowed the time that sync may need for its missing
+/// blocks. It may stay behind by the sync tolerance, as a follower does not request a smaller gap, and a participant
+/// abandons requests by ID after some attempts. Finalization at an ejected node sets no deadline: it collects votes,
+/// but its proposals are rejected, so the others may lack the QC. A node is checked only for blocks whose epoch it knew
+/// when they were finalized.
 /// </summary>
 internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
@@ -138,7 +138,6 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         Bounded(Fixed.Nanoseconds + (Int128)heights * PerHeight.Nanoseconds);
 
     /// <summary>Computes a run's catch-up time bound; null if there is none.</summary>
-    /// <param name="spec">The run.</param>
     /// <param name="calmFrom">When the last fault has ended.</param>
     /// <param name="view">The maximum view duration in a stable network.</param>
     /// <param name="delay">The maximum message delay in a stable network.</param>

@@ -76,7 +76,6 @@ public static class OracleCatalogue
     ];
 
     /// <summary>Creates a dispatcher that checks a run with the given oracles.</summary>
-    /// <param name="spec">The run.</param>
     /// <param name="oracles">The oracles' factories.</param>
     /// <param name="isWanted">A filter; null for all.</param>
     internal static OracleDispatcher Watching(

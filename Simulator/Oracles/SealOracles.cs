@@ -5,8 +5,8 @@ namespace FlowSim.Oracles;
 /// <summary>
 /// Checks each seal when the block that carries it is first incorporated. Enough execution nodes of the sealed block's
 /// epoch must have produced the result, counting nodes that lost their disk. Each chunk needs enough approvals from the
-/// verifiers assigned by the incorporating block. Block validation checks neither condition, so both apply only to
-/// honest proposers, and not to emergency seals.
+/// verifiers assigned by the block that first includes the result. Block validation checks neither condition, so both
+/// apply only to honest proposers, and not to emergency seals.
 /// </summary>
 internal sealed class SealsAreEarned : Oracle
 {
@@ -214,8 +214,8 @@ internal sealed class SealedBelowFinal : Oracle
 
 /// <summary>
 /// Checks that no block has two sealed results, and that a node with evidence of an execution fork proposes no seals. A
-/// spork or an operator may clear that evidence. Seals from Byzantine proposers and emergency seals are exempt: they
-/// may be unverified. Stores a few bytes per height of the whole run, since a node may lag arbitrarily.
+/// spork or an operator may clear that evidence. Seals from Byzantine proposers and emergency seals are not checked:
+/// they may be unverified. Stores a few bytes per height of the whole run, since a node may lag arbitrarily.
 /// </summary>
 internal sealed class NoConflictingSeals(Cast cast) : Oracle(
     "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)

@@ -122,7 +122,8 @@ public sealed class CollectionFetcher(
         retries.Enqueue(want, new Retry(until, order++));
     }
 
-    /// <summary>Sends the due requests, batched per guarantor in order of first selection.</summary>
+    /// <summary>Sends the due requests, batched per guarantor, in the order in which the guarantors were first
+    /// chosen.</summary>
     private void Send(SimTime now, Effects into)
     {
         if (due.Count == 0) return;

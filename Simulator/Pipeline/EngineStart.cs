@@ -75,7 +75,7 @@ public interface IEpochPart
 /// <summary>An engine's persisted state that operators can repair while the node is down.</summary>
 public interface IMendable
 {
-    /// <summary>The state after a remedy; unchanged if the remedy does not apply to its role.</summary>
+    /// <summary>The state after a repair; unchanged if the repair does not apply to the node's role.</summary>
     object Mended(Remedy what);
 }
 

@@ -1,6 +1,7 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>The epoch state machine for one block: applies service events under one mode's rules.</summary>
+/// <summary>The epoch state machine for one block: applies service events under either the happy-path or the fallback
+/// rules.</summary>
 /// <remarks>flow-go epochs/base_statemachine.go and identity_ejector.go.</remarks>
 internal abstract class EpochRules(EpochState state, View view)
 {

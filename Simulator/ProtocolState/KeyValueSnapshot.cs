@@ -136,8 +136,8 @@ internal static class VersionUpgradeMachine
         return upgrade;
     }
 
-    /// <summary>Validates an upgrade event against the parent's state. Upgrades accepted earlier in this block have the
-    /// same version, so cannot conflict.</summary>
+    /// <summary>Validates an upgrade event against the parent's state. Upgrades accepted earlier in this block cannot
+    /// conflict with it, as all valid ones name the same next version.</summary>
     private static EventVerdict Judge(
         ServiceEvent.Activation asked, ComponentVersion before, ulong threshold, View view)
     {
@@ -172,8 +172,8 @@ public sealed record ParameterChange(int Number, View ActivationView, ParameterC
     }
 }
 
-/// <summary>Accepts parameter changes that are scheduled far enough ahead. flow-go has no such state machine; the rule
-/// is that of its version upgrades.</summary>
+/// <summary>Accepts parameter changes that are scheduled far enough ahead. flow-go has no such state machine; the
+/// required lead time is the same as for version upgrades.</summary>
 internal static class ParameterMachine
 {
     /// <summary>The schedule of parameter changes after a block.</summary>

@@ -34,7 +34,6 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
 
     /// <summary>Handles a finalized block while sealing lags by more than the threshold.</summary>
     /// <param name="now">The node's own clock.</param>
-    /// <param name="tree">The chain.</param>
     /// <param name="into">Receives the requests.</param>
     public void OnFinalized(SimTime now, BlockTree tree, Effects into)
     {

@@ -44,8 +44,6 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     private readonly bool isEmergency;
 
     /// <summary>Creates a consensus node's engine from its disk.</summary>
-    /// <param name="start">The node's startup state.</param>
-    /// <param name="spec">The rules.</param>
     /// <param name="assignments">Shared by all nodes of a run.</param>
     /// <param name="ledger">The node's view of the finalized collections; it survives restarts.</param>
     public ConsensusEngine(
@@ -66,7 +64,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         receipts = new ReceiptRequests(start, spec, SimTime.Zero);
         approvals = new ApprovalRequests(start, spec, SimTime.Zero);
         var forgotten = new Effects();
-        // A spork voids the receipts below its root.
+        // Ignore the receipts in blocks below a spork's root: the spork invalidates them.
         Height root = tree.FinalChain.LastOrDefault(block => block.Block.IsSporkRoot())?.Height ?? default;
         foreach (TreeBlock block in tree.FinalChain)
             if (block.Height >= root) core.Incorporate(block, forgotten);

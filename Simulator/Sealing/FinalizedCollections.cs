@@ -85,7 +85,6 @@ public sealed class CollectionLedger(FinalizedCollections shared, Height? from =
     private IdMap<Height> ownBlocks = new();
     private Height lastShared = from ?? shared.Root;
 
-    /// <summary>The finalized collections that all nodes share.</summary>
     internal FinalizedCollections Shared => shared;
 
     /// <summary>Appends the next finalized block.</summary>

@@ -91,8 +91,8 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     private bool Counts(KnownResult result) =>
         spec.ForkRule == ForkRule.PreFix || result.Receipts.Count >= spec.RequiredExecutors;
 
-    /// <summary>Whether an approved result counts for fork detection. Without descendant approval, its unsealed
-    /// ancestors must be candidate seals too.</summary>
+    /// <summary>Whether an approved result counts for fork detection. If <c>DescendantApproval</c> is off, the result's
+    /// unsealed ancestors must be candidate seals too.</summary>
     private bool IsGrounded(KnownResult result, Seal lastFinal)
     {
         if (spec.DescendantApproval) return true;

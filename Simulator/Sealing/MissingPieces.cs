@@ -67,7 +67,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
 
     /// <summary>Sends a request, if one is due.</summary>
     /// <param name="now">The node's clock.</param>
-    /// <param name="finalized">The last finalized block, which determines the execution nodes.</param>
+    /// <param name="finalized">The last finalized block, whose state lists the execution nodes to ask.</param>
     /// <param name="into">Receives the request.</param>
     public void OnTimer(SimTime now, Block finalized, Effects into)
     {

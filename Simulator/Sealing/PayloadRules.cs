@@ -14,7 +14,7 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
             && reference.Height == guarantee.ReferenceHeight && BlockTree.IsOnFork(reference, parent);
     }
 
-    /// <summary>Whether a collection is too old for a block of a height.</summary>
+    /// <summary>Whether a collection is too old to be included at the given height.</summary>
     public bool IsExpired(Guarantee guarantee, Height at) => guarantee.ReferenceHeight.Value + spec.Expiry < at.Value;
 
     /// <summary>Collects the collection IDs in the unfinalized blocks up to a tip.</summary>
@@ -26,12 +26,13 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
                 found.Add(guarantee.CollectionId);
     }
 
-    /// <summary>Whether a result's block is on the fork and not sealed there.</summary>
+    /// <summary>Whether a result's block is on the parent's fork and not sealed there.</summary>
     public bool IsUnsealedOn(ExecutionResult result, TreeBlock parent) =>
         result.Height > parent.LastSeal.Height && tree.Find(result.BlockId) is { } executed
         && executed.Height == result.Height && BlockTree.IsOnFork(executed, parent);
 
-    /// <summary>Whether a receipt's signer is an executor as of the executed block, which is in the tree.</summary>
+    /// <summary>Whether a receipt's executed block is in the tree, and its signer is an active execution node at that
+    /// block.</summary>
     public bool MayExecute(ExecutionReceipt receipt) => tree.Find(receipt.Result.BlockId) is { } executed
         && Roster.May(receipt.Executor, Role.Execution, executed.Block.State);
 
@@ -59,8 +60,8 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     }
 
     /// <summary>
-    /// Whether the incorporating block is an ancestor of the sealing block's parent, so that the randomness that
-    /// assigns the verifiers is in the chain (module/validation/seal_validator.go).
+    /// Whether a child of <c>parent</c> may seal a result. An ancestor of <c>parent</c> must have incorporated the
+    /// result, so that the chain holds the randomness that assigns its verifiers (module/validation/seal_validator.go).
     /// </summary>
     public static bool MaySeal(IncorporatedResult incorporated, TreeBlock parent) =>
         incorporated.Block != parent && BlockTree.IsOnFork(incorporated.Block, parent);

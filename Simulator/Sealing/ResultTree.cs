@@ -38,7 +38,7 @@ internal sealed class ResultTree
             ? byHeight.Items()[(int)(height.Value - lowest)].Items
             : [];
 
-    /// <summary>Adds a result of a height that is not pruned.</summary>
+    /// <summary>Adds a result whose height has not been pruned.</summary>
     public KnownResult Add(ExecutionResult result)
     {
         var added = new KnownResult(result);
@@ -51,7 +51,7 @@ internal sealed class ResultTree
         return added;
     }
 
-    /// <summary>Adds a receipt to its result, unless the result has one of that execution node.</summary>
+    /// <summary>Adds a receipt to its result, unless the result already has one from that execution node.</summary>
     public bool TryAddReceipt(KnownResult to, ExecutionReceipt receipt)
     {
         if (!to.TryAddReceipt(receipt)) return false;
@@ -83,7 +83,7 @@ internal sealed class ResultTree
     }
 }
 
-/// <summary>A known result, with its receipts, approvals and incorporating blocks.</summary>
+/// <summary>A known result, with its receipts, approvals and the blocks that incorporate it.</summary>
 internal sealed class KnownResult(ExecutionResult result)
 {
     private readonly int chunks = result.Chunks.Items().Length;
@@ -111,7 +111,7 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>Results that build on this one.</summary>
     public ReadOnlySpan<KnownResult> Children => children.Items;
 
-    /// <summary>The result's incorporations in blocks, at most one per fork.</summary>
+    /// <summary>One entry for each block that is the first on its fork to include the result.</summary>
     public ReadOnlySpan<IncorporatedResult> Incorporations => incorporations.Items;
 
     /// <summary>Whether the result was ever sealable.</summary>
@@ -155,7 +155,7 @@ internal sealed class KnownResult(ExecutionResult result)
 
     public void AddApproval(int chunk, NodeId approver) => (approvals ??= new(3 * chunks)).Add(KeyOf(chunk, approver));
 
-    /// <summary>Counts all approvals so far towards an incorporation.</summary>
+    /// <summary>Counts the approvals received so far against one block's verifier assignment for this result.</summary>
     public void CountApprovals(IncorporatedResult incorporation)
     {
         foreach (long key in approvals.Items())
@@ -187,10 +187,9 @@ internal sealed class KnownResult(ExecutionResult result)
     private static long KeyOf(int chunk, NodeId approver) => ((long)chunk << 32) + approver.Index;
 }
 
-/// <summary>A result with its incorporating block, and the approvals of the verifiers that this block assigns.
+/// <summary>A result with the block that first includes it, and the approvals of the verifiers that this block assigns.
 /// </summary>
 /// <remarks>flow-go engine/consensus/approvals: approval_collector.go, chunk_collector.go.</remarks>
-/// <param name="of">The result.</param>
 /// <param name="block">The first block of a fork with a receipt for it.</param>
 /// <param name="required">Approvals that each chunk needs.</param>
 internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int required)
@@ -203,8 +202,8 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
 
     public TreeBlock Block => block;
 
-    /// <summary>Whether the verifiers are assigned, which needs the randomness in the incorporating block's
-    /// QC.</summary>
+    /// <summary>Whether the verifiers are assigned, which needs the randomness in the QC for the block that includes
+    /// the result.</summary>
     public bool IsAssigned => assigned is not null;
 
     /// <summary>Whether every chunk has the approvals it needs.</summary>
@@ -231,10 +230,8 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
         if (++counts[chunk] == required) lacking--;
     }
 
-    /// <summary>Whether a chunk has too few approvals.</summary>
     public bool Lacks(int chunk) => counts[chunk] < required;
 
-    /// <summary>A chunk's assigned verifiers.</summary>
     public IReadOnlyList<NodeId> VerifiersOf(int chunk) => assigned![chunk];
 
     private bool IsAssignedTo(int chunk, NodeId approver)

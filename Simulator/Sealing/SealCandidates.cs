@@ -166,7 +166,7 @@ internal sealed class SealCandidates
         KnownResult known = incorporated.Of;
         into.Report(new Notice.SealReady(isEmergency ? known.Seal with { IsEmergency = true } : known.Seal,
             incorporated.Block.Block.Id));
-        // The pool has one seal per incorporation, so approving an emergency seal adds no second one.
+        // The seal pool already holds an emergency seal for this incorporated result, so its approval adds none.
         if (incorporated is { IsApproved: true, IsEmergency: true }) return;
         if (!known.IsCandidate)
         {
@@ -179,7 +179,8 @@ internal sealed class SealCandidates
         into.Exit();
     }
 
-    /// <summary>Offers seals without approvals for the lowest unsealed heights (sealing/core.go).</summary>
+    /// <summary>Creates emergency seal candidates, which need no approvals, for the lowest unsealed heights
+    /// (sealing/core.go).</summary>
     /// <remarks>flow-go's height range includes the last sealed height and excludes its upper end.</remarks>
     private void OfferOld(Effects into)
     {

@@ -110,8 +110,8 @@ public sealed record SealingSpec
     /// (approvals/verifying_assignment_collector.go).</summary>
     public ulong EmergencyAfterFinalized { get; init; } = 100;
 
-    /// <summary>Emergency sealing also requires this many finalized heights above the incorporating block
-    /// (approvals/verifying_assignment_collector.go).</summary>
+    /// <summary>Emergency sealing also requires this many finalized heights above the block that first includes the
+    /// result (approvals/verifying_assignment_collector.go).</summary>
     public ulong EmergencyAfterIncorporated { get; init; } = 25;
 
     /// <summary>Maximum heights per emergency sealing check (engine/consensus/sealing/core.go).</summary>

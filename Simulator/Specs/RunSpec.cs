@@ -104,7 +104,7 @@ public sealed record RunSpec
     /// <summary>Whether blocks carry timestamps, which only timestamp-based forks need.</summary>
     public bool HasTimestamps => Upgrade?.Strategy is CompiledTimeUpgrade;
 
-    /// <summary>The parameters that a consensus node's flags set under an image.</summary>
+    /// <summary>The parameters, set by flags, of a consensus node that runs the given image.</summary>
     public Parameters ParametersOf(int image) =>
         ImageParameters.Count > 0 ? ImageParameters[image] : Parameters;
 
@@ -130,7 +130,7 @@ public sealed record RunSpec
 /// <param name="Time">At this time. If it is never, a run ends early only when its chain stalls permanently.</param>
 public sealed record StopCondition(View View, SimTime Time)
 {
-    /// <summary>Blocks whose execution the run waits for beyond its stop time; null for none.</summary>
+    /// <summary>The run continues past its stop time while these blocks are being executed; null for none.</summary>
     public AwaitedBlocks? Awaited { get; init; }
 }
 

@@ -46,14 +46,13 @@ public sealed class ForkSchedule
     public IReadOnlyList<SpecifiedChange> Activations { get; }
 
     /// <summary>The heights or timestamps from which a node needs a newer image: fork activations, and the original
-    /// points of postponed or withdrawn forks.</summary>
+    /// activation points of postponed or withdrawn forks.</summary>
     public IReadOnlyList<SpecifiedChange> Changes { get; }
 
     /// <summary>Each attempt of a release to move or withdraw a fork.</summary>
     public IReadOnlyList<ForkRevision> Revisions => revisions;
 
     /// <summary>An upgrade's fork schedule; null if its strategy has no compiled-in forks.</summary>
-    /// <param name="upgrade">The upgrade.</param>
     /// <param name="heightAt">The highest height executed before a given time.</param>
     /// <param name="firstRun">When an image first runs on a node, given its first planned installation; null to use the
     /// planned time.</param>
@@ -122,7 +121,8 @@ public sealed class ForkSchedule
         foreach ((Behaviour fork, long from, _) in forks.Values.ToArray())
         {
             long? to = PositionIn(release, fork);
-            // Neither keeping the activation point nor applying the fork to all blocks (0) is a revision.
+            // The release does not revise the fork if it keeps the activation point, or applies the fork to all blocks
+            // (position 0).
             if (to == from || to == 0) continue;
             long announced = Enumerable.Range(0, images.Count).Where(one => PositionIn(one, fork) == from).Min(outAt);
             // A revision is also in time if no image with the old activation point reached a node before that point or

@@ -30,15 +30,16 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     /// <summary>Process start-up time in nanoseconds, added to the operator's downtime; null for none.</summary>
     public Quantiles? StartUp { get; init; }
 
-    /// <summary>The image's first execution rules, applied to every block if execution is not versioned.</summary>
+    /// <summary>The execution rules of the first <c>Behaviours</c> entry, applied to every block if execution is not
+    /// versioned.</summary>
     public Behaviour ForEveryBlock => Behaviours.Count == 0 ? Behaviour.Specified : Behaviours[0].Behaviour;
 
     /// <summary>Whether the image's version is at least the given minimum.</summary>
     public bool Meets(string minimum) =>
         SemanticVersion.Parse(minimum) is { } parsed && Version?.CompareTo(parsed) >= 0;
 
-    /// <summary>Whether the image meets a version boundary's minimum. If the boundary has an exact maximum, build
-    /// suffixes are ignored.</summary>
+    /// <summary>Whether the image meets a version boundary's minimum. If the boundary's maximum is a full version, not
+    /// just major.minor, build suffixes are ignored.</summary>
     public bool MeetsMinimumOf(VersionBoundary boundary) => boundary.HasExactMax()
         ? Version?.WithoutBuild().CompareTo(SemanticVersion.Parse(boundary.Version)?.WithoutBuild()) >= 0
         : Meets(boundary.Version);
@@ -62,7 +63,8 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     public Behaviour BehaviourFor(ulong protocolVersion) =>
         FirstOf(entry => entry.ProtocolVersion is not { } version || version == protocolVersion);
 
-    /// <summary>The image's first execution rules that match, or else the default rules.</summary>
+    /// <summary>The execution rules of the first <c>Behaviours</c> entry that matches, or else the default
+    /// rules.</summary>
     public Behaviour FirstOf(Predicate<ImageBehaviour> applies)
     {
         foreach (ImageBehaviour entry in Behaviours)

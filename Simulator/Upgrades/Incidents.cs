@@ -79,7 +79,7 @@ internal sealed class Incidents
     }
 
     /// <summary>Runs the runbook's periodic check, and opens an incident on an alert. If a stall outlasts an incident,
-    /// the alert delay starts over.</summary>
+    /// the next alert waits for the full alert delay again.</summary>
     private void Follow(SimTime now, Watch watch, RunbookRun operators, bool isStalled)
     {
         bool wasOpen = operators.IsOpen;
@@ -198,7 +198,7 @@ internal sealed class Incidents
         /// <summary>When the observed height last advanced.</summary>
         public SimTime Since { get; set; }
 
-        /// <summary>Until when the last incident suppresses new alerts.</summary>
+        /// <summary>New alerts are suppressed until this time, because of the last incident.</summary>
         public SimTime OpenUntil { get; set; }
 
         /// <summary>Whether the chain has stalled for long enough to alert.</summary>

@@ -5,7 +5,7 @@ namespace FlowSim.Upgrades;
 /// <remarks>Results are compared only with each other. Nothing here knows which is correct.</remarks>
 internal sealed class NodeLogs(VersionPlan plan, Installations installations, int nodes)
 {
-    /// <summary>How many heights below the sealed height keep their results for comparison.</summary>
+    /// <summary>Results are kept for comparison until they are this many heights below the sealed height.</summary>
     private const ulong Kept = 200;
 
     private readonly Log[] logs = [.. Enumerable.Range(0, nodes).Select(_ => new Log())];
@@ -101,8 +101,9 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
             || (kind == ImageKind.Previous && other.IsByRelease);
     }
 
-    /// <summary>One node's log since its last repair. Each height is that of the last block executed: with any version,
-    /// with the previous version, with the new release, and with a version not allowed for the block.</summary>
+    /// <summary>One node's log since its last repair. The four heights give the last block that the node executed with,
+    /// respectively, any version, the previous version, the new release, and a version not allowed for that
+    /// block.</summary>
     internal sealed class Log
     {
         public Height Executed { get; set; }

@@ -180,7 +180,7 @@ internal abstract record Order(ulong Number, int Image = 0)
 
     /// <summary>Takes a backup of the disk.</summary>
     /// <param name="Backup">The backup's ID within the node.</param>
-    /// <param name="WaitsForState">Whether the backup of an empty disk waits for the node's first state.</param>
+    /// <param name="WaitsForState">Whether to postpone the backup until the node has bootstrapped.</param>
     public sealed record BackUp(int Backup, bool WaitsForState = false) : Order(4);
 
     /// <summary>Replaces the disk with a backup, which is then discarded.</summary>

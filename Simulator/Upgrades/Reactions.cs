@@ -38,7 +38,7 @@ internal sealed class Reactions
     public SimDuration Usual =>
         new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
 
-    /// <summary>What operators allow for the start-up of an image.</summary>
+    /// <summary>The time that operators allow for the start-up of an image.</summary>
     public SimDuration StartUp { get; init; }
 
     /// <summary>Time from an incident's alert until operators know what to do.</summary>

@@ -8,7 +8,7 @@ internal sealed class Repairs(
     /// <summary>When the operator acts on each node that is being repaired; null once the node is back.</summary>
     private readonly SimTime?[] actsAt = new SimTime?[context.Nodes.Count];
 
-    /// <summary>The nodes that the runbook has taken out of the rollouts, and has to upgrade itself.</summary>
+    /// <summary>The nodes that no longer follow a rollout, so that the runbook must upgrade them.</summary>
     private readonly SortedSet<int> managed = [];
 
     /// <summary>Execution nodes that are rolled back, and stay down until the other roles are ready.</summary>
@@ -185,7 +185,8 @@ internal sealed class Repairs(
             : logs[node].IsOutdated ? context.Spec.Runbook!.Release
             : context.Installations.OnDisk(node));
 
-    /// <summary>The rollback and install operations for a node's database, or for a copy of it.</summary>
+    /// <summary>The operations that roll back a node's database (or a copy of it) and install the image for its next
+    /// block.</summary>
     private Order[] RollBack(SimTime now, int node) =>
         [new Order.Mend(Remedy.RollBack), new Order.Install(plan.ImageFor(diagnosis.AfterRollBack(node), now))];
 

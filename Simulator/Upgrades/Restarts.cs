@@ -38,7 +38,6 @@ internal sealed class Restarts
 
     public bool CanStart(int node, SimTime at) => canStart(node, at);
 
-    /// <summary>When a node's latest start is due.</summary>
     public SimTime DueAt(int node) => due[node];
 
     public void Started(SimTime now, int node)
@@ -69,7 +68,7 @@ internal sealed class Restarts
     /// <summary>Whether a node is down with no planned restart.</summary>
     public bool IsAbandoned(int node) => !isUp[node] && due[node] == SimTime.Never;
 
-    /// <summary>Whether a node is down for more than an ordinary restart.</summary>
+    /// <summary>Whether a node is down and either has no planned restart or cannot start now.</summary>
     public bool IsStuck(int node, SimTime now) => IsAbandoned(node) || (!isUp[node] && !canStart(node, now));
 
     /// <summary>Stops a node, applies the given operations, and schedules its restart.</summary>
@@ -80,7 +79,7 @@ internal sealed class Restarts
         StartAfter(downtime ?? reactions.Downtime(node), now, node);
     }
 
-    /// <summary>Schedules a node's start, unless a later order supersedes it.</summary>
+    /// <summary>Schedules a node's start, unless another start scheduled later replaces it.</summary>
     /// <param name="before">Called when the start is due; its flag says whether the start takes place.</param>
     public void StartAfter(SimDuration delay, SimTime now, int node, Action<SimTime, bool>? before = null)
     {

@@ -344,8 +344,8 @@ internal static class OfflineLimit
         return total * (UInt128)perMillion / Million;
     }
 
-    /// <summary>When to retry a restart that would exceed the offline limit: the first return of a blocking node. Null
-    /// if the restart fits.</summary>
+    /// <summary>When to retry a restart that would exceed the offline limit: the earliest time at which one of the
+    /// offline nodes is back. Null if the restart fits.</summary>
     /// <remarks>The offline weight peaks when this restart begins or when another begins during it.</remarks>
     private static SimDuration? Blocker(
         RolloutStep step, List<RolloutStep> beside, IReadOnlyList<NodeSpec> nodes, UInt128 room)

@@ -17,8 +17,8 @@ internal sealed class RolloutRun
     private readonly OpenActions.Entry?[] open;
     private readonly List<RolloutStep> waiting = [];
 
-    /// <summary>The restarted nodes: when each was restarted, and whether it was already down for more than a
-    /// restart.</summary>
+    /// <summary>The restarted nodes: when each was restarted, and whether it was already stuck offline
+    /// (<c>Restarts.IsStuck</c>).</summary>
     private readonly List<(int Node, SimTime At, bool WasStuck)> changed = [];
 
     private int wave;
@@ -26,7 +26,7 @@ internal sealed class RolloutRun
     /// <summary>When the wave's last node is expected back.</summary>
     private SimTime waveEnd;
 
-    /// <summary>Whether the wave's closing check is waiting for queued restarts.</summary>
+    /// <summary>Whether the check at the end of the wave is waiting for queued restarts.</summary>
     private bool isReviewDue;
 
     private bool isClosed;
@@ -81,7 +81,6 @@ internal sealed class RolloutRun
 
     /// <summary>Schedules the current wave's installs, restarts and closing check.</summary>
     /// <param name="from">When the wave begins.</param>
-    /// <param name="now">The current time.</param>
     private void BeginWave(SimTime from, SimTime now)
     {
         foreach (RolloutStep step in plan.Wave(wave))
@@ -177,7 +176,7 @@ internal sealed class RolloutRun
         foreach (OpenActions.Entry? action in open) action?.Skip(now, reason);
     }
 
-    /// <summary>Whether a node that was restarted has not come back, or is down for more than a restart.</summary>
+    /// <summary>Whether a node that was restarted has not come back, or is stuck offline.</summary>
     private bool IsAnyNodeLost(SimTime now) => changed.Exists(one =>
         !context.Restarts.HasReturned(one.Node, one.At, now) || context.Restarts.IsStuck(one.Node, now));
 }

@@ -14,7 +14,8 @@ public sealed record Runbook(int Release)
     /// <summary>How long sealing stalls before the alert, and how long a diagnosis takes.</summary>
     public RecoveryPlan Alert { get; init; } = new(Alarm.NoSeal, []);
 
-    /// <summary>Time from a bug's diagnosis to its fix. The default is about that on mainnet on 2025-05-23.</summary>
+    /// <summary>Time from a bug's diagnosis to its fix. The default is about the time that this took on mainnet on
+    /// 2025-05-23.</summary>
     public SimDuration FixAfter { get; init; } = SimDuration.FromSeconds(7_200);
 
     /// <summary>Time from the decision to spork until the new root. The default is the duration of mainnet's spork of

@@ -104,8 +104,8 @@ internal sealed class RunbookRun
         if (cause is not null) GoOn(now);
         else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now);
         // An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade or a
-        // spork, only a network outage pauses them, because delaying the verification nodes' restarts because of one
-        // failed node would itself halt sealing.
+        // spork, only a network outage pauses them. Pausing for one failed node would delay the verification nodes'
+        // restarts, which would itself halt sealing.
         if (IsOpen && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
         else if (!IsOpen && !isStalled) Resume(now);
 

@@ -44,7 +44,6 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
     /// <summary>How many blocks beyond the boundary this node stops; 0 in flow-go.</summary>
     public ulong Beyond { get; init; }
 
-    /// <summary>The current stop boundary.</summary>
     public StopBoundary Boundary { get; init; }
 
     /// <summary>The height of the block that sealed the last version beacon processed.</summary>

@@ -11,8 +11,8 @@ public abstract record Strategy
     /// <param name="known">The node's version beacon index, which keeps growing.</param>
     public abstract IBehaviours BehavioursOf(Image image, SealedBeacons known);
 
-    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
-    /// does. A scenario can override these points.</summary>
+    /// <summary>The successive changes of the reference image, which defines correct execution and is initially image
+    /// 0. A scenario can override them.</summary>
     /// <param name="asked">Governance's contract calls, in order.</param>
     public abstract IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked);

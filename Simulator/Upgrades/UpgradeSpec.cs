@@ -18,8 +18,8 @@ public sealed record UpgradeSpec
     /// <summary>A node's initial image.</summary>
     public Image FirstOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
 
-    /// <summary>The longest start-up time of any image at a quantile, given as a fraction of the 64-bit
-    /// range.</summary>
+    /// <summary>A quantile of the start-up time, for the slowest image. <c>draw</c> selects the quantile: 0 is the
+    /// lowest, <c>ulong.MaxValue</c> the highest.</summary>
     public SimDuration StartUpAt(ulong draw) => new(Images.Max(image => image.StartUp?.Value(draw) ?? 0));
 
     /// <summary>The releases in time order. The operator of a node that exits as outdated installs the
@@ -45,8 +45,8 @@ public sealed record UpgradeSpec
 
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
-    /// <summary>The points, in order, from which another image defines correct execution. Initially the first image
-    /// does.</summary>
+    /// <summary>The successive changes of the reference image, which defines correct execution and is initially image
+    /// 0.</summary>
     /// <remarks>Only observers read it. If it is empty, they derive it from governance's calls.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
 
@@ -58,7 +58,7 @@ public sealed record UpgradeSpec
     /// blocks have the same affected chunks.</summary>
     public bool DrawsChunksByHeight { get; init; }
 
-    /// <summary>Whether every image reads a kind of message from every other.</summary>
+    /// <summary>Whether every image can decode the given message kind from every other image.</summary>
     internal bool AllImagesRead(MessageKind kind) =>
         Images.All(reader => Images.All(sender => reader.Reads(kind, sender)));
 }
@@ -149,7 +149,7 @@ public abstract record SpecifiedChange(int Image)
         return oldest;
     }
 
-    /// <summary>The changes for the given protocol state versions, in ascending order.</summary>
+    /// <summary>The changes of the reference image for the given protocol state versions, in ascending order.</summary>
     internal static IEnumerable<SpecifiedChange> OfProtocol(IReadOnlyList<Image> images, IEnumerable<ulong> versions) =>
         ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
             .Select(one => new FromVersion(one.Version, one.Image));

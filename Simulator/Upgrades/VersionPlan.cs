@@ -89,7 +89,8 @@ internal sealed class VersionPlan
             : Against(0) > 0 ? ImageKind.Previous : ImageKind.Outdated;
     }
 
-    /// <summary>Whether the announcement lets an image process the block of a result.</summary>
+    /// <summary>Whether the announced upgrade allows this kind of image to execute or verify a result's
+    /// block.</summary>
     public bool Allows(ImageKind kind, ExecutionResult result)
     {
         bool isActive = IsAnnounced && change?.Applies(result.Height, result.State, sporked, result.Timestamp) == true;

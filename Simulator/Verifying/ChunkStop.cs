@@ -44,8 +44,8 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
 
     public bool IsAtOnce => flag is not null || lowest is { IsTooNew: true };
 
-    /// <summary>Whether a chunk is skipped: above the stop-height flag or, with version ranges, if already
-    /// sealed.</summary>
+    /// <summary>Whether a chunk is skipped. With version ranges, sealed chunks are skipped; otherwise those above the
+    /// flag's stop height are.</summary>
     public bool PassesOver(Height height, bool isSealed) =>
         start.Ranges is null ? flag is not null && height > flag : isSealed;
 

@@ -69,8 +69,8 @@ internal sealed class ResultFiles
         }
     }
 
-    /// <summary>Whether the node trusts the result that a result builds on: it is the last sealed one, or approved, and
-    /// the node found no chunk fault in it.</summary>
+    /// <summary>Whether the node trusts a result's predecessor. The predecessor must be the last sealed result or an
+    /// approved one, and the node must have found no chunk fault in it.</summary>
     /// <param name="byApproval">Whether this node's approval of one of its chunks suffices.</param>
     public bool IsPreviousGood(ExecutionResult result, bool byApproval)
     {
@@ -100,7 +100,7 @@ internal sealed class ResultFiles
 }
 
 /// <summary>A verification node's record of one result on its finalized chain.</summary>
-/// <param name="within">The incorporating block, which determines the chunk assignment.</param>
+/// <param name="within">The block that first includes the result; it determines the chunk assignment.</param>
 internal sealed class ResultFile(ExecutionResult result, BlockId within)
 {
     private NodeBits executors;
@@ -172,7 +172,7 @@ internal sealed class ChunkRequester
         phase = Luck.Below(chance.Draw(0), spec.RequestInterval.Nanoseconds);
     }
 
-    /// <summary>The last finalized block, which determines the execution nodes.</summary>
+    /// <summary>The last finalized block, whose state lists the execution nodes to ask.</summary>
     public Block Finalized { get; set; }
 
     /// <summary>The first tick after an instant.</summary>

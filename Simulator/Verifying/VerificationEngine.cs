@@ -63,8 +63,8 @@ public sealed class VerificationEngine : IEngine
         newest = start.Disk.Finalized;
     }
 
-    /// <summary>The state to persist. A process stopped at the instant of its start leaves its unfinished chunks
-    /// unchanged.</summary>
+    /// <summary>The state to persist. Until the engine has started, the unfinished chunks are those loaded from
+    /// disk.</summary>
     public object? Saved => (hasStarted
         ? new VerificationDisk(files.ToList(), [.. queue.ToList(), .. left], files.LastSeal, faults)
         : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat)) with
@@ -287,7 +287,6 @@ internal sealed class ChunkJob(ExecutionResult result, int chunk)
     /// <summary>Whether the chunk data pack has arrived.</summary>
     public bool HasData { get; set; }
 
-    /// <summary>Requests sent so far.</summary>
     public ulong Attempts { get; set; }
 
     /// <summary>When the next request may be sent.</summary>
