@@ -11,7 +11,8 @@ namespace FlowSim.Access;
 /// was lost calls another node.</remarks>
 public sealed class AccessEngine : IEngine
 {
-    /// <summary>Size and computation limit of a transaction that a node sends; equal to the client defaults.</summary>
+    /// <summary>The size and computation limit of a node's own system contract call; they equal the defaults for
+    /// clients.</summary>
     private const long NodeCallBytes = 1_000;
     private const long NodeCallGas = 1_000;
 
@@ -62,7 +63,7 @@ public sealed class AccessEngine : IEngine
 
     public object? Saved => null;
 
-    /// <summary>A receipt below this height changes the status of no transaction.</summary>
+    /// <summary>Receipts for blocks below this height cannot change any transaction's status.</summary>
     internal Height SilentBelow => progress.SilentBelow;
 
     public void Start(SimTime now, Effects into)
@@ -233,12 +234,11 @@ public sealed class AccessEngine : IEngine
 
 /// <summary>Schedules an access node's requests for the collections of finalized blocks.</summary>
 /// <remarks>
-/// Until autumn 2025, flow-go's access nodes relied on the requester's timer: one request per interval, to one
-/// guarantor of one missing collection, for all the collections that this guarantor has. The rest waited for the next
-/// interval. Since then they request everything at once, as execution nodes always did.
+/// Until autumn 2025, flow-go's access nodes relied on the requester's timer: in each interval, they picked one
+/// guarantor of a missing collection, and asked it for all the missing collections that it had. The other collections
+/// waited for the next interval. Since then they request everything at once, as execution nodes always did.
 /// </remarks>
 /// <param name="interval">The interval between requests; zero requests everything at once.</param>
-/// <param name="chance">The node's random draws.</param>
 /// <param name="fetcher">Sends and retries the requests.</param>
 internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance, CollectionFetcher fetcher)
 {
@@ -262,7 +262,6 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
         if (needed.Count > 0 && Deadline == SimTime.Never) Deadline = Next(now);
     }
 
-    /// <summary>Sends the requests that are due.</summary>
     public void Ask(SimTime now, Effects into)
     {
         if (Deadline > now) return;

@@ -17,13 +17,13 @@ public enum ScriptExecution : byte
     ExecutionNodesOnly,
 
     /// <summary>
-    /// The access node runs scripts on its own index. A script fails if the node's version control refuses it.
+    /// The access node runs scripts on its own index. A script fails if the node's software version is incompatible
+    /// with the block.
     /// </summary>
     LocalOnly,
 
-    /// <summary>
-    /// The access node runs scripts, and forwards to execution nodes those that its version control refuses.
-    /// </summary>
+    /// <summary>The access node runs scripts, but forwards them to execution nodes if its software version is
+    /// incompatible with the block.</summary>
     Failover,
 }
 
@@ -62,7 +62,7 @@ public sealed record AccessSpec
     /// <summary>The longest timeout of a collection request (module/requester: retry maximum).</summary>
     public SimDuration FetchLongest { get; init; } = SimDuration.FromSeconds(120);
 
-    /// <summary>Heights after which a transaction's reference block is too old (model/flow/constants.go).</summary>
+    /// <summary>A transaction expires this many blocks after its reference block (model/flow/constants.go).</summary>
     public ulong Expiry { get; init; } = 600;
 
     /// <summary>Who executes scripts.</summary>

@@ -34,7 +34,6 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
         else Try(now, new Open(call, at, executors, 0, default), into);
     }
 
-    /// <summary>Handles an execution node's response.</summary>
     public void Answered(SimTime now, Message.Pipeline.ScriptResponse response, Effects into)
     {
         if (!open.Remove(response.Nonce, out Open? asked)) return;

@@ -24,10 +24,9 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     /// <summary>Height of the newest sealed block, as of the finalized chain.</summary>
     public Height Sealed { get; private set; } = alreadySealed;
 
-    /// <summary>A receipt below this height changes the status of no transaction.</summary>
+    /// <summary>Receipts for blocks below this height cannot change any transaction's status.</summary>
     public Height SilentBelow { get; private set; } = new(ulong.MaxValue);
 
-    /// <summary>Starts tracking a client's transaction.</summary>
     public void Track(Transaction transaction)
     {
         if (pending.TryAdd(transaction.Id.Value, true)) byAge.Enqueue(transaction);
@@ -97,7 +96,8 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
             if (other.Block.Height < SilentBelow) SilentBelow = other.Block.Height;
     }
 
-    /// <summary>Reports the transactions up to a height as sealed; as executed first, if no receipt was seen.</summary>
+    /// <summary>Reports the transactions in blocks up to the given height as sealed. If no receipt was seen for a
+    /// block, its transactions are first reported as executed.</summary>
     private void Seal(SimTime now, Height height, Effects into)
     {
         if (height > Sealed) Sealed = height;
@@ -116,7 +116,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     }
 
     /// <summary>
-    /// Reports expired transactions. As in flow-go, none expires while an earlier collection is missing.
+    /// Reports expired transactions. As in flow-go, none expires while any collection of a finalized block is missing.
     /// </summary>
     private void Expire(SimTime now, Height finalized, Effects into)
     {

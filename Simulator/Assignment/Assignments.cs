@@ -84,7 +84,7 @@ public static class ClusterAssignment
 
     /// <summary>Whether the internal nodes can build every cluster's root QC without the partners' votes.</summary>
     /// <param name="clusters">Each cluster's node indexes; weights are equal.</param>
-    /// <param name="partners">Members below this number are partners.</param>
+    /// <param name="partners">The number of partner nodes; they have the lowest indexes.</param>
     public static bool CanCertifyRoots(IReadOnlyList<int[]> clusters, int partners)
     {
         foreach (int[] cluster in clusters)

@@ -70,10 +70,10 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
 
     private Sum? Terms { get; init; }
 
-    /// <summary>Returns itself for every block.</summary>
     Behaviour IBehaviours.Of(Height height, CommittedState? state) => this;
 
-    /// <summary>Whether this behaviour gives a chunk a different outcome than the specified behaviour does.</summary>
+    /// <summary>Whether this behaviour gives a chunk a different outcome than the correct behaviour (<c>Specified</c>)
+    /// does.</summary>
     /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="content">What the chunk executes.</param>
     public bool Differs(Luck.Purpose chance, ulong content) => Terms is { } terms

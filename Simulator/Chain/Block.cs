@@ -58,8 +58,8 @@ public sealed record Block(
     public Block Version(ulong salt) =>
         this with { Id = WithTimestamp(IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare), Timestamp) };
 
-    /// <summary>This block with the proposer's clock as its timestamp, clamped to the interval that the parent allows
-    /// (state/protocol/blocktimer). The timestamp becomes part of its ID.</summary>
+    /// <summary>Copies this block with the proposer's clock as its timestamp, clamped to the allowed interval after the
+    /// parent's timestamp (state/protocol/blocktimer). The timestamp becomes part of its ID.</summary>
     internal Block Stamped(SimTime clock, Block parent)
     {
         var whole = new SimTime(clock.Nanoseconds - clock.Nanoseconds % SimDuration.NanosecondsPerMillisecond);

@@ -139,8 +139,8 @@ public abstract record ContractCall
         public override ulong Key => Mix64.Then(85, Height.Value);
     }
 
-    /// <summary>The service account sets the freeze period: the blocks before a boundary in which it cannot change
-    /// (NodeVersionBeacon.cdc).</summary>
+    /// <summary>The service account sets the freeze period: the number of blocks before a version boundary during which
+    /// that boundary cannot change (NodeVersionBeacon.cdc).</summary>
     public sealed record SetFreezePeriod(ulong Blocks) : ContractCall
     {
         public override ulong Key => Mix64.Then(86, Blocks);
@@ -158,8 +158,8 @@ public abstract record ContractCall
         /// <summary>The recovery epoch's lengths; null for those of a regular epoch.</summary>
         public EpochShape? Shape { get; init; }
 
-        /// <summary>Whether the contract's schedule is unchanged, so that later epochs end when they would have without
-        /// epoch fallback mode.</summary>
+        /// <summary>Whether the recovery keeps the epoch contract's original schedule, so that later epochs end at the
+        /// same times as without epoch fallback mode.</summary>
         public bool KeepsSchedule { get; init; }
 
         public override ulong Key

@@ -39,7 +39,7 @@ public abstract partial record Message
             protected override ulong ContentKey => Occasion;
         }
 
-        /// <summary>Asks an execution node for the system contracts as of a block.</summary>
+        /// <summary>Asks an execution node for the system contracts' state as of a block.</summary>
         /// <param name="Nonce">Distinguishes retries.</param>
         public sealed record ContractQuery(BlockId BlockId, ulong Nonce) : Pipeline
         {

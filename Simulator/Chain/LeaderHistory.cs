@@ -1,7 +1,8 @@
 namespace FlowSim.Chain;
 
 /// <summary>
-/// The leaders that failed to get a block onto this block's chain. Kept only in runs with a leader rule.
+/// The leaders that failed to get a block onto this block's chain. Kept only in runs with a custom leader selection
+/// rule.
 /// </summary>
 /// <remarks>
 /// Like the protocol state, the history is derived from the block's ancestors and stored with the block, so that
@@ -20,7 +21,7 @@ internal sealed record LeaderHistory(
     public static LeaderHistory Of(Block block) => block.History ?? Empty;
 }
 
-/// <summary>The leaders whose views are missing from a chain.</summary>
+/// <summary>The leaders of the views that added no block to a chain.</summary>
 /// <param name="AsOf">The height of the chain's last block.</param>
 /// <param name="Records">One record per node that ever failed. Shared between blocks, and never changed.</param>
 internal sealed record FailedLeaders(Height AsOf, (NodeId Node, LeaderFailures Failures)[] Records)
@@ -43,8 +44,8 @@ internal sealed record FailedLeaders(Height AsOf, (NodeId Node, LeaderFailures F
 
 /// <summary>What the finalized chain shows of one leader's failed views.</summary>
 /// <param name="Count">
-/// The number of failed views. In a series of consecutive failed views only the last counts, as a view's votes go to
-/// the next leader, which may thus have caused the earlier failure.
+/// The number of failed views. Of consecutive failed views, only the last counts: votes go to the next view's leader,
+/// so a faulty leader can also make the view before its own fail.
 /// </param>
 /// <param name="LastView">The latest failed view; 0 if there is none.</param>
 /// <param name="HasVotedSince">Whether the node has signed a QC of a later view.</param>

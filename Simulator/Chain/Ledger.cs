@@ -3,8 +3,8 @@ namespace FlowSim.Chain;
 /// <summary>One node's finalized chain, which it can serve to peers. It survives restarts.</summary>
 /// <remarks>
 /// All ledgers share one archive of blocks. A ledger continues on a private branch if its node finalizes a conflicting
-/// block, which requires more than one third to be Byzantine. Orphaned blocks are dropped at finalization; flow-go
-/// keeps them, but no node requests them.
+/// block, which requires more than one third of the weight to be Byzantine. Orphaned blocks are dropped at
+/// finalization; flow-go keeps them, but no node requests them.
 /// </remarks>
 public sealed class Ledger(Archive archive)
 {
@@ -39,7 +39,7 @@ public sealed class Ledger(Archive archive)
         };
     }
 
-    /// <summary>Stops retaining blocks for this ledger: the node has lost it or will never restart.</summary>
+    /// <summary>Stops retaining blocks for this ledger: its disk is gone, or its node will never restart.</summary>
     public void Discard()
     {
         if (!isDiscarded) archive.Release(Common);
@@ -83,7 +83,8 @@ public sealed class Ledger(Archive archive)
 /// </remarks>
 public sealed class Archive
 {
-    /// <summary>Heights kept below the slowest node, so that in-flight requests still find their blocks.</summary>
+    /// <summary>The number of extra blocks kept below those that the slowest node needs, so that in-flight requests
+    /// still find their blocks.</summary>
     private const int Margin = 1 << 12;
 
     private readonly List<Message.Proposal> proposals = [];
@@ -112,7 +113,6 @@ public sealed class Archive
         slowest = int.Min(slowest, place);
     }
 
-    /// <summary>How many blocks are kept.</summary>
     public int Count => proposals.Count;
 
     /// <summary>Records that a ledger has finalized its next block, and stores the block if it is new.</summary>

@@ -23,7 +23,6 @@ public abstract partial record Message
     /// <summary>The content hash, for digests; cached, as every hop digests the message.</summary>
     public ulong Key => key != 0 ? key : key = ContentKey;
 
-    /// <summary>Computes the content hash.</summary>
     protected abstract ulong ContentKey { get; }
 
     /// <summary>The message type, for counts.</summary>

@@ -9,7 +9,6 @@ public sealed class NoticeTable<T>(IReadOnlyList<T> listeners, Func<int, Type, b
     private readonly T[]?[] frequent = new T[]?[FrequentNotices.Count];
     private (Type Type, T[] Listeners)[] rare = [];
 
-    /// <summary>The listeners of a notice.</summary>
     public T[] For(Notice notice) => FrequentNotices.IndexOf(notice) is var index and >= 0
         ? frequent[index] ??= Select(notice.GetType())
         : ForRare(notice.GetType());
@@ -46,7 +45,6 @@ public static class FrequentNotices
     /// Whether a listener receives a notice type: it gets all rare types, and the frequent ones that it needs.
     /// </summary>
     /// <param name="needed">The frequent types that it needs; null for all.</param>
-    /// <param name="type">The type of a notice.</param>
     public static bool Hears(IReadOnlyList<Type>? needed, Type type) =>
         needed?.Contains(type) != false || !Types.Contains(type);
 

@@ -145,7 +145,7 @@ public abstract partial record Notice
 
     /// <summary>
     /// The node publishes on a gossip topic whose mesh is split, although its members could reach each other. No
-    /// heartbeat will repair the split. The event loop reports this once per topic.
+    /// GossipSub heartbeat will repair the split. The event loop reports this once per topic.
     /// </summary>
     /// <param name="Topic">flow-go's name of the channel.</param>
     public sealed record MeshSplit(string Topic) : Notice

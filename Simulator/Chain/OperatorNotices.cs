@@ -23,10 +23,8 @@ public enum ActionKind : byte
 
     Spork,
 
-    /// <summary>
-    /// The installation, at a stopped node, of an image whose version is allowed for its next block. Used only when
-    /// version boundaries have a maximum version.
-    /// </summary>
+    /// <summary>At a stopped node, the operator installs an image whose version is allowed for the node's next block.
+    /// Used only when version boundaries have a maximum version.</summary>
     VersionSwap,
 }
 

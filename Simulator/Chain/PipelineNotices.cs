@@ -22,8 +22,8 @@ public abstract partial record Notice
 
     /// <summary>The transaction status that a client sees has changed.</summary>
     /// <param name="Status">The new status.</param>
-    /// <param name="Since">When the node learned the fact behind this status; a result may be known before
-    /// finalization.</param>
+    /// <param name="Since">When the node first had the evidence for this status; a receipt may arrive before its block
+    /// is finalized.</param>
     public sealed record StatusChanged(TransactionId TransactionId, TransactionStatus Status, SimTime Since) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -76,7 +76,8 @@ public abstract partial record Notice
             digest.Add(28, ResultId.Value, (ulong)Chunk.Index, Own.Value);
     }
 
-    /// <summary>A consensus node could seal a result: it is incorporated and has the approvals it needs.</summary>
+    /// <summary>A consensus node is ready to seal a result: a block includes the result, and it has the approvals it
+    /// needs.</summary>
     /// <param name="IncorporatedIn">The block that incorporates the result.</param>
     public sealed record SealReady(Seal Seal, BlockId IncorporatedIn) : Notice
     {

@@ -9,7 +9,7 @@ public enum IncidentCause : byte
     /// <summary>Execution nodes executed blocks with the wrong version, and the network is down.</summary>
     WrongVersion,
 
-    /// <summary>The release crashes, or computes different results where it must not.</summary>
+    /// <summary>The release crashes, or changes execution results that should have stayed the same.</summary>
     FaultyRelease,
 
     /// <summary>Execution nodes agree, but verification nodes refuse an unsealed result.</summary>
@@ -29,7 +29,6 @@ public enum IncidentCause : byte
 public abstract partial record Notice
 {
     /// <summary>Operators have diagnosed the cause of an incident, and begin the runbook steps for it.</summary>
-    /// <param name="Cause">The diagnosed cause.</param>
     /// <param name="IsOutage">Whether the network is down.</param>
     public sealed record Diagnosed(IncidentCause Cause, bool IsOutage) : Notice
     {

@@ -174,7 +174,8 @@ public readonly record struct VersionBoundary(Height Height, string Version)
     /// </summary>
     public bool HasExactMax() => MaxVersion.AsSpan().Count('.') > 1;
 
-    /// <summary>The maximum as the end of a range: <c>0.42.x</c> or <c>0.42.1</c>; null without one.</summary>
+    /// <summary>Formats <c>MaxVersion</c> as a range's upper end, such as <c>0.42.x</c> or <c>0.42.1</c>; null if there
+    /// is no maximum.</summary>
     public string? MaxText() => MaxVersion is null || HasExactMax() ? MaxVersion : $"{MaxVersion}.x";
 
     /// <summary>Mixes this boundary into a hash.</summary>

@@ -86,7 +86,8 @@ public abstract partial record Notice
         /// <summary>
         /// The number of the backup that was restored; null if the source is another node's disk or a spork's root.
         /// </summary>
-        /// <remarks>A backup from before an earlier restore can be ahead of the disk that it replaces.</remarks>
+        /// <remarks>The backup can have a greater finalized height than the disk that it replaces, if an earlier
+        /// restore set that disk back.</remarks>
         public int? Backup { get; init; }
 
         public override void Into(TraceDigest digest) => digest.Add(63, Head.Value, Lost.Value, 0);

@@ -85,7 +85,6 @@ public sealed class ClusterTree
 
     public void Add(Block block) => blocks.Add(block);
 
-    /// <summary>Removes the blocks up to a finalized view.</summary>
     public void PruneUpTo(View view) => blocks.RemoveUpTo(view);
 
     /// <summary>A block's QC, taken from its first child; null if no child is known.</summary>
@@ -132,7 +131,6 @@ public sealed class ClusterHistory
 
     public bool Contains(TransactionId id) => included.Contains(id.Value);
 
-    /// <summary>Adds a finalized collection's transactions.</summary>
     public void Add(Collection collection)
     {
         foreach (Transaction transaction in collection.Transactions.Items())
@@ -159,7 +157,6 @@ public sealed class ClusterHistory
 /// the collection limits; validation does not check them. Validation uses the locally finalized main chain, so a
 /// lagging node drops cluster blocks that reference later blocks, and requests them again later.
 /// </remarks>
-/// <param name="spec">The limits.</param>
 /// <param name="epoch">The cluster's epoch.</param>
 /// <param name="main">The main chain as the node knows it.</param>
 /// <param name="mempool">The pending transactions.</param>
@@ -171,7 +168,8 @@ public sealed class CollectionPayloads(
     private readonly HashSet<TransactionId> ancestry = [];
     private readonly HashSet<TransactionId> seen = [];
 
-    /// <summary>The highest block that a collection of this cluster may refer to.</summary>
+    /// <summary>The highest main-chain height that this cluster's collections may use as their reference
+    /// block.</summary>
     private Height Newest => main.LastHeight(epoch) ?? main.Finalized.Height;
 
     private Height First => main.FirstHeight(epoch) ?? default;
@@ -272,7 +270,6 @@ public sealed class Mempool(int limit)
 
     public bool Contains(TransactionId id) => places.Contains(id.Value);
 
-    /// <summary>Adds a transaction, unless it is already present.</summary>
     public void Add(Transaction transaction)
     {
         if (Contains(transaction.Id)) return;

@@ -18,10 +18,7 @@ public sealed class ClusterCommons
     private readonly Luck.Purpose peerDraws;
     private readonly Luck.Purpose elapsed;
 
-    /// <param name="nodes">All nodes in the run.</param>
-    /// <param name="seed">The run's seed.</param>
     /// <param name="sync">The members' block synchronization settings; null if disabled.</param>
-    /// <param name="spec">The clusters' parameters.</param>
     /// <param name="plan">The cluster assignment.</param>
     /// <param name="roster">Names and addresses.</param>
     /// <param name="heedsEjections">Whether members refuse to vote for an ejected member's blocks.</param>
@@ -67,7 +64,6 @@ public sealed class ClusterCommons
     internal ClusterWords WordsOf(ClusterId cluster) => words[cluster.Index] ??= new ClusterWords(cluster);
 
     /// <summary>A member's block synchronization setup; null if disabled.</summary>
-    /// <param name="self">The member.</param>
     /// <param name="ledger">Its chain.</param>
     /// <param name="isFirst">Whether the cluster starts with the run; its nodes then count as already running.</param>
     public SyncStart? Sync(ClusterId cluster, NodeId self, Ledger ledger, bool isFirst)
@@ -91,7 +87,8 @@ public sealed class ClusterCommons
         return peers[cluster.Index] = new PeerTable(entries);
     }
 
-    /// <summary>The number of nodes with the identity of a cluster member, including twins.</summary>
+    /// <summary>The number of nodes that sign as a member of the cluster, including twins (nodes that share a member's
+    /// identity).</summary>
     private int AddressesOf(ClusterId cluster)
     {
         int count = 0;
@@ -116,7 +113,6 @@ internal sealed class ClusterWords(ClusterId cluster)
     /// <summary>Buffers a replica's effects until they are wrapped for the cluster; empty between inputs.</summary>
     public Effects Meant { get; } = new();
 
-    /// <summary>Wraps a notice as a cluster notice.</summary>
     public Notice.OfCluster Of(Notice notice)
     {
         if (notice is not (Notice.Incorporated or Notice.Finalized or Notice.EnteredView))

@@ -21,9 +21,7 @@ public sealed class ClusterPlan
     private readonly List<int> epochOf = [];
     private readonly int[][] clusterOf;
 
-    /// <param name="nodes">All nodes in the run.</param>
     /// <param name="epochs">The run's epochs.</param>
-    /// <param name="seed">The run's seed.</param>
     /// <param name="clusters">Clusters in each epoch.</param>
     /// <exception cref="ArgumentException">There are fewer collection nodes than clusters.</exception>
     public ClusterPlan(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<EpochTiming> epochs, ulong seed, int clusters)
@@ -52,7 +50,6 @@ public sealed class ClusterPlan
     /// <summary>A cluster's members, ascending.</summary>
     public IReadOnlyList<NodeId> MembersOf(ClusterId cluster) => members[cluster.Index];
 
-    /// <summary>A cluster's consensus committee.</summary>
     public Committee CommitteeOf(ClusterId cluster) => EpochsOf(cluster).Newest.Committee;
 
     /// <summary>The single epoch of a cluster's chain, with its committee and leaders.</summary>
@@ -61,10 +58,9 @@ public sealed class ClusterPlan
     /// <summary>The clusters of an epoch; none in a run without collection nodes.</summary>
     public IReadOnlyList<ClusterId> ClustersOf(int epoch) => ofEpoch[epoch];
 
-    /// <summary>The epoch that a cluster belongs to.</summary>
     public int EpochOf(ClusterId cluster) => epochOf[cluster.Index];
 
-    /// <summary>The epoch of a view of the main chain; the last one for views beyond.</summary>
+    /// <summary>The epoch that contains a main-chain view; the last epoch if the view is beyond all epochs.</summary>
     public int EpochOf(View view)
     {
         int epoch = epochs.Count - 1;

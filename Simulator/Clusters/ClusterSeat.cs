@@ -43,7 +43,6 @@ public sealed class ClusterSeat
 
     public ClusterId Cluster { get; }
 
-    /// <summary>The cluster's epoch.</summary>
     public int Epoch { get; }
 
     /// <summary>Builds and guarantees the node's collections.</summary>

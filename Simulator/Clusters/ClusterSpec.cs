@@ -19,7 +19,7 @@ public sealed record ClusterSpec
     /// </summary>
     public SimDuration ProposalDelay { get; init; } = SimDuration.FromMilliseconds(250);
 
-    /// <summary>Heights for which a transaction may be included after its reference block (model/flow/constants.go,
+    /// <summary>A transaction expires this many blocks after its reference block (model/flow/constants.go,
     /// DefaultTransactionExpiry).</summary>
     public ulong TransactionExpiry { get; init; } = 600;
 
@@ -60,7 +60,8 @@ public sealed record ClusterSpec
 /// <summary>How collections shrink when sealing falls behind finalization.</summary>
 /// <remarks>
 /// As in flow-go (module/builder/collection/rate_limiter.go), the size halves in steps between the minimum and maximum
-/// lag. By default the first step falls on the maximum lag, so collections go from full size straight to empty there.
+/// lag. With the defaults, the first halving coincides with the maximum lag, at which collections go straight from full
+/// size to empty.
 /// </remarks>
 public sealed record SealingThrottle
 {

@@ -50,7 +50,6 @@ public sealed class MainChain
     /// <summary>Finalized minus sealed height.</summary>
     public ulong SealingLag => Finalized.Height.Value - Sealed.Value;
 
-    /// <summary>Records an unfinalized block.</summary>
     public void Incorporate(Block block) => unfinalized.Add(block);
 
     /// <summary>Records the next finalized block.</summary>

@@ -19,7 +19,8 @@ public sealed record RevertedCall(ContractCall Call, Height At, VersionTable Tab
         _ => throw new UnreachableException(),
     };
 
-    /// <summary>Whether the call deletes a nonexistent boundary. Any other reverted call came too late.</summary>
+    /// <summary>Whether the call deletes a nonexistent boundary. All other reverted calls came too late: within a
+    /// boundary's freeze period or after it.</summary>
     public bool FindsNothing => Call is ContractCall.DeleteBoundary { Height: var height }
         && Table.Boundaries.All(boundary => boundary.Height != height);
 

@@ -134,10 +134,10 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
 /// <summary>The configuration of the system contracts.</summary>
 public sealed record ContractsSpec
 {
-    /// <summary>Views of every epoch but the first (FlowEpoch.cdc, numViewsInEpoch).</summary>
+    /// <summary>The number of views in every epoch but the first (FlowEpoch.cdc, numViewsInEpoch).</summary>
     public required ulong Views { get; init; }
 
-    /// <summary>Views of an epoch's staking auction, after which the next epoch is set up
+    /// <summary>The number of views in an epoch's staking auction, after which the next epoch is set up
     /// (numViewsInStakingAuction).</summary>
     public required ulong StakingViews { get; init; }
 
@@ -148,8 +148,8 @@ public sealed record ContractsSpec
     /// </summary>
     public required ulong TargetDurationSeconds { get; init; }
 
-    /// <summary>More than this fraction of the DKG participants, in millionths, must submit the same key. The DKG's
-    /// native threshold applies if it is higher (FlowDKG.cdc, getSafeSuccessThreshold).</summary>
+    /// <summary>More than this fraction of the DKG participants, in millionths, must submit the same key. The DKG
+    /// protocol's own threshold applies if it is higher (FlowDKG.cdc, getSafeSuccessThreshold).</summary>
     public long DkgAgreementPerMillion { get; init; }
 
     /// <summary>The number of blocks before a version boundary during which it cannot change

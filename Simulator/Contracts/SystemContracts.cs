@@ -20,7 +20,8 @@ public sealed record SystemContracts(
     public static SystemContracts Root(EpochPlanner planner, ServiceEvent.EpochSetup root) =>
         new(planner, EpochClock.In(root), null, null, VersionTable.Empty(planner.Spec.FreezePeriod), []);
 
-    /// <summary>The height of the last spork's root. A real spork discards the unsealed blocks below it.</summary>
+    /// <summary>The height of the last spork's root. A real spork discards the unsealed blocks below that root, so here
+    /// they leave the contracts unchanged.</summary>
     internal Height SporkedAt { get; private init; }
 
     /// <summary>The contracts after a spork (FlowEpoch.cdc, resetEpoch).</summary>
@@ -126,7 +127,6 @@ public enum ContractPhase : byte
 
 /// <summary>The epoch contract's state, which advances as blocks are executed (FlowEpoch.cdc).</summary>
 /// <remarks>It is unaware of epoch fallback mode, in which nodes ignore its events.</remarks>
-/// <param name="Phase">The epoch phase.</param>
 /// <param name="Current">The current epoch.</param>
 /// <param name="Next">The next one; null before it is set up.</param>
 public sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Current, ServiceEvent.EpochSetup? Next)
@@ -154,10 +154,11 @@ public sealed record VersionTable
     private VersionTable(IReadOnlyList<VersionBoundary> boundaries, ulong freezePeriod) =>
         (Boundaries, FreezePeriod) = (boundaries, freezePeriod);
 
-    /// <summary>The version boundaries by height; the first is a placeholder for no version.</summary>
+    /// <summary>The version boundaries, ordered by height; the first is a placeholder with version 0.0.0.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private init; }
 
-    /// <summary>The index of the first boundary that execution has not reached; the count if there is none.</summary>
+    /// <summary>The index of the first boundary that execution has not reached; <c>Boundaries.Count</c> if it has
+    /// reached them all.</summary>
     public int Upcoming { get; private init; } = 1;
 
     /// <summary>The number of blocks before a boundary during which it cannot change.</summary>
@@ -261,7 +262,6 @@ public sealed class ClusterVoting
     /// <summary>Begins the vote for the clusters of an epoch.</summary>
     public static ClusterVoting For(ServiceEvent.EpochSetup setup) => new(setup, []);
 
-    /// <summary>Whether a node has voted.</summary>
     public bool HasVoted(NodeId node) => Participants.Contains(voters, node);
 
     /// <summary>Adds a vote. Ignores duplicates, votes for another epoch, and non-members.</summary>
@@ -340,7 +340,6 @@ public sealed class KeyGeneration
     public static int ThresholdOf(int members, long agreement = 0) =>
         int.Max(members == 2 ? 1 : (members - 1) / 2, (int)(members * agreement / 1_000_000));
 
-    /// <summary>Whether a participant has submitted its result.</summary>
     public bool HasResultOf(NodeId node)
     {
         foreach (ContractCall.DkgResult result in Results.Items())

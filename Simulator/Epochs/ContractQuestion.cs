@@ -5,7 +5,8 @@ namespace FlowSim.Epochs;
 /// <summary>A query of the system contracts as of a block, retried until an execution node answers.</summary>
 /// <remarks>
 /// In flow-go an access node picks the execution nodes (engine/access/rpc/backend/node_communicator); here the node
-/// queries them itself. An attempt fails over among up to three random ones without a pause, and only then backs off.
+/// queries them itself. Each attempt tries up to three random execution nodes without a pause, and backs off only if
+/// all fail.
 /// </remarks>
 /// <param name="backoff">The retry policy.</param>
 /// <param name="patience">The timeout for one execution node.</param>
@@ -27,7 +28,6 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
     private int tried;
     private bool isAsked;
 
-    /// <summary>Whether a query is open.</summary>
     public bool IsOpen { get; private set; }
 
     /// <summary>When the next query or backoff is due.</summary>
@@ -60,7 +60,8 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
         else BackOff(now);
     }
 
-    /// <summary>Handles an execution node's answer; any failover is due at once.</summary>
+    /// <summary>Handles an execution node's answer. If it lacks the contract state, this attempt's next query, if any,
+    /// is due at once.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
         if (!IsOpen || !isAsked || answer.Nonce != nonce || answer.BlockId != block) return;

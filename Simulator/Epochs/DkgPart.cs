@@ -7,7 +7,7 @@ namespace FlowSim.Epochs;
 /// <summary>A consensus node's participation in the DKG for the random beacon (engine/consensus/dkg).</summary>
 /// <remarks>
 /// It reacts only to finalized blocks. A running DKG does not survive a restart. A node that was offline when the setup
-/// phase began joins when it learns of it, however late.
+/// phase began joins the DKG when it learns of that phase, however late.
 /// </remarks>
 public sealed class DkgPart : IEpochPart
 {
@@ -28,7 +28,6 @@ public sealed class DkgPart : IEpochPart
 
     /// <summary>Sets up a node's DKG participation from its persisted keys.</summary>
     /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
-    /// <param name="spec">The DKG settings.</param>
     /// <param name="contracts">Reads the DKG contract.</param>
     /// <param name="keys">The last value of <see cref="Saved"/>; at the first start <see cref="BeaconKeys.AtRoot"/>,
     /// and for a node that joins a running chain <see cref="BeaconKeys.None"/>.</param>
@@ -220,10 +219,8 @@ internal sealed class DkgRun
     /// <summary>Starts a DKG: the node deals its secret.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="self">The node, a participant.</param>
-    /// <param name="spec">The DKG settings.</param>
     /// <param name="contracts">Reads the whiteboard.</param>
     /// <param name="head">The finalized block at which it begins, in the setup phase.</param>
-    /// <param name="draws">The node's random draws.</param>
     /// <param name="secret">Represents the node's secret.</param>
     public DkgRun(SimTime now, NodeId self, DkgSpec spec, IContractReader contracts, Head head, Luck.Purpose draws,
         ulong secret)
@@ -255,7 +252,6 @@ internal sealed class DkgRun
     public static NodeId[] ParticipantsOf(ServiceEvent.EpochSetup setup) => [.. setup.Participants
         .Where(member => member is { Role: Role.Consensus, InitialWeight: > 0 }).Select(member => member.Id)];
 
-    /// <summary>Receives a dealer's private share.</summary>
     public void TakeShare(NodeId from) => feldman.TakeShare(from);
 
     /// <summary>Queues the polls and phase transitions that a finalized block triggers; they are due at once.</summary>
@@ -343,7 +339,7 @@ internal enum DkgStep : byte
 }
 
 /// <summary>The views of whiteboard polls and DKG phase transitions (reactor_engine.go, startDKGForEpoch).</summary>
-/// <remarks>A step is due at the first finalized block whose view has reached the step's.</remarks>
+/// <remarks>Each poll or transition is triggered by the first finalized block at or after its scheduled view.</remarks>
 /// <param name="first">The view of the block at which the DKG began; first-phase polls are due only after it.</param>
 /// <param name="views">The views of the current epoch, not of the one that the key is for.</param>
 /// <param name="pollStep">Views between polls, counted back from the end of a phase.</param>

@@ -2,7 +2,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>The last finalized block, with the context that an epoch component needs.</summary>
+/// <summary>The last finalized block, with the context that the DKG and the cluster root vote need.</summary>
 /// <param name="State">Its protocol state.</param>
 /// <param name="Seal">The newest seal as of it.</param>
 /// <param name="Chain">The node's finalized chain.</param>
@@ -28,7 +28,7 @@ internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal S
     public IReadOnlyList<NodeId> Executors()
     {
         HashSet<NodeId> signers = [];
-        // Only blocks between the sealed block and its seal can include such a receipt.
+        // Receipts for the sealed result can only be between the sealed block and the block that holds its seal.
         for (Height height = Seal.Height.Next; height <= Block.Height; height = height.Next)
         {
             if (Chain.At(height)?.Block.Payload is not Payload.Main payload) break;

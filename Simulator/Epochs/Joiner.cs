@@ -122,7 +122,8 @@ internal sealed class SnapshotDesk(Ledger ledger, SealedBeacons beacons, BeaconK
     }
 
     /// <summary>The node's indexed version beacons that go into a snapshot.</summary>
-    /// <remarks>If the protocol state stored beacons, a node could recover all sealed ones block by block.</remarks>
+    /// <remarks>With <c>BeaconKnowledge.ProtocolState</c> all sealed beacons are included, as a node could read them
+    /// from past blocks' protocol states.</remarks>
     public static List<(ServiceEvent.VersionBeacon Beacon, Height SealedAt)> Told(
         SealedBeacons beacons, BeaconKnowledge knowledge)
     {

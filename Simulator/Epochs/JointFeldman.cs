@@ -12,9 +12,9 @@ public readonly record struct DkgOutcome(ulong GroupKey, bool HasShare);
 /// <remarks>
 /// No participant is Byzantine: a dealer's messages are correct or lost. As in flow-go, a participant applies its own
 /// broadcasts locally, so one whose broadcasts never reach the whiteboard (broadcast log) computes a different key from
-/// all others. So does one that lost its disk and deals again, as only a dealer's first vector counts. The model has
-/// two limits. A share from a second dealing counts as one from the first. A node that joined from a snapshot twice
-/// deals the same secret both times.
+/// all others. So does a participant that lost its disk and deals again, as only a dealer's first vector counts. The
+/// model has two limits. A share from a second dealing counts as one from the first. A node that joined from a snapshot
+/// twice deals the same secret both times.
 /// </remarks>
 public sealed class JointFeldman
 {
@@ -59,7 +59,6 @@ public sealed class JointFeldman
         return Says(DkgPostKind.Vector, Self) with { Secret = secret };
     }
 
-    /// <summary>Receives a private share.</summary>
     public void TakeShare(NodeId from)
     {
         if (!sharesEnded && places.TryGetValue(from, out int dealer)) dealers[dealer].HasShare = true;

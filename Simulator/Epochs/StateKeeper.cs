@@ -65,7 +65,6 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         }
     }
 
-    /// <summary>The wrapped engine of the node's role.</summary>
     internal IEngine RoleEngine => role;
 
     /// <summary>Whether this class or its epoch components read a message kind. Other kinds go only to the role's
@@ -171,8 +170,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
             : view < now.Current.FirstView ? counter - 1 : counter);
     }
 
-    /// <summary>The consensus parameters that governance set for a view, if any. Changes are accepted only far enough
-    /// ahead to be finalized before they apply.</summary>
+    /// <summary>The consensus parameters that governance set for a view, if any. A change is accepted only if it is
+    /// scheduled far enough ahead to be finalized before it applies.</summary>
     public AgreedParameters? ParametersIn(View view) =>
         ((KeyValueSnapshot)states.Final).Parameters?.In(view) is { } number
             ? new AgreedParameters(number, parameters[number])
@@ -225,8 +224,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 
     /// <summary>Whether a starting node can continue from the blocks on its disk. It exits if its software cannot
     /// process their protocol states, for example because of an unsupported version.</summary>
-    /// <remarks>flow-go does not persist the block that caused an exit, but exits too, as it receives that block again
-    /// at once.</remarks>
+    /// <remarks>flow-go does not persist the block that caused an exit, but it too exits after a restart, as it
+    /// receives that block again at once.</remarks>
     private bool CanGoOn(Effects into)
     {
         var last = (KeyValueSnapshot)states.Final;
@@ -374,7 +373,6 @@ internal sealed class KnownPeers
         Note(atStart);
     }
 
-    /// <summary>Whether a message is accepted.</summary>
     public bool Admits(NodeId sender, Message message) =>
         ejected.Count == 0 || !ejected.Contains(sender) || message.IsCall;
 

@@ -14,7 +14,6 @@ internal sealed class ExecutionArchive(
     private IdMap<PlannedBlock> byResult = new();
     private ulong sealedHeight = disk.LastSeal.Height.Value;
 
-    /// <summary>Indexes an executed block by its result.</summary>
     public void Add(PlannedBlock planned) => byResult.TryAdd(planned.Result!.Id.Value, planned);
 
     /// <summary>Restores the stored collections and the result index after a restart. The execution queue must already
@@ -76,8 +75,8 @@ internal sealed class ExecutionArchive(
         }
     }
 
-    /// <summary>Updates the sealed height, as of the last executed block, and prunes the data too far below it.
-    /// </summary>
+    /// <summary>Records the highest sealed height as of the last executed block, and prunes results and contract states
+    /// that are too old to serve.</summary>
     public void Sealed(ulong height, CollectionFetcher fetcher)
     {
         sealedHeight = height;
@@ -129,8 +128,8 @@ internal sealed record ExecutionDisk(
 
     /// <summary>A joining node's initial state: the end state of the last sealed block, copied from another execution
     /// node.</summary>
-    /// <remarks>A snapshot's pre-spork blocks, which a real spork discards, come with their collections, so that lost
-    /// collections cannot stall execution.</remarks>
+    /// <remarks>The state includes the collections of the snapshot's unsealed pre-spork blocks. A real spork discards
+    /// those blocks, so their lost collections must not stall execution here.</remarks>
     public static ExecutionDisk Of(Snapshot snapshot)
     {
         Seal seal = ((Payload.Main)snapshot.Head.Payload!).LastSeal;
@@ -141,7 +140,7 @@ internal sealed record ExecutionDisk(
             .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(one => one.Collection)], seal, []);
     }
 
-    /// <summary>A copy without the results above the last matching seal.</summary>
+    /// <summary>Copies this disk without the results above the last one that matches its seal.</summary>
     /// <remarks>If even the lowest block's state has diverged, the sealed state replaces it, as if copied from another
     /// execution node.</remarks>
     private ExecutionDisk RolledBack()
@@ -190,7 +189,7 @@ internal sealed record ExecutionDisk(
 /// <summary>The system contracts' states for finalized blocks that an execution node has otherwise pruned.</summary>
 /// <remarks>
 /// In flow-go a script on an old block fails at an execution node, which keeps only recent states, and succeeds at an
-/// access node that indexes execution data. Here the execution node models both.
+/// access node that indexes execution data. Here the execution node also answers in that access node's place.
 /// </remarks>
 /// <param name="heights">Heights that stay readable below the sealed one.</param>
 /// <param name="written">The entries persisted before a restart, ascending.</param>
@@ -241,10 +240,8 @@ internal sealed class CollectionShelf
 {
     private IdMap<Shelved> places = new();
 
-    /// <summary>A received collection, or null.</summary>
     public Collection? Find(CollectionId id) => places.Find(id.Value)?.Collection;
 
-    /// <summary>Transactions in a block's collections.</summary>
     public int TransactionsOf(PlannedBlock planned)
     {
         int transactions = 0;

@@ -223,8 +223,8 @@ public sealed class ExecutionEngine : IEngine
 
 /// <summary>Computes a block's result: one chunk per collection, then the system chunk.</summary>
 /// <remarks>
-/// flow-go engine/execution/computation/computer. A behaviour alters chunks, never the system contracts' state or
-/// events.
+/// flow-go engine/execution/computation/computer. Different execution rules alter chunks, never the system contracts'
+/// state or events.
 /// </remarks>
 internal static class BlockExecution
 {
@@ -319,13 +319,13 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
 
 /// <summary>Compares a node's state with the sealed state.</summary>
 /// <remarks>
-/// flow-go engine/execution/checker/core.go. It detects nothing until the node has executed a block whose seal it can
-/// compare.
+/// flow-go engine/execution/checker/core.go. It detects nothing until the node has executed a block that it knows to be
+/// sealed.
 /// </remarks>
 internal static class SelfCheck
 {
-    /// <summary>Compares the node's end state with the latest seal's. If that block is not executed yet, uses the
-    /// latest seal as of the last executed block.</summary>
+    /// <summary>Compares the node's end state for the latest sealed block with that block's seal. If the block is not
+    /// executed yet, uses the latest seal as of the last executed block.</summary>
     /// <param name="plan">The node's blocks.</param>
     /// <param name="latest">The newest finalized seal.</param>
     /// <param name="ofRoot">The root's seal.</param>

@@ -84,7 +84,6 @@ internal sealed class ExecutionPlan
         ready.Enqueue(planned);
     }
 
-    /// <summary>The next block to execute.</summary>
     public PlannedBlock? Next() => ready.TryDequeue(out PlannedBlock? next) ? next : null;
 
     /// <summary>Records a block's result and queues its ready children.</summary>
@@ -96,7 +95,7 @@ internal sealed class ExecutionPlan
     }
 
     /// <summary>Removes the lowest block, if it is below a height.</summary>
-    /// <returns>The removed block; null if none is left.</returns>
+    /// <returns>The removed block; null if no block is below that height.</returns>
     public PlannedBlock? Prune(ulong below)
     {
         if (!byHeight.TryTakeBelow(new Height(below), out PlannedBlock? lowest)) return null;

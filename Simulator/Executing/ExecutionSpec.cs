@@ -43,15 +43,15 @@ public sealed record ExecutionSpec
 
     public LedgerPlace Ledger { get; init; } = LedgerPlace.InProcess;
 
-    /// <summary>Heights below the sealed one whose results a node still serves. An assumption.</summary>
+    /// <summary>A node serves the results of this many blocks below the sealed height. An assumption.</summary>
     public ulong ServedHeights { get; init; } = 500;
 
-    /// <summary>How many heights below the sealed one scripts can still read the system contracts. It may exceed
-    /// <see cref="ServedHeights"/>.</summary>
+    /// <summary>Scripts can read the system contracts at up to this many blocks below the sealed height. The value may
+    /// exceed <see cref="ServedHeights"/>.</summary>
     /// <remarks>
     /// According to Flow's documentation, an execution node runs scripts on about its last 100 blocks, and an access
-    /// node that indexes execution data on any block since the last upgrade. Which one operators' consensus nodes query
-    /// is not published. The model assumes an indexing access node; this limit only bounds memory.
+    /// node that indexes execution data on any block since the last upgrade. Operators have not published which kind
+    /// their consensus nodes query. The model assumes an indexing access node; this limit only bounds memory.
     /// </remarks>
     public ulong ScriptHeights { get; init; } = 10_000;
 

@@ -3,13 +3,13 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Executing;
 
-/// <summary>Keeps an execution node within the version range of each block.</summary>
-/// <remarks>The process exits once the next block to execute is finalized and outside the range. For an old image at a
-/// boundary, that is the instant at which flow-go's stop control ends it.</remarks>
+/// <summary>Prevents an execution node from executing blocks whose version range excludes its image.</summary>
+/// <remarks>The process exits once the next block to execute is finalized and excludes the image. For an old image at a
+/// boundary, that is the instant at which flow-go's stop control ends the process.</remarks>
 internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
 {
-    /// <summary>Blocks held back as outside the version range. Until they are finalized, another beacon may still allow
-    /// them.</summary>
+    /// <summary>Blocks held back because their version range excludes this node's image. Until they are finalized, a
+    /// new version beacon may change that range.</summary>
     private readonly List<PlannedBlock> held = [];
     private bool hasLeft;
 

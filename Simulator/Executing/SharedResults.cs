@@ -20,14 +20,14 @@ internal sealed class SharedResults
             ? known
             : null;
 
-    /// <summary>Offers a result to other nodes, unless its node lags far behind.</summary>
+    /// <summary>Caches a result for other nodes, unless its cache slot holds a higher block's result.</summary>
     public void Add(ExecutionResult result)
     {
         ref ExecutionResult? slot = ref latest[result.Height.Value % Heights];
         if (slot is null || slot.Height <= result.Height) slot = result;
     }
 
-    /// <summary>The height of the last spork. Results with equal IDs can differ in it, as a spork replaces their system
-    /// contracts.</summary>
+    /// <summary>The height of the last spork that a result's system contracts record. A spork replaces those contracts,
+    /// so results with equal IDs can differ in this height.</summary>
     private static Height? SporkOf(ExecutionResult result) => (result.Contracts as SystemContracts)?.SporkedAt;
 }

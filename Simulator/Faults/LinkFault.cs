@@ -2,8 +2,6 @@ namespace FlowSim.Faults;
 
 /// <summary>A network fault between nodes during a period.</summary>
 /// <param name="During">The fault affects messages sent in this period.</param>
-/// <param name="Senders">The affected senders.</param>
-/// <param name="Receivers">The affected receivers.</param>
 public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receivers)
 {
     /// <summary>Whether a message may never arrive, so that its receiver may lack blocks afterwards.</summary>
@@ -15,10 +13,9 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     /// <summary>The name of the random stream for this kind of fault.</summary>
     public virtual string Draws => GetType().Name;
 
-    /// <summary>Whether the fault delays a message's first copy by a random amount.</summary>
+    /// <summary>Whether the fault delays the original message, as opposed to a duplicate, by a random amount.</summary>
     internal bool DelaysAtRandom => !LosesAll && this is not (Slow or Duplicate);
 
-    /// <summary>Whether a message is exposed to this fault.</summary>
     public bool Exposes(SimTime departure, int from, int to) =>
         During.Contains(departure) && Senders.Contains(from) && Receivers.Contains(to);
 

@@ -86,7 +86,7 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
         }
     }
 
-    /// <summary>Returns the requested finalized blocks. Both ends are inclusive, so there can be MaxSize + 1.</summary>
+    /// <summary>Returns the requested finalized blocks: up to MaxSize + 1, as the range includes both ends.</summary>
     private List<Message.Proposal> InRange(Message.RangeRequest request)
     {
         List<Message.Proposal> found = [];

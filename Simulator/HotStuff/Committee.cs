@@ -3,7 +3,6 @@ using FlowSim.Contracts;
 namespace FlowSim.HotStuff;
 
 /// <summary>A committee member.</summary>
-/// <param name="Node">The member.</param>
 /// <param name="Weight">Its initial weight.</param>
 /// <param name="HasBeaconKey">Whether it holds a random-beacon key share for the epoch.</param>
 public readonly record struct Seat(NodeId Node, ulong Weight, bool HasBeaconKey);
@@ -59,7 +58,6 @@ public sealed class Committee
 
     public ulong TotalWeight { get; }
 
-    /// <summary>The largest weight of any member.</summary>
     public ulong HeaviestWeight { get; }
 
     /// <summary>Smallest weight above two thirds of the total.</summary>
@@ -119,7 +117,6 @@ public sealed class Committee
 
     public bool HasBeaconKey(int member) => hasBeaconKey[member];
 
-    /// <summary>Whether members, weights and keys are equal.</summary>
     public bool IsSameAs(Committee other) => members.AsSpan().SequenceEqual(other.members)
         && weights.AsSpan().SequenceEqual(other.weights) && hasBeaconKey.AsSpan().SequenceEqual(other.hasBeaconKey)
         && BeaconSharesNeeded == other.BeaconSharesNeeded;
@@ -135,7 +132,7 @@ public static class Quorum
     public static ulong ToTimeout(ulong totalWeight) => totalWeight / 3 + 1;
 
     /// <summary>Random-beacon shares a QC of the consensus committee needs besides the weight.</summary>
-    /// <remarks>One more than the DKG's native threshold.</remarks>
+    /// <remarks>One more than the DKG protocol's threshold t.</remarks>
     public static int BeaconShares(int members)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(members);

@@ -17,12 +17,10 @@ internal sealed class Compliance(
     private readonly PendingBlocks<Cached> pending = new();
     private readonly Stack<BlockId> incorporated = new();
 
-    /// <summary>Whether a block is below the finalized view or already in the tree.</summary>
     public bool IsPassed(Block block) => block.View < forks.FinalizedView || forks.Find(block.Id) is not null;
 
-    /// <summary>
-    /// Classifies a new block's proposal: ignored if already cached, cached without validation, or validated.
-    /// </summary>
+    /// <summary>Decides how to handle a new block's proposal: ignore it if it is already cached; cache it if its
+    /// validation must wait for its parent; otherwise validate it.</summary>
     public Worth WorthOf(Block block) => pending.Contains(block.Id) ? Worth.Nothing
         : defersValidation && LacksParent(block) ? Worth.Caching
         : Worth.Reading;
@@ -37,7 +35,6 @@ internal sealed class Compliance(
         else IncorporateDescendants(now, block.Id, into);
     }
 
-    /// <summary>Drops cached proposals up to the finalized view.</summary>
     public void PruneUpTo(View finalized) => pending.PruneUpTo(finalized);
 
     /// <summary>
@@ -134,7 +131,6 @@ public sealed class PendingBlocks<T>
         return true;
     }
 
-    /// <summary>Drops blocks up to the finalized view.</summary>
     public void PruneUpTo(View finalized)
     {
         if (hasQueued) Prune(finalized);

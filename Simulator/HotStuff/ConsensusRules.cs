@@ -28,7 +28,7 @@ public sealed record ConsensusRules
     /// <summary>A user's <see cref="ITimeoutRule"/>, which sets the view timeouts.</summary>
     public UserRule? Timeouts { get; init; }
 
-    /// <summary>When these rules take effect; null for as soon as a node runs them.</summary>
+    /// <summary>When these rules take effect; if null, they apply as soon as a node starts with them.</summary>
     public RuleActivation? Activation { get; init; }
 
     /// <summary>The user-defined rules.</summary>

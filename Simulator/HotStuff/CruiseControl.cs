@@ -237,7 +237,8 @@ internal sealed class CruiseControlInputs
 
     /// <param name="view">The view at start.</param>
     /// <param name="epochs">The node's known epochs; the controller gets the current and the next one.</param>
-    /// <param name="agreed">The source of network-wide limits; null if there are none.</param>
+    /// <param name="agreed">The source of view duration limits set by the protocol state; null if there are
+    /// none.</param>
     public CruiseControlInputs(
         CruiseControlConfig config, View view, KnownEpochs epochs, IAgreedParameters? agreed = null)
     {
@@ -253,7 +254,8 @@ internal sealed class CruiseControlInputs
     public void Use(UserRule? rule, string node) =>
         cruise.Rule = rule is null ? null : new GuardedRule<IViewTimeRule>("controller", rule, node);
 
-    /// <summary>Applies the network-wide limits for the entered view, if they changed.</summary>
+    /// <summary>Applies the view duration limits that the protocol state sets for the entered view, if they
+    /// changed.</summary>
     public void Enter(View view, Effects into)
     {
         if (agreed?.ParametersIn(view) is not { } now || now.Number == inForce) return;

@@ -180,10 +180,8 @@ public sealed class Forks
     private Block Known(BlockId id) =>
         Find(id) ?? throw new InvalidOperationException("a block of the tree has lost its parent");
 
-    /// <summary>
-    /// Stores a block and marks its parent as having a child. A block at the finalized view marks no parent, whatever
-    /// its QC.
-    /// </summary>
+    /// <summary>Stores a block and marks its parent as having a child, except that the parent of a block at the
+    /// finalized view is never marked.</summary>
     private void Store(Block block)
     {
         int parent = block.View > FinalizedView ? IndexOf(block.ParentId) : -1;
@@ -213,8 +211,6 @@ public enum ForksChange : byte
 }
 
 /// <summary>What a new block changed in the block tree.</summary>
-/// <param name="Change">The kind of change.</param>
-/// <param name="Block">The block concerned.</param>
 /// <param name="Earlier">The other block of its view, for a double proposal only.</param>
 public readonly record struct ForksEvent(ForksChange Change, Block Block, Block? Earlier = null);
 

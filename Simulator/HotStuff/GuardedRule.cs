@@ -3,16 +3,16 @@ namespace FlowSim.HotStuff;
 /// <summary>One node's instance of a user's rule. Its failures become a <see cref="RuleException"/>.</summary>
 /// <remarks>
 /// A second instance of the rule gets the same inputs, and the results are compared. A rule that reads a clock, random
-/// number or static field thus fails at the first node and view where they differ, not in a later run.
+/// number or static field thus fails at the first node and view where the two results differ, not in a later run.
 /// </remarks>
 /// <param name="kind">What the rule decides, for errors.</param>
-/// <param name="rule">The rule.</param>
 /// <param name="node">The node's name, for errors.</param>
 /// <param name="isStateless">Whether the result must not depend on earlier calls either.</param>
 internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node, bool isStateless = false)
     where TRule : class
 {
-    /// <summary>Caps a rule's result: above every configurable limit, and far below an overflow.</summary>
+    /// <summary>The cap on a rule's result. It exceeds every configurable limit, but is too small to cause an
+    /// overflow.</summary>
     private const double MostSeconds = 1e9;
 
     private TRule? first;

@@ -22,10 +22,8 @@ public interface ICore
     /// <summary>Whether a message is permanently obsolete; checked for each copy before sending.</summary>
     bool IsPast(Message message) => WorthOf(message) == Worth.NothingEver;
 
-    /// <summary>
-    /// The view in which the node only counts valid timeout objects until they reach a threshold, so the simulator may
-    /// defer their delivery. Null if any single timeout object may trigger an action.
-    /// </summary>
+    /// <summary>The view whose timeout objects the simulator may deliver late, because the node only counts them until
+    /// their weight reaches a threshold. Null if any single timeout object may trigger an action.</summary>
     View? CountsTimeoutsOf => null;
 
     /// <summary>
@@ -113,13 +111,11 @@ public enum TimerKind : byte
 }
 
 /// <summary>One input to a node's state machine.</summary>
-/// <param name="Kind">Which kind.</param>
 /// <param name="From">The sender, for a message.</param>
 /// <param name="Payload">The message, publication, timer, job or call.</param>
 public readonly record struct Input(InputKind Kind, NodeId From, object? Payload);
 
 /// <summary>A proposal awaiting publication.</summary>
-/// <param name="Proposal">The proposal.</param>
 /// <param name="Target">When the controller wants it published.</param>
 /// <param name="Ready">When it is built, signed and persisted.</param>
 public sealed record Publication(Message.Proposal Proposal, SimTime Target, SimTime Ready);
@@ -136,7 +132,7 @@ public enum EffectKind : byte
     /// <summary>Send at once to all nodes of any role, the sender included.</summary>
     BroadcastToAll,
 
-    /// <summary>Publish a proposal at its target, or when it is built if that is later.</summary>
+    /// <summary>Publish a proposal at its target time, or once it is built if that is later.</summary>
     Publish,
 
     /// <summary>Replace the node's view timer.</summary>
@@ -145,7 +141,7 @@ public enum EffectKind : byte
     /// <summary>Replace the node's synchronisation timer.</summary>
     SetSyncTimer,
 
-    /// <summary>Validate a proposal from a batch as if it had arrived alone.</summary>
+    /// <summary>Validate a proposal from a block sync response as if it had arrived alone.</summary>
     Check,
 
     /// <summary>Notify observers.</summary>
@@ -214,8 +210,8 @@ public sealed class Effects
     public void Exit(StopCause cause = StopCause.Failure) =>
         Put(EffectKind.Exit, default, default, cause);
 
-    /// <summary>Queues a proposal from a batch for validation.</summary>
-    /// <param name="from">The sender of the batch.</param>
+    /// <summary>Queues a proposal from a block sync response for validation.</summary>
+    /// <param name="from">The sender of the response.</param>
     /// <param name="proposal">A proposal, or a cluster's proposal in its envelope.</param>
     public void Check(NodeId from, Message proposal) =>
         Put(EffectKind.Check, from, default, proposal);

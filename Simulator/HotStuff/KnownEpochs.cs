@@ -149,7 +149,7 @@ public sealed record CommittedEpoch(EpochTiming Timing, Committee Committee, ILe
             randomSource, ClusterCustomizer(cluster), committee.Weights, ClusterViews.FirstView));
 
     /// <summary>The planned epochs, with each node's planned membership.</summary>
-    /// <remarks>Epochs without a change between them share one committee.</remarks>
+    /// <remarks>Consecutive epochs with the same members, weights and keys share one committee.</remarks>
     /// <param name="nodes">The population.</param>
     /// <param name="timings">The epochs.</param>
     /// <param name="luck">The randomness for leader selection.</param>

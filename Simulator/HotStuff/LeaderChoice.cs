@@ -1,6 +1,6 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>One node's leader selection, in a run where any node has a leader rule.</summary>
+/// <summary>One node's leader selection, in a run where at least one node has a custom leader selection rule.</summary>
 /// <remarks>
 /// The leader is a function of the view and the proposal's parent block. The rule sees only blocks that this parent
 /// proves finalized. So nodes with the same rule agree on a proposal's validity, whatever their finalized height. After

@@ -24,7 +24,7 @@ public sealed class Pacemaker(PacemakerConfig config, LivenessData start, IAgree
     private LivenessData? onDisk = start;
     private PacemakerConfig? inForce;
 
-    /// <summary>The persisted state. A new instance marks each point at which flow-go would write to disk.</summary>
+    /// <summary>The persisted state. It is replaced by a new object whenever flow-go would write to disk.</summary>
     /// <remarks>The instance is created lazily, as it changes every view but is rarely read.</remarks>
     public LivenessData Liveness => onDisk ??= new LivenessData(CurrentView, NewestQc, LastViewTc);
 

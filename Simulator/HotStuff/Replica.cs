@@ -75,8 +75,8 @@ public sealed class Replica : ICore
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
-                // Recover the unpublished blocks as messages to this node itself, so that the role's engine starts
-                // before it sees them.
+                // The node sends its recovered, unpublished blocks to itself, so that its role's engine has started by
+                // the time they are processed.
                 foreach (Message.Proposal own in unpublished) into.Send(self, own);
                 ProposeIfPrimary(now, into);
                 break;
@@ -98,8 +98,8 @@ public sealed class Replica : ICore
     }
 
     /// <summary>
-    /// Applies flow-go's pre-validation filters: aggregators drop old views, the timeout collector known signers, and
-    /// the compliance core known blocks (timeoutaggregator, timeoutcollector, voteaggregator, compliance/core.go).
+    /// Applies flow-go's pre-validation filters: they drop messages for old views, repeated timeout objects and known
+    /// blocks (timeoutaggregator, timeoutcollector, voteaggregator, compliance/core.go).
     /// </summary>
     public Worth WorthOf(Message message) => IsPast(message) ? Worth.NothingEver : message switch
     {
@@ -147,8 +147,9 @@ public sealed class Replica : ICore
     }
 
     /// <summary>
-    /// Adds a valid proposal to the tree and acts on it. An own block recovered from disk only joins the tree, where
-    /// its QC may finalize a block (consensus/recovery/recover.go). No peer has it, so it gets no votes.
+    /// Adds a valid proposal to the tree and acts on it. If it is this node's unpublished block, recovered from disk,
+    /// it only joins the tree, where its QC may finalize a block (consensus/recovery/recover.go). No peer has it, so it
+    /// gets no votes.
     /// </summary>
     private void OnValidProposal(SimTime now, Message.Proposal proposal, Effects into)
     {
@@ -351,8 +352,8 @@ public sealed class Replica : ICore
     }
 
     /// <summary>
-    /// Switches to the consensus rules of the current view. The finalized state suffices: an activation is accepted
-    /// only if scheduled far enough ahead to be finalized before its view.
+    /// Switches to the consensus rules of the current view. Reading the finalized protocol state suffices: an
+    /// activation is accepted only if scheduled far enough ahead to be finalized before its view.
     /// </summary>
     private void AdoptRules(SimTime now)
     {
@@ -380,7 +381,8 @@ public sealed class Replica : ICore
         return new SafetyContext(self, leader, false, isMember, isMember);
     }
 
-    /// <summary>The safety rules' input for a block: membership by epoch, ejection as of the block.</summary>
+    /// <summary>Builds the safety rules' input for a block, from its epoch's committee and the ejections as of that
+    /// block.</summary>
     private SafetyContext ContextAt(Block block)
     {
         SafetyContext context = ContextAt(block.View, leaders is null ? epochs.Leader(block.View) : leaders.Of(block));

@@ -6,8 +6,8 @@ namespace FlowSim.HotStuff;
 public sealed class SafetyException(string message) : Exception(message);
 
 /// <summary>Decides what a replica may sign, so that it never equivocates.</summary>
-/// <remarks>flow-go safetyrules/safety_rules.go. Voting does not check the lock: the check against the TC's newest QC
-/// replaces it, as in Jolteon. Only timeouts are checked against the lock.</remarks>
+/// <remarks>flow-go safetyrules/safety_rules.go. As in Jolteon, a voter compares the block's QC with the TC's newest
+/// QC, instead of with its locked view. Only timeouts are checked against the locked view.</remarks>
 public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
 {
     private const string AlreadyActed = "already voted or timed out in this view";
@@ -20,7 +20,7 @@ public sealed class SafetyRules(SafetyData data, SafetyConstants constants)
     private Message.Timeout? lastTimeout = data.LastTimeout;
     private SafetyData? onDisk = data;
 
-    /// <summary>The persisted state. A new instance marks each point at which flow-go would write to disk.</summary>
+    /// <summary>The persisted state. It is replaced by a new object whenever flow-go would write to disk.</summary>
     /// <remarks>The instance is created lazily, as it changes with every vote but is rarely read.</remarks>
     public SafetyData Data => onDisk ??= new SafetyData(locked, acknowledged, lastTimeout);
 
@@ -159,10 +159,8 @@ public sealed class Validator(KnownEpochs epochs)
         return CheckEvidence(proposal, epoch, block.View, block.Qc, proposal.LastViewTc);
     }
 
-    /// <summary>
-    /// Creates a proposal's rejection notice. Under a leader rule, a wrong leader is attributed to the proposer, not
-    /// the sender.
-    /// </summary>
+    /// <summary>Creates a proposal's rejection notice. With a custom leader selection rule, a <c>WrongLeader</c> notice
+    /// names the proposer instead of the sender.</summary>
     internal Notice.Rejected Rejection(NodeId from, Block block, RejectReason reason) =>
         new(Leaders is not null && reason == RejectReason.WrongLeader ? block.Proposer : from, block.View, reason);
 

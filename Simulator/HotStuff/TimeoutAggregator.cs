@@ -26,7 +26,8 @@ public sealed class TimeoutAggregator(KnownEpochs epochs)
     /// <summary>Whether this timeout object repeats one already counted from its signer.</summary>
     public bool Holds(Message.Timeout timeout) => Find(timeout.View)?.Holds(timeout) == true;
 
-    /// <summary>A lower bound on how many more timeout objects a view can get without crossing a threshold.</summary>
+    /// <summary>A lower bound on how many more timeout objects a view can get without crossing the partial TC or TC
+    /// threshold.</summary>
     public int Spare(View view) =>
         epochs.At(view) is { } committee ? TimeoutCollector.Spare(committee, Find(view)?.Weight ?? 0) : 0;
 
@@ -90,8 +91,8 @@ public sealed class TimeoutCollector(Committee first)
     /// <summary>The total weight of the members that timed out.</summary>
     public ulong Weight { get; private set; }
 
-    /// <summary>A lower bound on how many more members can time out without crossing a threshold.</summary>
-    /// <param name="committee">The members.</param>
+    /// <summary>A lower bound on how many more members can time out without crossing the partial TC or TC
+    /// threshold.</summary>
     /// <param name="weight">The weight that has already timed out.</param>
     public static int Spare(Committee committee, ulong weight)
     {
@@ -100,7 +101,6 @@ public sealed class TimeoutCollector(Committee first)
         return (int)((threshold - weight - 1) / committee.HeaviestWeight);
     }
 
-    /// <summary>Resets the collector for another view.</summary>
     public void Begin(View next, Committee members)
     {
         View = next;

@@ -14,7 +14,7 @@ public enum EventClass : byte
     /// <summary>A node starts.</summary>
     Start,
 
-    /// <summary>A node's view timer.</summary>
+    /// <summary>One of a node's timers is due.</summary>
     Timer,
 
     /// <summary>A proposal's publication time.</summary>
@@ -41,11 +41,11 @@ public readonly struct Event
 
     /// <param name="sequence">Insertion order, unique in a run: makes the order total.</param>
     /// <param name="node">The target node's index in the population.</param>
-    /// <param name="from">The sender of a message; a generation for timers.</param>
+    /// <param name="from">The sender of a message; for a timer, the counter that detects stale events.</param>
     /// <param name="payload">The message or publication, shared and immutable.</param>
     /// <param name="isByNode">
     /// Whether to order the event by target node among simultaneous events of its class. Such events follow those
-    /// without this flag, and a node's messages to itself come first.
+    /// without this flag, and a node's messages to itself precede its other messages.
     /// </param>
     public Event(SimTime at, EventClass kind, long sequence, int node, int from, object? payload, bool isByNode = false)
         : this(at, OrderOf(kind, sequence, node, from, isByNode), node, from, payload)
@@ -126,7 +126,7 @@ public sealed class Agenda(IEventQueue queue)
     /// </summary>
     private readonly TimingWheel? wheel = queue as TimingWheel;
 
-    /// <summary>When the last event taken was due.</summary>
+    /// <summary>The current simulated time: the time of the last dequeued event.</summary>
     public SimTime Now { get; private set; }
 
     /// <summary>Events pushed so far: the sequence number of the next one.</summary>
@@ -137,10 +137,10 @@ public sealed class Agenda(IEventQueue queue)
 
     /// <summary>Adds an event to the queue.</summary>
     /// <param name="node">The target node.</param>
-    /// <param name="from">The sender of a message; a generation for timers.</param>
+    /// <param name="from">The sender of a message; for a timer, the counter that detects stale events.</param>
     /// <param name="payload">The message or publication.</param>
     /// <param name="isByNode">Whether simultaneous events are ordered by node.</param>
-    /// <exception cref="InvalidOperationException">The event precedes its cause.</exception>
+    /// <exception cref="InvalidOperationException">The event is in the past.</exception>
     public void Push(SimTime at, EventClass kind, int node, int from, object? payload, bool isByNode = false)
     {
         if (at < Now) ThrowTooEarly(kind);

@@ -36,7 +36,6 @@ public sealed class FlowPrg
         return key;
     }
 
-    /// <summary>Fills the output with the next bytes of the stream.</summary>
     public void Read(Span<byte> output) => stream.Read(output);
 
     /// <summary>An unbiased integer in [0, n), by rejection sampling.</summary>
@@ -115,7 +114,6 @@ public sealed class ChaCha20
         for (int i = 0; i < 3; i++) state[13 + i] = BinaryPrimitives.ReadUInt32LittleEndian(nonce[(4 * i)..]);
     }
 
-    /// <summary>Fills the output with the next bytes of the keystream.</summary>
     public void Read(Span<byte> output)
     {
         while (!output.IsEmpty)

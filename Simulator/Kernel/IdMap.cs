@@ -6,9 +6,9 @@ namespace FlowSim.Kernel;
 
 /// <summary>A hash table for 64-bit ids, with open addressing and linear probing.</summary>
 /// <remarks>
-/// With hundreds of nodes, a node's tables are rarely in the cache when its next event comes. A look-up here reads one
-/// cache line beyond its owner; in a <c>Dictionary</c> it reads three. This is a mutable struct: keep it in a field
-/// that is not <c>readonly</c>, and never copy it.
+/// With hundreds of nodes, a node's tables are rarely in the CPU cache when its next event comes. A look-up here reads
+/// one cache line besides the object that holds the table; in a <c>Dictionary</c> it reads three. This is a mutable
+/// struct: keep it in a field that is not <c>readonly</c>, and never copy it.
 /// </remarks>
 internal struct IdMap<TValue>
 {
@@ -26,7 +26,6 @@ internal struct IdMap<TValue>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly bool Contains(ulong id) => Count > 0 && entries[SlotOf(HashOf(id))].Hash != 0;
 
-    /// <summary>The value of an id, or the default.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly TValue? Find(ulong id) => Count > 0 ? entries[SlotOf(HashOf(id))].Value : default;
 
@@ -54,7 +53,6 @@ internal struct IdMap<TValue>
         return ref entries[slot].Value;
     }
 
-    /// <summary>Adds a value, unless the id has one.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryAdd(ulong id, TValue value)
     {

@@ -69,7 +69,6 @@ public static class Mix64
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Prepared(ulong word) => unchecked(Of(word + Golden));
 
-    /// <summary><see cref="Then"/> with a prepared word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Of((key + Golden) ^ prepared));
 
@@ -84,8 +83,8 @@ public static class Mix64
 
 /// <summary>An integer distribution, stored as a quantile table with linear interpolation in integers.</summary>
 /// <remarks>
-/// The table has <see cref="Bins"/> bins of equal probability. The last bin is split into as many again, so the top
-/// quantile reached is 1 − 1/<see cref="Bins"/>². Draws use no floating point.
+/// The table has <see cref="Bins"/> bins of equal probability. The last bin is split into the same number of finer
+/// bins, so the top quantile reached is 1 − 1/<see cref="Bins"/>². Draws use no floating point.
 /// </remarks>
 public sealed class Quantiles : IEquatable<Quantiles>
 {
@@ -146,7 +145,7 @@ public sealed class Quantiles : IEquatable<Quantiles>
     /// <summary>True when every draw gives the same value, so that none need be made.</summary>
     public bool IsConstant { get; }
 
-    /// <summary>The smallest value, and the only one of a constant.</summary>
+    /// <summary>The smallest value that can be drawn.</summary>
     public long Least => body[0];
 
     /// <summary>Maps a 64-bit draw from <see cref="Luck"/> to a sample.</summary>

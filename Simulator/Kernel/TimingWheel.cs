@@ -6,8 +6,8 @@ namespace FlowSim.Kernel;
 /// <summary>The default event queue: a timing wheel, with a heap for the far future.</summary>
 /// <remarks>
 /// A bucket covers a quarter of a millisecond and is sorted by the total order when it becomes active, so its width
-/// affects speed but never the result. Its entries are stored in contiguous chunks, which are reused while still
-/// cached. Entries hold no references: the copies of a broadcast share one payload slot.
+/// affects speed but never the result. Its entries are stored in contiguous chunks, which are reused while still in the
+/// CPU cache. Entries hold no references: the copies of a broadcast share one payload slot.
 /// </remarks>
 public sealed class TimingWheel : IEventQueue
 {
@@ -27,7 +27,7 @@ public sealed class TimingWheel : IEventQueue
 
     private const int MostBinsShift = 10;
 
-    /// <summary>The index in the pool of each bucket's newest entry.</summary>
+    /// <summary>For each bucket, the index of its newest entry in the <c>pool</c> array.</summary>
     private readonly int[] newest = new int[Buckets];
     private readonly ulong[] occupied = new ulong[Buckets / 64];
     private readonly int[] bins = new int[1 << MostBinsShift];
@@ -77,7 +77,6 @@ public sealed class TimingWheel : IEventQueue
         return true;
     }
 
-    /// <summary>Adds an event by its fields.</summary>
     internal void Push(SimTime at, ulong order, int node, int from, object? payload)
     {
         unchecked

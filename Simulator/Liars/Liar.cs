@@ -3,7 +3,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Liars;
 
-/// <summary>A Byzantine behaviour, as data. Each kind has its own file.</summary>
+/// <summary>The configuration of a Byzantine behaviour. Each kind has its own file.</summary>
 /// <param name="Nodes">The Byzantine nodes.</param>
 public abstract partial record Liar(NodeSet Nodes)
 {
