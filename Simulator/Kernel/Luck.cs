@@ -16,7 +16,7 @@ public readonly record struct Luck(ulong Seed)
     public Purpose For(string purpose) => For(Mix64.OfText(purpose));
 
     /// <summary>The random stream for an already hashed name.</summary>
-    internal Purpose For(ulong purpose) => new(Mix64.Then(Mix64.Of(unchecked(Seed + 1)), purpose));
+    public Purpose For(ulong purpose) => new(Mix64.Then(Mix64.Of(unchecked(Seed + 1)), purpose));
 
     /// <summary>A random stream of 64-bit draws, each keyed by up to three words.</summary>
     public readonly record struct Purpose(ulong Key)

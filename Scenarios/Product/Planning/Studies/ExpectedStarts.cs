@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
@@ -23,8 +24,9 @@ internal readonly record struct ExpectedStart(int Node, CaseKind Kind, SimTime A
 /// </remarks>
 internal sealed class ExpectedStarts
 {
-    private static readonly string FirstJoiners = ResolvedScenario.PurposeOfMembers(1);
-    private static readonly string NewJoiners = ResolvedUpgrade.PurposeOfInitial(1);
+    private static readonly ulong FirstJoiners = Mix64.OfText(ResolvedScenario.PurposeOfMembers(1));
+    private static readonly ulong NewJoiners = Mix64.OfText(ResolvedUpgrade.PurposeOfInitial(1));
+    private static readonly ulong Pauses = Mix64.OfText("pause");
 
     private readonly Member[] members;
     private readonly (CaseKind Kind, EventScreen Screen)[] screens;
@@ -32,6 +34,7 @@ internal sealed class ExpectedStarts
     private readonly long earlyJoiners;
     private readonly long onNewImage;
     private readonly SimTime[] joinTimes;
+    private readonly SimTime announcement;
     private readonly Quantiles swapDelay;
     private readonly Quantiles downtime;
     private readonly bool isForEstimate;
@@ -54,7 +57,7 @@ internal sealed class ExpectedStarts
         this.isForEstimate = isForEstimate;
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
-        Activation = run.Scenario.ExpectedActivation!.Value;
+        (announcement, Activation) = (AnnouncementOf(run), run.Scenario.ExpectedActivation!.Value);
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0)];
@@ -87,6 +90,34 @@ internal sealed class ExpectedStarts
 
     /// <summary>The mean number of node starts per seed, a measure of the cost of a prediction.</summary>
     public double MeanCount => Nodes + screens.Sum(one => one.Screen.ExpectedEvents);
+
+    /// <summary>When governance announces the upgrade; the start of the run if it does not.</summary>
+    public static SimTime AnnouncementOf(PlannedRun run) =>
+        run.Met.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
+
+    public static OrderingEvent EventOf(CaseKind kind) => kind switch
+    {
+        CaseKind.Upgrade => OrderingEvent.Upgrade,
+        CaseKind.Restart => OrderingEvent.Restart,
+        CaseKind.Restore => OrderingEvent.Restore,
+        CaseKind.Copy => OrderingEvent.Copy,
+        CaseKind.Join => OrderingEvent.Join,
+        CaseKind.OldVersion or CaseKind.FirstStart => OrderingEvent.None,
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    /// <summary>Turns a predicate on orderings into a memoized predicate on node starts.</summary>
+    public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
+    {
+        int periods = Enum.GetValues<UpgradePeriod>().Length;
+        var known = new bool?[Enum.GetValues<OrderingEvent>().Length, periods, periods, 2];
+        return start =>
+        {
+            OrderingEvent what = EventOf(start.Kind);
+            return known[(int)what, PeriodOf(start.At), PeriodOf(start.State), start.IsImageNew ? 1 : 0] ??= matches(
+                Ordering.Of(Role.Execution, what, start.At, start.IsImageNew, start.State, announcement, Activation));
+        };
+    }
 
     /// <summary>The predicted node starts for a seed. The list is valid until the next call.</summary>
     public List<ExpectedStart> Under(ulong seed)
@@ -147,8 +178,10 @@ internal sealed class ExpectedStarts
             : new ExpectedStart(member.Node, CaseKind.FirstStart, SimTime.Zero, installed < Activation, SimTime.Zero);
     }
 
+    private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Activation);
+
     private SimDuration Pause(Quantiles time, int node, Luck luck) =>
-        new(time.Value(isForEstimate ? luck.For("pause").Draw((ulong)node) : ulong.MaxValue / 2));
+        new(time.Value(isForEstimate ? luck.For(Pauses).Draw((ulong)node) : ulong.MaxValue / 2));
 
     private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<Luck> Omits)[] Rollouts);
 }

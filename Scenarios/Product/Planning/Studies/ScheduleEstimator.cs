@@ -24,7 +24,7 @@ internal sealed class ScheduleEstimator
 
     private readonly string set;
     private readonly ExpectedStarts starts;
-    private readonly SimTime announcement;
+    private readonly Predicate<ExpectedStart> isUnsafe;
 
     /// <summary>The probability that t seconds of the chain have no affected chunk is exp(-hazard t).</summary>
     private readonly double hazard;
@@ -33,8 +33,8 @@ internal sealed class ScheduleEstimator
 
     private ScheduleEstimator(PlannedRun run)
     {
-        (set, announcement) = (run.Set.Name, LostNodes.AnnouncementOf(run));
-        starts = new ExpectedStarts(run, isForEstimate: true);
+        (set, starts) = (run.Set.Name, new ExpectedStarts(run, isForEstimate: true));
+        isUnsafe = starts.ByOrdering(IsUnsafe);
         Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
         double affected = upgrade.Images[1].Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion) / 1e9;
         // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
@@ -132,10 +132,7 @@ internal sealed class ScheduleEstimator
     {
         exposed.Clear();
         foreach (ExpectedStart start in starts.Under(seed))
-        {
-            if (IsUnsafe(Ordering.Of(Role.Execution, LostNodes.EventOf(start.Kind), start.At, start.IsImageNew,
-                start.State, announcement, starts.Activation))) exposed.Add(start);
-        }
+            if (isUnsafe(start)) exposed.Add(start);
 
         exposed.Sort((one, other) => (one.Node, one.At, one.Kind).CompareTo((other.Node, other.At, other.Kind)));
         (double total, double correct, int node) = (0, 1, -1);

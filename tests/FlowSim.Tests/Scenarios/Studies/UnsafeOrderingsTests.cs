@@ -159,9 +159,10 @@ public sealed class UnsafeOrderingsTests
     private static OrderingOutcome OutcomeOf(DivergenceCase one, PlannedRun run, Measurement measured)
     {
         SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
-        SimTime announcement = LostNodes.AnnouncementOf(run);
+        SimTime announcement = ExpectedStarts.AnnouncementOf(run);
         SimTime state = one.Group!.Value.IsStateOld == true ? SimTime.Min(one.BeganAt, announcement) : activation;
         return OrderingOutcomes.Of(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
-            LostNodes.EventOf(one.Kind), one.BeganAt, one.Group.Value.IsImageNew, state, announcement, activation));
+            ExpectedStarts.EventOf(one.Kind), one.BeganAt, one.Group.Value.IsImageNew, state, announcement,
+            activation));
     }
 }
