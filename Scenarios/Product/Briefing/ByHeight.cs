@@ -175,7 +175,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     }
 
     internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
-        HeightPrecautions.Of(order, PlanFor(order));
+        PrecautionText.OfHcu(order, PlanFor(order));
 
     public override string CallOff(BriefOrder order) =>
         $"Governance only, until {order.Clock.Time(SimDuration.Zero - Frozen)}. Never while sealing has stalled.";

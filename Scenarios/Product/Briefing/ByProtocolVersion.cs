@@ -18,7 +18,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
     private static readonly SimDuration Spare = SimDuration.FromSeconds(240);
 
     public override IReadOnlyList<string> Assumed =>
-        ["Assumed: the new rules change the result of 1 chunk in 10,000."];
+        ["Assumed: the new rules change the result of 1 chunk in 10,000.", DefaultDowntime];
 
     public override string WithManyExecutionNodes => "Restart one, check it, and only then restart the next.";
 

@@ -13,6 +13,9 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
         "Assumed: half of the operators start their nodes within 5 min after that.",
     ];
 
+    /// <summary>None: a spork stops sealing on purpose, and every node starts with a new database.</summary>
+    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
+
     public override string WithManyExecutionNodes =>
         "Check the version and root snapshot of each before you start the first.";
 

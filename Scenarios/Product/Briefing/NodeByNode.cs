@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// </summary>
 internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 {
-    public override IReadOnlyList<string> Assumed => ["Assumed: the median downtime of a restart is 2 min."];
+    public override IReadOnlyList<string> Assumed => [DefaultDowntime];
 
     public override string WithManyExecutionNodes => "Restart one, check it, and only then restart the next.";
 

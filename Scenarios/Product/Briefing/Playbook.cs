@@ -47,6 +47,8 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>The assumptions that come from neither the node list nor the options.</summary>
     public abstract IReadOnlyList<string> Assumed { get; }
 
+    private protected static string DefaultDowntime => "Assumed: the median downtime of a restart is 2 min.";
+
     /// <summary>Advice that keeps an operator from running two execution nodes on the wrong version.</summary>
     public abstract string WithManyExecutionNodes { get; }
 
@@ -90,8 +92,9 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>The scenarios to simulate: the upgrade as planned, then variants that each change one thing.</summary>
     public abstract IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order);
 
-    /// <summary>Advice on how to stage a release, restore a node or join without running the wrong version.</summary>
-    internal virtual IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
+    /// <summary>What operators must do besides restarting their nodes.</summary>
+    internal virtual IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
+        [PrecautionText.BackUp, PrecautionText.WatchSealing];
 
     /// <summary>
     /// The playbook to follow, given the nodes' current versions. An HCU returns another playbook if its execution and

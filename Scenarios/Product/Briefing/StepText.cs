@@ -35,8 +35,8 @@ internal static class StepText
         RunbookStep.RollBack => ("roll back", "Stop each execution node that diverged or ran the wrong version, and "
             + "copy its data. Run 'util rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR "
             + "--chunk_data_pack_dir CHUNK_DIR'. LAST_GOOD is the last height at which its result matches the seal. "
-            + "If its ledger no longer has that state (it keeps 500), restore an earlier backup. Install the version "
-            + "for the next block."),
+            + "If its ledger no longer has that state (it keeps 500 states), restore an earlier backup. Install the "
+            + "version for the next block."),
         RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
             + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
             + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "

@@ -72,7 +72,9 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     private string Tried(Outcome? trial) => trial is not { Runs: [var tried] } ? ""
         : !Outcome.IsStuck(tried)
             && tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] == 0
-            ? "In a longer run, the network resumed without these steps."
+            ? "In a longer run, the network resumed "
+                // Simulated operators always replace an outdated image, and that counts as no recovery.
+                + (Cause is OutdatedNodes ? "once operators had started these nodes." : "without these steps.")
         : $"With these steps after a diagnosis of {Words.Time(Diagnosis)}"
             + (Cause is FaultyVersion ? " and no wait for the fix, " : ", ") + tried switch
             {

@@ -29,6 +29,13 @@ internal static class VersionChecks
                 + "assigned to them alone. If the new rules change such a chunk, sealing halts: the probability is "
                 + $"{PerHour(share)} per hour.");
         }
+        else if (order.Playbook is ByHeight
+            && inventory.Of(Role.Verification).Except(inventory.Older).ToArray() is { Length: > 0 } few)
+        {
+            yield return ("Verification nodes upgraded early", $"{Run(few)} {inventory.To} or newer. Sealing can halt "
+                + "if three verification nodes run the wrong version, so upgrade no other before the time in the "
+                + "table.");
+        }
 
         if (plan.IsDowngrade)
             yield return ("Downgrade", $"Confirm that {inventory.To} can open a database written by {plan.Previous}, "

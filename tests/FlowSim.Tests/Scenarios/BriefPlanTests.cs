@@ -59,6 +59,40 @@ public sealed class BriefPlanTests
             Is.EqualTo(most));
     }
 
+    [TestCase("hcu", 1), TestCase("protocol-version", 0), TestCase("rolling", 0)]
+    public void An_early_verifier_is_named_although_it_does_not_revert(string strategy, int checks)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
+        Assert.That(order.Plan.Nodes(StepKind.Revert), Is.Empty);
+        Assert.That(VersionChecks.Of(order, order.Plan).Select(check => check.Text),
+            Has.Exactly(checks).StartsWith("verificationB"));
+    }
+
+    [TestCase("hcu"), TestCase("protocol-version"), TestCase("rolling")]
+    public void A_runbook_asks_for_backups_and_an_alarm_before_a_recovery_needs_them(string strategy)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), strategy);
+        Assert.That(order.Playbook.Precautions(order),
+            Has.Member(PrecautionText.BackUp).And.Member(PrecautionText.WatchSealing));
+    }
+
+    [Test]
+    public void A_halt_of_outdated_nodes_is_not_said_to_end_by_itself()
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), "protocol-version");
+        Measurement resumed = new(new RunKey("s", "a", 1),
+            [new MetricValue(RecoveryMetrics.Outages.Name, 0), new MetricValue(RecoveryMetrics.RepairedNodes.Name, 0)],
+            new DurationHistogram(), new ViewSeries(1, []));
+        Assert.That(Evidence(new OutdatedNodes()), Does.EndWith("once operators had started these nodes."));
+        Assert.That(Evidence(new FaultyVersion()), Does.EndWith("without these steps."));
+
+        string Evidence(Cause cause) =>
+            new Trouble(cause, []).Row(order, new(order.Playbook.Rehearsals(order).First(), [resumed]))[^1];
+    }
+
     /// <summary>The versions that each node starts in a run, after its current one.</summary>
     [TestCase("protocol-version", "0.50.0", "accessA=0.49.0", "accessA: 0.50.0")]
     [TestCase("hcu", "0.50.0", "accessA=0.49.0 consensusA=0.48.2", "accessA: 0.50.0")]
