@@ -6,7 +6,8 @@
 format: 2
 scenarios:
   # How to run an upgrade today, and the change to flow-go that helps most. The release changes many chunks, so that few
-  # seeds see outages; mainnet's usual upgrade loses far less time. `flowsim new procedures` writes a larger study.
+  # seeds see outages; mainnet's usual upgrade loses far less time. The README's figures differ: they come from
+  # Scenarios/Library/Studies/downtime.yaml, where a diagnosis takes 40 min and nodes sometimes upgrade early.
   - name: procedures
     question: Which procedure loses the least time in an upgrade that changes 3% of chunks?
     profile: mainnet-2026
@@ -239,7 +240,7 @@ scenarios:
       - { metric: dkg-success, min: 1 }
       - { metric: joiners-late, max: 0 }
 
-  # The first study with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
+  # staged-upgrade with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
   - name: staged-upgrade-mainnet
     question: Under which strategies do nodes diverge in the same upgrade of mainnet's 409 nodes of 2025?
     profile: mainnet-2025

@@ -89,9 +89,9 @@ internal sealed class InputSensitivity
     };
 
     /// <summary>
-    /// Whether the estimate from the rollout schedule can replace simulation. The estimate ignores halts, so divergence
-    /// must be the only primary metric. Also, operators must not restart verification nodes, as that can halt sealing
-    /// without a diverged execution node.
+    /// Whether the estimate from the rollout schedule can replace simulation. The estimate ignores halts, so
+    /// <c>decides</c> must name nothing but divergence. Also, operators must not restart verification nodes, as that
+    /// can halt sealing without a diverged execution node.
     /// </summary>
     private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
         && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))
