@@ -157,8 +157,8 @@ public static class DivergenceTable
             : Cell(result, role.Exposed);
 
     /// <summary>
-    /// Formats a divergence rate and the number of events that left a node stuck. If rows by image and state follow,
-    /// they show that number instead.
+    /// Formats a divergence rate and the number of events that left a node stuck. A row with sub-rows omits the
+    /// number, because they show it.
     /// </summary>
     private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
     {

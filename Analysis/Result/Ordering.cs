@@ -67,8 +67,8 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     ];
 
     /// <summary>
-    /// The name of this order of events in the study grid. It includes the node's role only if the event is
-    /// <c>None</c>.
+    /// The name in the study grid, such as <c>restore-after-activation-from-before-activation-new</c>. Only names for
+    /// <c>OrderingEvent.None</c> include the role.
     /// </summary>
     public string Name => string.Join('-', ((string?[])
     [

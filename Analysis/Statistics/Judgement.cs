@@ -78,8 +78,8 @@ public enum Claim
     Worse,
 
     /// <summary>
-    /// There is a difference, but neither set is called better. The metric has no good direction, rare pairs outweigh
-    /// the typical one, or the verdict would favour the set that stalled longer.
+    /// There is a difference, but neither set is called better. Either the metric has no good direction, or the mean
+    /// and median differences have opposite signs, or the verdict would favour the set that stalled longer.
     /// </summary>
     Differs,
 }

@@ -39,11 +39,11 @@ public static class Proportion
         return new Estimate((double)successes / trials, low, high, "share", trials);
     }
 
-    /// <summary>A confidence sequence: in at least 95 % of growing samples, it covers the share at every size. So it
-    /// may be read after each trial.</summary>
+    /// <summary>A confidence sequence: with probability at least 95 %, it covers the true proportion at all sample
+    /// sizes at once. So it may be read after each trial.</summary>
     /// <remarks>
-    /// The sequence keeps each share under which the trials are at least 5 % as likely as under Jeffreys' prior. At the
-    /// true share, the prior's likelihood ratio is a martingale, which Ville's inequality bounds (Robbins 1970).
+    /// The interval contains every p whose likelihood is at least 5 % of the marginal likelihood under Jeffreys' prior.
+    /// At the true p, their inverse ratio is a martingale, which Ville's inequality bounds (Robbins 1970).
     /// </remarks>
     /// <param name="successes">Trials with the outcome.</param>
     /// <param name="trials">Trials whose outcome is known; at least one.</param>

@@ -87,14 +87,14 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
 /// <param name="OfflineSizes">Committee sizes with offline nodes; a failed view's cost is quadratic in the
 /// size.</param>
 /// <param name="ShippedSizes">Committee sizes without faults, with flow-go's default timeout.</param>
-/// <param name="Repeats">Measurements per value, each with its own seed.</param>
+/// <param name="Repeats">Repetitions of a measurement, each with its own seed.</param>
 /// <param name="Messages">Target deliveries per measurement; determines the number of views.</param>
 /// <param name="FewestViews">Minimum views per measurement.</param>
 /// <param name="MemoryViews">The length, in views, of the shorter of the two runs whose memory is compared.</param>
 /// <param name="WeekViews">Simulated views from which a mainnet week's CPU time is extrapolated.</param>
 /// <param name="HoldEvents">The number of events in the event queue benchmark.</param>
 /// <param name="RolesViews">The length, in views, of the shorter of two runs of all five roles.</param>
-/// <param name="Rounds">Rounds of the parallel benchmark; each runs one worker, then both, then the other.</param>
+/// <param name="Rounds">Rounds of the two-worker benchmark: worker A alone, both, then B alone.</param>
 /// <param name="AnswerFiles">The templates of <c>flowsim new</c> that are timed end to end.</param>
 /// <param name="AnswerSeeds">Seeds per parameter set of those templates; null for all.</param>
 public sealed record BenchPlan(

@@ -232,7 +232,7 @@ internal sealed class VariedWorlds
         world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
 
     /// <summary>
-    /// Drops the model variants for which <c>IsOfInput</c> is true, because they must not affect the exit code.
+    /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
     /// </summary>
     public SensitivityStudy Listed(SensitivityStudy study) => study with
     {

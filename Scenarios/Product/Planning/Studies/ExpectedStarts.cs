@@ -50,8 +50,8 @@ internal sealed class ExpectedStarts
     /// <summary>Prepares predictions for one study arm.</summary>
     /// <param name="run">Any run of the arm.</param>
     /// <param name="isForEstimate">Whether to draw each node's downtime at activation and skip the events during it.
-    /// Otherwise every image change takes the median delay; changing that would change the seeds that <c>rare-cause</c>
-    /// picks for existing files.</param>
+    /// If false, every software swap takes the median delay, so that <c>rare-cause</c> keeps picking the same seeds for
+    /// existing files.</param>
     public ExpectedStarts(PlannedRun run, bool isForEstimate = false)
     {
         this.isForEstimate = isForEstimate;

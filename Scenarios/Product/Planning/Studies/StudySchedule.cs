@@ -21,11 +21,12 @@ internal sealed record StudyTimes(
 /// The steps, in order: time for backups to age and images to be staged; the setup phase of epoch 0, in which the early
 /// joiners arrive; the waves, with the first epoch switchover before or among them; activation; the setup phase of
 /// epoch 1, in which the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch
-/// transition that the study does not need lies after the window. If the rollout is too short to compress, the
-/// observation window ends after the last step. Otherwise it ends half a rollout after activation, or once all backups
-/// are newer than the activation. Each step gets the time that the most demanding arm needs. All rollouts end together,
-/// and all arms have their first two DKGs at the same views; only the first switchover differs, because it falls
-/// halfway through each rollout that crosses it.
+/// transition that the study does not need lies after the window.
+/// <para>If the rollout is too short to compress, the observation window ends after the last step. Otherwise it ends
+/// half a rollout after activation, but not before all backups are newer than the activation.</para>
+/// <para>Each step gets the time that the most demanding arm needs. All rollouts end together, and all arms have their
+/// first two DKGs at the same views. Only the first switchover differs, because it falls halfway through each rollout
+/// that crosses it.</para>
 /// </remarks>
 internal sealed class StudySchedule
 {
