@@ -207,7 +207,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>
     /// The largest per-run value that confidence intervals assume for a metric of the observation window. Times and
     /// counts have no useful bound, so it is approximated from the observed maximum, the planned execution pause or the
-    /// assumed outage length.
+    /// assumed outage length. Their intervals are therefore approximate.
     /// </summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0

@@ -73,7 +73,7 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public IReadOnlyList<string> Best { get; init; } = [];
 
     /// <summary>
-    /// Unbeaten sets that are neither significantly worse than the top-ranked set nor shown to be equivalent to it.
+    /// The other unbeaten sets that are not shown to be equivalent to the top-ranked set.
     /// </summary>
     public IReadOnlyList<string> NotRuledOut { get; init; } = [];
 

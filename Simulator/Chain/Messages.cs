@@ -36,7 +36,7 @@ public abstract partial record Message
         or MessageKind.ScriptResponse or MessageKind.NodeCall or MessageKind.ContractQuery
         or MessageKind.ContractAnswer or MessageKind.SnapshotRequest or MessageKind.SnapshotResponse;
 
-    /// <summary>Identifies the message in random draws, by kind, view and attempt.</summary>
+    /// <summary>Identifies the message in random draws, for example by kind, view and attempt.</summary>
     /// <remarks>
     /// The value excludes the content, so that two parameter sets whose certificates differ still get the same network
     /// draws. A retry gets a new value.

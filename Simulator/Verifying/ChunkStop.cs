@@ -44,8 +44,8 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
 
     public bool IsAtOnce => flag is not null || lowest is { IsTooNew: true };
 
-    /// <summary>Whether a chunk is skipped. With version ranges, sealed chunks are skipped; otherwise those above the
-    /// flag's stop height are.</summary>
+    /// <summary>Whether a chunk is skipped. With version ranges, sealed chunks are, as they need no restart with
+    /// another image. Without ranges, those above the flag's stop height are.</summary>
     public bool PassesOver(Height height, bool isSealed) =>
         start.Ranges is null ? flag is not null && height > flag : isSealed;
 

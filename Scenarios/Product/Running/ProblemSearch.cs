@@ -23,7 +23,7 @@ internal static class ProblemSearch
             .Concat(OfExpectations(records.OfAsked)).OrderBy(problem => problem.Kind),
     ];
 
-    /// <summary>Finds violations, forks and halts per parameter set. A <c>map</c> scenario pools its sets.</summary>
+    /// <summary>Finds violations, forks and halts per parameter set. A map or grid scenario pools its sets.</summary>
     /// <param name="runs">The scenario's runs that have a result.</param>
     /// <param name="broken">The set and message of each run that violated an invariant.</param>
     /// <param name="asked">The runs that affect the exit code.</param>

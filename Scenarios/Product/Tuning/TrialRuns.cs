@@ -40,7 +40,7 @@ public sealed partial class TrialRuns
         : this(tuned, Cached(options, progress), options.IsWatched, cancel) => this.firstSeed = firstSeed;
 
     /// <summary>
-    /// Searches with the seeds that follow the scenario's seeds, which stay unused until the confirmation runs.
+    /// Searches with the seeds after the scenario's own, to reserve the scenario's seeds for the confirmation runs.
     /// </summary>
     internal TrialRuns(TunedScenario tuned, IRunSource source, bool isWatched, CancellationToken cancel)
     {
