@@ -79,7 +79,7 @@ public enum Claim
 
     /// <summary>
     /// There is a difference, but neither set is called better. Either the metric has no good direction, or the mean
-    /// and median differences have opposite signs, or the verdict would favour the set that stalled longer.
+    /// and typical differences have opposite signs, or the verdict would favour the set that stalled longer.
     /// </summary>
     Differs,
 }
