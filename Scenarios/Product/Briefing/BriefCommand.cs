@@ -92,8 +92,10 @@ public sealed class BriefCommand(
     private void WriteFirst(BriefOrder order, string file, ResultsFolder folder)
     {
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
-        output.Write($"{sheet.Title}\n\n{sheet.Lead}\n{string.Join('\n', BriefSheet.Fleet(order.Plan))}\n\n");
-        if (order.Plan.Boundary is { } boundary) output.Write($"Governance: Set the version boundary to {boundary}.\n");
+        output.Write($"{sheet.Title}\n\n{order.Playbook.Told(order)}\n"
+            + $"{string.Join('\n', BriefSheet.Fleet(order.Plan))}\n\n");
+        if (order.Plan.Boundary is { } boundary)
+            output.Write($"{BriefSheet.AssumedShare(order)}\n\nGovernance: Set the version boundary to {boundary}.\n");
         foreach (string line in Duties.Lines(order)) output.Write($"{line}\n");
         foreach (SheetPart part in sheet.Parts.Where(part => part.Question.Equals(LateNodes.MaySet,
             StringComparison.Ordinal))) output.Write($"\n{part.Question} {part.Answer}\n");

@@ -18,17 +18,19 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     /// <summary>A blank to fill in by hand.</summary>
     private const string Blank = "________________";
 
+    private const string Draft = "Draft: wait for the simulation to finish, and reload before you send this. ";
+
     private readonly Inventory inventory = order.Inventory;
     private readonly FleetSchedule plan = order.Plan;
     private readonly Preparations checks = new(order, order.Clusters);
 
     public Sheet Make() => new(
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
-            + (order.Clock.At is { } at ? $" on {Date(at)}" : ""), order.Playbook.Told(order),
+            + (order.Clock.At is { } at ? $" on {Date(at)}" : ""),
+        (outcomes.Count == 0 ? Draft : "") + order.Playbook.Told(order),
         [Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
         [
-            outcomes.Count == 0 ? "The simulation has not finished. Reload this page when it has. If it was "
-                + "interrupted, repeat the command; finished runs are kept." :
+            outcomes.Count == 0 ? "If the simulation was interrupted, repeat the command; finished runs are kept." :
                 $"Simulated with {Build.Name} and the profile {order.Profile}: "
                     + $"{Words.Count(Planned.Runs.Count, "run")} of the plan, and {order.FewerSeeds} of each variant. "
                     + $"Node list: {Path.GetFileName(inventory.File)}.",
@@ -52,8 +54,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             .. order.Playbook.Assumed,
             .. order.Playbook is ByHeight ? (string[])
             [
-                $"Assumed: the release changes the result of {ProcedureComparison.Percent(order.ChunksAffected)} of "
-                    + "chunks. Ask its authors, and set --chunks-affected.",
+                AssumedShare(order),
                 $"Assumed: {order.TransactionRate} transactions per second. A higher load makes more chunks, and so "
                     + "more halts.",
             ] : [],
@@ -80,6 +81,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     /// <summary>The runbook for a fleet without outdated nodes, which needs no simulation.</summary>
     public static Sheet Done(BriefOrder order) => new($"Upgrade to {order.Inventory.To}",
         "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
+
+    public static string AssumedShare(BriefOrder order) =>
+        $"Assumed: the release changes the result of {ProcedureComparison.Percent(order.ChunksAffected)} of chunks. "
+            + "Ask its authors, and set --chunks-affected.";
 
     /// <summary>Summarizes the versions that were read from the node list.</summary>
     public static IEnumerable<string> Fleet(FleetSchedule plan)

@@ -178,7 +178,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         PrecautionText.OfHcu(order, PlanFor(order));
 
     public override string CallOff(BriefOrder order) =>
-        $"Governance only, until {order.Clock.Time(SimDuration.Zero - Frozen)}. Never while sealing has stalled.";
+        $"Governance only, until {order.Clock.Time(SimDuration.Zero - Frozen)}. Do not cancel during a sealing stall.";
 
     public override string InsteadOfFaulty(BriefOrder order) =>
         $"Wait for a fixed release: {PlanFor(order).Previous} cannot execute beyond the height.";

@@ -79,6 +79,17 @@ public sealed class BriefPlanTests
     }
 
     [Test]
+    public void A_draft_says_so_first_and_has_the_step_of_governance()
+    {
+        using Written files = new();
+        Sheet draft = new BriefSheet(OrderOf(files, FleetOf("0.49.0", ""), "hcu"), [],
+            new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        Assert.That(draft.Lead, Does.StartWith("Draft: "));
+        Assert.That(draft.Parts[0].Points.Select(point => point.Text),
+            Has.One.StartsWith("Governance sets the version boundary to 0.50.0 "));
+    }
+
+    [Test]
     public void A_halt_of_outdated_nodes_is_not_said_to_end_by_itself()
     {
         using Written files = new();
