@@ -44,6 +44,7 @@ internal sealed class ArmLabels
     {
         Sets = Of(result.Sets),
         SetsWithRules = Of(result.SetsWithRules),
+        SetsWithLeaderOnlyFinality = Of(result.SetsWithLeaderOnlyFinality),
         RuleRollouts = result.RuleRollouts?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
         Arms = [.. result.Arms.Select(arm => arm with { Set = Of(arm.Set), Series = Mark(arm.Set, arm.Series) })],
         Samples = [.. result.Samples.Select(one => one with { Scope = one.Scope with { Set = OfAny(one.Scope.Set) } })],

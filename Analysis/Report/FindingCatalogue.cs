@@ -87,6 +87,9 @@ public static class FindingCatalogue
             + "affected runs."),
         new("overload", Warning, ProblemFindings.Overloads, text => text.Each(),
             "A stage of the transaction pipeline cannot keep up, so latencies grow with the length of the run."),
+        new("leader-only-finality", Warning, StudyFindings.LeaderOnlyFinality, text => text.Each(),
+            "A set has [`finalize-on-qc`](../try-your-own-rule.md) without `broadcast-qc`, so only the next leader "
+            + "finalizes early. Finality latency ends when the first node finalizes, so it overstates the gain."),
         new("limit", Warning, StudyFindings.Limits, text => text.Each(),
             "A run breaks one of the scenario's [`limits`](../compare-parameters.md#find-the-best-value) although "
             + "its set is not ruled out, or the only set is not shown to meet a limit."),

@@ -46,6 +46,13 @@ internal static class StudyFindings
                 + "expect more local timeouts.",
         };
 
+    public static IEnumerable<Occurrence> LeaderOnlyFinality(ScenarioResult result) =>
+        result.SetsWithLeaderOnlyFinality.Select(set => new Occurrence(new FindingScope(set), new FindingEvidence())
+        {
+            Detail = $"Finality latency overstates the gain of {set}: without broadcast-qc, only the next leader "
+                + $"finalizes early. The metric {FinalityTimes.P50.Name} covers all consensus nodes.",
+        });
+
     public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
         result is { SeedsWithOutage: < FewestOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
             ? [Whole(new FindingEvidence(seeds, result.Seeds),

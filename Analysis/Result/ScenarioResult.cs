@@ -244,6 +244,10 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public IReadOnlyList<string> SetsWithRules { get; init; } = [];
 
+    /// <summary>The sets that finalize on a QC without broadcasting it, so only the next leader gains.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> SetsWithLeaderOnlyFinality { get; init; } = [];
+
     /// <summary>Whether flow-go has the rules, the strategy and the safeguards of a set.</summary>
     internal bool IsInFlowGo(string set) => !SetsWithRules.Contains(set, StringComparer.Ordinal)
         && (Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.IsInFlowGo

@@ -21,9 +21,14 @@ internal static class RuleEvaluation
     public static string[] Price(OnRecord records) => !Compares(records.Scenario) || records.IsStudy ? [] :
     [
         PipelineMetrics.MessagesPerBlock.Name,
-        .. records.Scenario.Sets.Any(set => set.Parameters.Rules is { FinalizesOnQc: true, BroadcastsQc: false })
-            ? (string[])[FinalityTimes.P50.Name]
-            : [],
+        .. LeaderOnlyFinality(records.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
+    ];
+
+    /// <inheritdoc cref="ScenarioResult.SetsWithLeaderOnlyFinality"/>
+    public static string[] LeaderOnlyFinality(Scenario scenario) =>
+    [
+        .. scenario.Sets.Where(set => set.Parameters.Rules is { FinalizesOnQc: true, BroadcastsQc: false })
+            .Select(set => set.Name),
     ];
 
     /// <summary>Adds <c>messages-per-block</c> to a record, even if its run has no pipeline.</summary>

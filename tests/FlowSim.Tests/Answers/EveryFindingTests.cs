@@ -30,6 +30,7 @@ public sealed partial class EveryFindingTests
         ["divergence"] = () => With(ProblemKind.Divergence),
         ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
         ["overload"] = () => With(ProblemKind.Overload),
+        ["leader-only-finality"] = () => Plain() with { SetsWithLeaderOnlyFinality = ["a"] },
         ["limit"] = () => Plain(max: 1),
         ["epoch-fallback"] = () => Upgrade(Logged(log => log with { FallbackAt = At(200) })),
         ["not-activated"] = () => Upgrade(Run([]) with

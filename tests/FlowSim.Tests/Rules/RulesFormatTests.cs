@@ -67,6 +67,16 @@ public sealed class RulesFormatTests
         }
     }
 
+    [Test]
+    public void Finalizing_on_a_qc_without_broadcasting_it_gets_a_warning()
+    {
+        ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("sets: [ { name: base }, "
+            + "{ name: alone, rules: { finalize-on-qc: true } }, "
+            + "{ name: both, rules: { finalize-on-qc: true, broadcast-qc: true } } ]")).Scenarios.Single();
+        Assert.That(result.Findings.Where(one => one.Code is "leader-only-finality").Select(one => one.Scope.Set),
+            Is.EqualTo(["alone"]));
+    }
+
     [Test, Long]
     public void Reports_mark_a_set_with_rules_and_explain_what_they_did()
     {
