@@ -46,6 +46,7 @@ public sealed class StratifiedShareTests
     [TestCase(0.0, 0.0, 0.0, 0.062)]
     [TestCase(0.3, 0.3, 0.3, 0.3)]
     [TestCase(0.0, 0.05, 0.9, 0.02)]
+    [Long]
     public void Intervals_of_runs_allocated_by_weight_cover(double top, double high, double low, double bottom)
     {
         const int Ordinary = 100, Least = 5, Studies = 1_000;

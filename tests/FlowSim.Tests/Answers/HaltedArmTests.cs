@@ -12,7 +12,7 @@ public sealed class HaltedArmTests
 
     private static readonly string[][] Aims = [[Diverged, Halted], [Diverged], [Paused], [Diverged, Paused]];
 
-    [Test]
+    [Test, Long]
     public void Halting_earlier_never_improves_rank_or_limits([Range(0, 3)] int aims, [Range(0, 4)] int batch)
     {
         int worsened = 0;

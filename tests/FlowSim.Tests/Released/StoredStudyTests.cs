@@ -112,6 +112,7 @@ public sealed class StoredStudyTests
 
     [TestCase(null)]
     [TestCase("time-compression: 360")]
+    [Long]
     public void Without_the_file_as_it_was_simulated_every_report_says_so(string? edit)
     {
         using Release then = new(Release.Fifth);

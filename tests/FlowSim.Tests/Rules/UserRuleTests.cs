@@ -86,6 +86,7 @@ public sealed class UserRuleTests
     [TestCase("timeouts", "timeout")]
     [TestCase("controller", "controller")]
     [TestCase("leaders", "leader")]
+    [Long]
     public void A_rule_that_differs_only_between_runs_is_named_with_its_first_other_answer(string key, string kind)
     {
         using Tiny tiny = new(Scenario($"{key}: mine"));

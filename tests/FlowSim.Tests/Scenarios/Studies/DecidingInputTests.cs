@@ -12,6 +12,7 @@ public sealed class DecidingInputTests
     [TestCase("restores: { every: 30d, backup-age: 1d }", "", "the backup age", "at 2.4 h", "at 10 d")]
     [TestCase("restores: none", "restores: { every: 30d, backup-age: 1d }", "the backup age", "at 2.4 h", "at 10 d")]
     [TestCase("restarts: { every: 10d }", "rollout: { staged: 20d }", "the staging time", "without staging", "at 30 d")]
+    [Long]
     public void The_widest_range_decides_also_where_a_set_fixes_the_input(
         string study, string own, string input, string low, string high)
     {
@@ -24,6 +25,7 @@ public sealed class DecidingInputTests
     [TestCase("restores: { every: 3000d, backup-age: 1d }",
         @"is mostly set by the (backup|restore) .*\. It would rise more with the staging time: .*% at 2 d\.$")]
     [TestCase("restores: none", @"below 0.01%, would rise most with the staging time: .*% at 2 d\.$")]
+    [Long]
     public void An_input_that_contributes_nothing_as_written_is_not_called_the_cause(string restores, string sentence)
     {
         Scenario scenario = ScenarioFile.Of("s.yaml",

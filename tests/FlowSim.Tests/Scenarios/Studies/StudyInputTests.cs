@@ -48,7 +48,7 @@ public sealed class StudyInputTests
         }
     }
 
-    [Test]
+    [Test, Long]
     public void The_estimate_ranks_the_inputs_and_finds_reversals_without_a_run()
     {
         using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Days}", Tiniest));
