@@ -29,8 +29,8 @@ internal static class PrecautionText
             ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it before the "
                 + "time in the table. Confirm which version each node runs."),
             BackUp,
-            ("Set the boundary", $"Governance sets the version boundary to {plan.Boundary} at the upgrade height, "
-                + "well before the deadline for cancelling."),
+            ("Set the boundary", $"Governance sets the version boundary to {plan.Boundary} for the upgrade height. "
+                + "It does so well before the deadline for cancelling."),
             ("Check the boundary", "Execution nodes must have logged 'New version beacon found' with the upgrade "
                 + "height as stop_height. If they have not, upgrade no node, start no script, and call."),
             ("To cancel", "Governance cancels, by the deadline above, if fewer than two execution nodes are ready. "
