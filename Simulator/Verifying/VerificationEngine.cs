@@ -108,7 +108,7 @@ public sealed class VerificationEngine : IEngine
         {
             case Message.Pipeline.ChunkDataResponse response:
                 if (queue.Find(response.ResultId, response.Chunk) is not { HasData: false } job) return;
-                job.HasData = true;
+                queue.MarkFetched(job);
                 into.Begin(new Job.Verify(job.Result, job.Chunk));
                 break;
             case Message.Pipeline.ApprovalRequest request:
@@ -209,17 +209,7 @@ public sealed class VerificationEngine : IEngine
         }
 
         if (left.Count > 0 && queue.IsEmpty) End(into);
-        if (IsFetching()) alarm.Within(requester.TickAfter(now), into);
-    }
-
-    private bool IsFetching()
-    {
-        foreach (ChunkJob job in queue.Active)
-        {
-            if (!job.HasData) return true;
-        }
-
-        return false;
+        if (queue.IsFetching) alarm.Within(requester.TickAfter(now), into);
     }
 
     /// <summary>Compares a re-executed chunk with its claimed outcome: reports a chunk fault, or publishes or withholds
@@ -273,72 +263,5 @@ public sealed class VerificationEngine : IEngine
             file.Withheld.Clear();
             i = -1;
         }
-    }
-}
-
-/// <summary>An assigned chunk that is not yet verified.</summary>
-/// <param name="chunk">The chunk index.</param>
-internal sealed class ChunkJob(ExecutionResult result, int chunk)
-{
-    public ExecutionResult Result { get; } = result;
-
-    public int Chunk { get; } = chunk;
-
-    /// <summary>Whether the chunk data pack has arrived.</summary>
-    public bool HasData { get; set; }
-
-    public ulong Attempts { get; set; }
-
-    /// <summary>When the next request may be sent.</summary>
-    public SimTime RetryAt { get; set; }
-
-    /// <summary>The backoff after the last request.</summary>
-    public SimDuration Wait { get; set; }
-}
-
-/// <summary>A FIFO queue of a node's assigned chunks, with a fixed number of workers.</summary>
-/// <remarks>flow-go engine/verification/assigner, fetcher/chunkconsumer. The queue is on disk.</remarks>
-/// <param name="workers">Chunks processed concurrently.</param>
-internal sealed class ChunkQueue(int workers)
-{
-    private readonly Queue<ChunkJob> waiting = new();
-    private readonly List<ChunkJob> active = [];
-
-    /// <summary>The chunks in progress, oldest first.</summary>
-    public ReadOnlySpan<ChunkJob> Active => active.Items();
-
-    public bool IsEmpty => active.Count == 0 && waiting.Count == 0;
-
-    public void Add(ExecutionResult result, int chunk) => waiting.Enqueue(new ChunkJob(result, chunk));
-
-    /// <summary>Starts the next chunk; null if there is none, or no free worker.</summary>
-    public ChunkJob? Next()
-    {
-        if (active.Count >= workers || !waiting.TryDequeue(out ChunkJob? next)) return null;
-        active.Add(next);
-        return next;
-    }
-
-    /// <summary>A chunk's job; null unless it is in progress.</summary>
-    public ChunkJob? Find(ResultId result, int chunk)
-    {
-        foreach (ChunkJob job in Active)
-        {
-            if (job.Chunk == chunk && job.Result.Id == result) return job;
-        }
-
-        return null;
-    }
-
-    /// <summary>Removes a chunk permanently.</summary>
-    public void Remove(ChunkJob job) => active.Remove(job);
-
-    /// <summary>The unfinished chunks, those in progress first.</summary>
-    public List<(ExecutionResult Result, int Chunk)> ToList()
-    {
-        var list = new List<(ExecutionResult, int)>();
-        foreach (ChunkJob job in active) list.Add((job.Result, job.Chunk));
-        foreach (ChunkJob job in waiting) list.Add((job.Result, job.Chunk));
-        return list;
     }
 }
