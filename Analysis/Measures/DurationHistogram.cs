@@ -13,7 +13,10 @@ public sealed class DurationHistogram
     /// <summary>The number of bins, excluding the overflow.</summary>
     public const int Bins = 120_000;
 
-    private long[] counts = [];
+    /// <summary>Bins are allocated in pages, which keeps them off the large object heap.</summary>
+    private const int PageBins = 1024;
+
+    private long[]?[] pages = [];
     private int used;
     private SimDuration shortest = new(long.MaxValue);
     private SimDuration longest = new(long.MinValue);
@@ -44,7 +47,7 @@ public sealed class DurationHistogram
     /// <summary>The number of bins up to the last non-empty one.</summary>
     public int UsedBins => used;
 
-    public long CountAt(int bin) => bin < used ? counts[bin] : 0;
+    public long CountAt(int bin) => bin < used && pages[bin / PageBins] is { } page ? page[bin % PageBins] : 0;
 
     /// <summary>Adds a sample. A negative one, caused by a clock being set back, goes in the first bin.</summary>
     public void Add(SimDuration sample)
@@ -56,7 +59,7 @@ public sealed class DurationHistogram
 
     public void Add(DurationHistogram other)
     {
-        for (int bin = 0; bin < other.used; bin++) AddAt(bin, other.counts[bin]);
+        for (int bin = 0; bin < other.used; bin++) AddAt(bin, other.CountAt(bin));
         AddAt(Bins, other.Overflow);
         shortest = SimDuration.Min(shortest, other.shortest);
         longest = SimDuration.Max(longest, other.longest);
@@ -70,15 +73,16 @@ public sealed class DurationHistogram
         long below = 0;
         for (int bin = 0; bin < used; bin++)
         {
-            if (counts[bin] > 0 && below + counts[bin] >= rank)
+            long count = CountAt(bin);
+            if (count > 0 && below + count >= rank)
             {
-                double share = (rank - below) / counts[bin];
+                double share = (rank - below) / count;
                 double within = (bin + share) * BinSeconds;
                 if (bin == 0 && shortest < SimDuration.Zero) within += (1 - share) * shortest.TotalSeconds;
                 return Math.Clamp(within, shortest.TotalSeconds, longest.TotalSeconds);
             }
 
-            below += counts[bin];
+            below += count;
         }
 
         return null;
@@ -94,12 +98,9 @@ public sealed class DurationHistogram
             return;
         }
 
-        if (bin >= counts.Length)
-        {
-            Array.Resize(ref counts, (int)Math.Min(Bins, Math.Max(bin + 1, counts.Length * 2L)));
-        }
-
-        counts[bin] += count;
+        int page = (int)bin / PageBins;
+        if (page >= pages.Length) Array.Resize(ref pages, page + 1);
+        (pages[page] ??= new long[PageBins])[bin % PageBins] += count;
         used = Math.Max(used, (int)bin + 1);
     }
 }
