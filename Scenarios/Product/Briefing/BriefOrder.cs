@@ -104,7 +104,7 @@ public sealed partial record BriefOrder(
 
     private YamlMapping Pipeline => (YamlMapping)World.World.Find(WorldFormat.Pipeline.Key)!;
 
-    private Profile World => Format.Profile.Read(InputFile.BuiltIn("Profiles", $"{Profile}.yaml"));
+    private Profile World => Format.Profile.Named(Profile);
 
     /// <summary>
     /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or

@@ -72,7 +72,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
     public static EpochAhead Read(DateTime time, string path, string profile, IReadOnlyList<NodeSpec> nodes)
     {
         ProtocolSnapshot snapshot = SnapshotReader.Read(path);
-        Profile world = Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml"));
+        Profile world = Profile.Named(profile);
         List<string> notes = [.. new SnapshotLayer(snapshot, world, new Place(path, 1, 1), takesMembers: false).Notes];
         string members = SnapshotLayer.ByRole(snapshot.Active);
         string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using FlowSim.Scenarios.Reading;
 
@@ -56,7 +57,13 @@ public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calib
     /// <summary>Names of the built-in profiles, from the Profiles folder.</summary>
     public static readonly IReadOnlyList<string> BuiltIn = InputFile.BuiltInNames("Profiles", ".yaml");
 
+    private static readonly ConcurrentDictionary<string, Profile> Parsed = new(StringComparer.Ordinal);
+
     public static Profile Read(InputFile file) => ProfileFormat.Section.Read(YamlText.Parse(file));
+
+    /// <summary>A built-in profile, parsed once per process.</summary>
+    internal static Profile Named(string name) =>
+        Parsed.GetOrAdd(name, static name => Read(InputFile.BuiltIn("Profiles", $"{name}.yaml")));
 }
 
 /// <summary>A profile file.</summary>

@@ -162,9 +162,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         (IReadOnlyList<string> skipped, IReadOnlyList<string> commas) = (text.Unchecked, text.CommaNotes);
         text = text with { State = text.State?.Read(files.Include) };
-        Profile profile = Profile.Read(ProfileName.IsPath(text.Profile.Text)
-            ? files.Include(text.Profile)
-            : InputFile.BuiltIn("Profiles", $"{text.Profile.Text}.yaml"));
+        Profile profile = ProfileName.IsPath(text.Profile.Text)
+            ? Profile.Read(files.Include(text.Profile))
+            : Profile.Named(text.Profile.Text);
         SnapshotLayer? saved = text.State is { Snapshot: { } snapshot, At: var named }
             ? new SnapshotLayer(snapshot, profile, named, text.World)
             : null;

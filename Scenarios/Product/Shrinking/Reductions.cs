@@ -32,8 +32,8 @@ internal static class Reductions
 
     private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
 
-    private static readonly string[] PlainProfiles = [.. Profile.BuiltIn.Where(name => Profile.Read(
-        InputFile.BuiltIn("Profiles", $"{name}.yaml")).World.Find(WorldFormat.Pipeline.Key) is null)];
+    private static readonly string[] PlainProfiles =
+        [.. Profile.BuiltIn.Where(name => Profile.Named(name).World.Find(WorldFormat.Pipeline.Key) is null)];
 
     private static readonly string[] Counts = ["1", "2", "3", "5", "10"];
     private static readonly decimal[] Parts = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
