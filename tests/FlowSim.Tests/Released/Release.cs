@@ -17,6 +17,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.3.0.</summary>
     public static readonly string Fifth = "a25a2a3a";
 
+    /// <summary>Version 0.4.0.</summary>
+    public static readonly string Sixth = "d061462e";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

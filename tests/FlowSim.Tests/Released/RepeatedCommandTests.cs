@@ -8,6 +8,7 @@ namespace FlowSim.Tests.Released;
 [Long]
 [TestFixture("59b6fc07")]
 [TestFixture("a25a2a3a")]
+[TestFixture("d061462e")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of
@@ -97,7 +98,7 @@ public sealed class RepeatedCommandTests(string commit)
             new(Release.Offered(commit, "metric").Select(heading => heading.Split(' ')[0]), StringComparer.Ordinal);
         AssertUnchanged(".json", name =>
             Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
-                    "file", "program", "answer")
+                    "file", "program", "answer", "historyNotes")
                 .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
                 // A correction: the limits of a nightly pool held for one look only.
                 .Where(change => !Regex.IsMatch(change, @"^\.pooled\[\d+\]\.(low|high): .* instead of ",

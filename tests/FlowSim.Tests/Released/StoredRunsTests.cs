@@ -64,6 +64,7 @@ public sealed class StoredRunsTests
     [TestCase("f6adba19", "nightly")]
     [TestCase("a25a2a3a", "upgrade")]
     [TestCase("a25a2a3a", "sets")]
+    [TestCase("d061462e", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);

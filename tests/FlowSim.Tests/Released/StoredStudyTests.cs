@@ -6,7 +6,7 @@ namespace FlowSim.Tests.Released;
 /// <summary>A study that a release stored opens with its own tables and result, in real time.</summary>
 public sealed class StoredStudyTests
 {
-    private const string Build020 = "ec39e3", Build030 = "ea8233";
+    private const string Build020 = "ec39e3", Build030 = "ea8233", Build040 = "264b45";
 
     /// <summary>Bundles that 0.2.0 packed, each with the reports that it wrote for them.</summary>
     private const string StudiesOf020 = "59b6fc07-studies";
@@ -21,7 +21,7 @@ public sealed class StoredStudyTests
         string folder = Opened(then, "results", Build030);
         foreach (string scenario in (string[])["sample/pace", "sample/loss", "sample/defaults", "upgrade/upgrade",
             "sets/sets", "compressed/compressed", "rare/rare", "orderings/orderings"])
-            AssertReportsOf030(then, scenario, folder);
+            AssertReleasedReports(then, scenario, folder);
     }
 
     [TestCase("sample", "loss")]
@@ -31,7 +31,16 @@ public sealed class StoredStudyTests
     public void A_bundle_of_030_gives_every_table_and_result_of_its_run(string bundle, string scenario)
     {
         using Release then = new(Release.Fifth);
-        AssertReportsOf030(then, $"{bundle}/{scenario}", Unpacked(then, bundle, Build030));
+        AssertReleasedReports(then, $"{bundle}/{scenario}", Unpacked(then, bundle, Build030));
+    }
+
+    [Long]
+    [Test]
+    public void A_bundle_of_040_gives_every_table_and_result_of_its_run(
+        [Values("chances", "rollout", "rare")] string name)
+    {
+        using Release then = new(Release.Sixth);
+        AssertReleasedReports(then, $"{name}/{name}", Unpacked(then, name, Build040));
     }
 
     [Test]
@@ -132,7 +141,7 @@ public sealed class StoredStudyTests
         Assert.That((JsonNode?[])[Scenario(now)["decision"], Scenario(now)["divergenceRates"]], Is.All.Null);
 
         Opened(then, "un/results", Build030, "--file", then.PathOf("compressed.yaml"));
-        AssertReportsOf030(then, "compressed/compressed", folder);
+        AssertReleasedReports(then, "compressed/compressed", folder);
         Assert.That(File.Exists(Path.Combine(now, "divergence.csv")), Is.False);
     }
 
@@ -278,7 +287,7 @@ public sealed class StoredStudyTests
         }
     }
 
-    private static void AssertReportsOf030(Release then, string scenario, string folder)
+    private static void AssertReleasedReports(Release then, string scenario, string folder)
     {
         string released = then.PathOf($"results/{scenario}"), now = Path.Combine(folder, scenario.Split('/')[1]);
         // 'compare' wrote these two, with all metrics.

@@ -32,10 +32,7 @@ public sealed class RuleHostTests
         New(files);
         File.WriteAllText(files.PathOf("s.yaml"),
             SomeRules.Scenario("sets: [ { name: base }, { name: new, rules: { timeouts: adaptive } } ]"));
-        foreach (string library in Directory.EnumerateFiles(AppContext.BaseDirectory, "*.dll"))
-            File.Copy(library, files.PathOf(Path.GetFileName(library)));
-        File.Copy(Path.Combine(AppContext.BaseDirectory, "flowsim.runtimeconfig.json"),
-            files.PathOf("host.runtimeconfig.json"));
+        Install(files, "host");
         string source = File.ReadAllText(files.PathOf("s.cs"));
         string[] run = ["host.dll", "run", "s.yaml", "--workers", "2"];
 
@@ -48,6 +45,26 @@ public sealed class RuleHostTests
         Assert.That(Dotnet(files, run), Does.Contain("2 runs simulated, 2 cached"));
         Assert.That(Dotnet(files, "host.dll", "shards", "slurm", "s.yaml"),
             Does.Match(@"exec dotnet \S*host\.dll'? run s\.yaml"));
+    }
+
+    [Test, Long]
+    public void A_host_that_was_compiled_against_040_passes_its_check()
+    {
+        using Released.Release then = new(Released.Release.Sixth);
+        using Written files = new();
+        Install(files, "flowsim-host");
+        foreach (string name in (string[])["flowsim-host.dll", "own.yaml", "own.baseline"])
+            File.Copy(then.PathOf($"host/{name}"), files.PathOf(name));
+        Assert.That(Dotnet(files, "flowsim-host.dll", "check", "own.yaml", "--workers", "1"),
+            Does.Contain("6 runs simulated"));
+    }
+
+    private static void Install(Written files, string host)
+    {
+        foreach (string library in Directory.EnumerateFiles(AppContext.BaseDirectory, "*.dll"))
+            File.Copy(library, files.PathOf(Path.GetFileName(library)));
+        File.Copy(Path.Combine(AppContext.BaseDirectory, "flowsim.runtimeconfig.json"),
+            files.PathOf($"{host}.runtimeconfig.json"));
     }
 
     private static int New(Written files) =>
