@@ -28,4 +28,8 @@ public sealed record StudyArm(string Set, string Label, string Strategy)
 /// <param name="Factor">The key under <c>sweep</c>.</param>
 /// <param name="Text">The value as written, for instance <c>30s</c>.</param>
 /// <param name="Value">The numeric value: real seconds for a duration, 0 to 1 for a share; null if not numeric.</param>
-public sealed record FactorLevel(string Factor, string Text, double? Value);
+public sealed record FactorLevel(string Factor, string Text, double? Value)
+{
+    /// <summary>The factor's name on axes and sliders.</summary>
+    internal string Label { get; init; } = Factor;
+}

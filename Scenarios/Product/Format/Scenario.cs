@@ -196,12 +196,14 @@ public sealed record Scenario
     /// <summary>The scenario with a set's overrides applied.</summary>
     public Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
+            and { Pipeline: null }
             ? this
             : this with
             {
                 Faults = [.. Faults, .. set.Faults],
                 Liars = [.. Liars, .. set.Liars],
                 Processing = set.Processing ?? Processing,
+                Pipeline = set.Pipeline ?? Pipeline,
                 Protocol = set.Protocol ?? Protocol,
                 Upgrade = set.Upgrade ?? Upgrade,
                 Nodes = set.Population?.Nodes ?? Nodes,
@@ -294,6 +296,9 @@ public sealed record ParameterSet(
 
     /// <summary>This set's upgrade; null for the scenario's.</summary>
     public WrittenUpgrade? Upgrade { get; init; }
+
+    /// <summary>This set's pipeline; null for the scenario's.</summary>
+    internal WrittenPipeline? Pipeline { get; init; }
 
     /// <summary>This set's nodes if any set overrides the committee size; otherwise null.</summary>
     internal SetPopulation? Population { get; init; }

@@ -100,9 +100,7 @@ internal static class StudyConflicts
         RefuseDerivedProtocol(scenario.Find("protocol"));
         Refuse(scenario.Find(DivergenceWindowFormat.Key.Key), _ => true,
             _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
-        Refuse(scenario.Find("pipeline"), key => key is "behaviours",
-            _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
-                + "share of chunks under 'change'");
+        RefuseBehaviours(scenario);
         if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
             Refuse(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
@@ -168,6 +166,7 @@ internal static class StudyConflicts
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
         Refuse(set, key => key is "epoch", OneSchedule);
         RefuseCommittee(set);
+        RefuseBehaviours(set);
         RefuseDerivedProtocol(set.Find("protocol"));
         YamlNode? study = set.Find(StudyFormat.InSet.Key);
         Refuse(study, CompressionFormat.InStudy.Key.Equals, key => $"'{key}' cannot differ between sets, as a "
@@ -175,6 +174,10 @@ internal static class StudyConflicts
         Refuse(study, RareCauseFormat.Key.Key.Equals, key => $"'{key}' cannot differ between sets, as it chooses the "
             + "seeds, which all sets share; write it in the scenario's 'upgrade-study'");
     }
+
+    private static void RefuseBehaviours(YamlMapping keys) => Refuse(keys.Find("pipeline"), key => key is "behaviours",
+        _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
+            + "share of chunks under 'change'");
 
     private static void RefuseCommittee(YamlNode? section) =>
         Refuse(section, key => Nearest.IsSame(SetFormat.ConsensusNodes.Key, key), _ => CommitteeFormat.NotInStudy);

@@ -55,7 +55,8 @@ internal static class StudyFactors
             : StudyFormat.Share.Takes(level.Value) ? StudyFormat.Share.Parse(text) / (double)StudyFormat.Everything
             : RestoreFormat.Ages.Takes(level.Value) && RestoreFormat.Ages.Read(level.Value) is var (from, to)
                 && from == to ? from.TotalSeconds
-            : null);
+            : null)
+        { Label = Analysis.Report.FactorLabels.Of(level.Key.Text) };
     }
 
     private static (string? Section, string? Key) PathOf(string factor) =>

@@ -120,6 +120,9 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Overrides of the scenario's <c>upgrade-study</c>, or null.</summary>
     internal YamlNode? Study { get; init; }
 
+    /// <summary>Overrides of the scenario's <c>pipeline</c>, or null.</summary>
+    internal YamlNode? Pipeline { get; init; }
+
     /// <summary>The set's own epoch <c>state</c>; null for the scenario's.</summary>
     internal YamlNode? State { get; init; }
 
@@ -131,7 +134,7 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
 
     /// <summary>The set's keys other than its name and parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
-        (WorldFormat.Processing.Key, Processing), ("state", State), ("upgrade", Upgrade),
+        (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State), ("upgrade", Upgrade),
         (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes));
 }
 
@@ -155,7 +158,7 @@ public static class SetFormat
 
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
-            WorldFormat.Processing, State, Upgrade, StudyFormat.InSet, ConsensusNodes], Build)
+            WorldFormat.Processing, WorldFormat.Pipeline, State, Upgrade, StudyFormat.InSet, ConsensusNodes], Build)
     {
         KeyAdvice = KeyHints.InSet,
     };
@@ -180,6 +183,7 @@ public static class SetFormat
             Notes = [.. Flags.Notes(parameters)],
             State = at.Node(State),
             ConsensusNodes = at.Or(ConsensusNodes, 0) > 0 ? at.Node(ConsensusNodes) : null,
+            Pipeline = at.Layer(WorldFormat.Pipeline),
             Upgrade = at.Layer(Upgrade),
             Study = at.Layer(StudyFormat.InSet),
         };

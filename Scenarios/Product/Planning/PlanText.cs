@@ -95,7 +95,7 @@ public static class PlanText
     private static void WriteWorld(TextWriter to, Scenario scenario)
     {
         foreach (CalibrationInForce calibration in scenario.Calibrations) WriteCalibration(to, calibration);
-        if (scenario.Pipeline is { } pipeline) WritePipeline(to, pipeline);
+        if (scenario.Pipeline is { } pipeline) WritePipeline(to, pipeline, "  ");
         if (scenario.Protocol is { } protocol) WriteProtocol(to, protocol, "  ");
         foreach (WrittenFault fault in scenario.Faults) to.Write(Line($"  fault: {fault.Written}"));
         if (scenario.Outages is { } outages) to.Write(Line($"  outages: {outages.Written}"));
@@ -112,14 +112,14 @@ public static class PlanText
         }
     }
 
-    private static void WritePipeline(TextWriter to, WrittenPipeline pipeline)
+    private static void WritePipeline(TextWriter to, WrittenPipeline pipeline, string indent)
     {
         decimal rate = pipeline.Spec.Workload.CallsPerThousandSeconds / 1_000m;
         string clusters = Words.Count(pipeline.Spec.Clusters.Count, "cluster");
-        to.Write(Line($"  pipeline: {rate:0.###} request{(rate == 1 ? "" : "s")} per second, {clusters}"));
-        to.Write(Line($"  emergency sealing: {PipelineSwitches.EmergencyText(pipeline)}"));
+        to.Write(Line($"{indent}pipeline: {rate:0.###} request{(rate == 1 ? "" : "s")} per second, {clusters}"));
+        to.Write(Line($"{indent}emergency sealing: {PipelineSwitches.EmergencyText(pipeline)}"));
         foreach (WrittenBehaviour behaviour in pipeline.Behaviours)
-            WriteBehaviour(to, behaviour);
+            WriteBehaviour(to, behaviour, indent);
     }
 
     private static void WriteProtocol(TextWriter to, WrittenProtocol protocol, string indent)
@@ -136,11 +136,11 @@ public static class PlanText
             to.Write(Line($"{indent}governance: {FlowText.Of(act.Written)}"));
     }
 
-    private static void WriteBehaviour(TextWriter to, WrittenBehaviour behaviour)
+    private static void WriteBehaviour(TextWriter to, WrittenBehaviour behaviour, string indent)
     {
         decimal share = behaviour.SensitivityPerBillion / 1e9m;
         (string kind, string who) = (DifferenceFormat.Text(behaviour.Difference), FlowText.Of(behaviour.Written));
-        to.Write(Line($"  behaviour: {behaviour.Name} on {share:0.#########} of chunks{kind}, of {who}"));
+        to.Write(Line($"{indent}behaviour: {behaviour.Name} on {share:0.#########} of chunks{kind}, of {who}"));
     }
 
     private static void WriteUpgrade(TextWriter to, WrittenUpgrade upgrade, WrittenProtocol? protocol)
@@ -212,6 +212,7 @@ public static class PlanText
         if (constants.Length > 0) to.Write(Line($"    constants changed: {constants}"));
         if (set.Parameters.Rules is not null)
             to.Write(Line($"    rules (not in flow-go): {RulesFormat.TextOf(set.Parameters)}"));
+        if (set.Pipeline is { } pipeline) WritePipeline(to, pipeline, "    ");
         // Omit the protocol and upgrade of grid cells and study arms, which are too many to list.
         if (scenario is { Grid: null, Arms.Count: 0 }) WriteOwn(to, scenario.In(set), set);
         foreach (WrittenFault fault in set.Faults) to.Write(Line($"    fault: {fault.Written}"));

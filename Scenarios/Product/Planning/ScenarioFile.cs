@@ -265,7 +265,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (text.DivergenceWindow?.LastHeight is { } last
             && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
-        static bool IsAlike(ParameterSet set) => set is { Protocol: null, Upgrade: null, Population: null };
+        static bool IsAlike(ParameterSet set) =>
+            set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null };
         ParameterSet[] alike = [.. scenario.Sets.Where(IsAlike)];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)
@@ -317,82 +318,12 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 Protocol = set.Protocol is null ? null : world.Protocol(set.Protocol),
                 Processing = set.Processing is null ? null : world.Processing(set.Processing),
                 Upgrade = set.Upgrade is null ? null : world.Upgrade(set.Upgrade),
+                Pipeline = set.Pipeline is null ? null
+                    : world.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
                 Swept = set.Levels,
             });
         }
 
         return sets;
-    }
-
-    /// <summary>Merges a profile with a scenario's overrides.</summary>
-    /// <param name="own">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
-    private sealed class WorldLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> own)
-    {
-        public T Read<T>(Shape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
-            shape, scenario.At, [profile.World.Find(field.Key), .. Own(field), .. top]);
-
-        /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
-        public Place PlaceOf(Field field) =>
-            Own(field).OfType<YamlNode>().LastOrDefault() is { At: var own } ? own : scenario.At;
-
-        /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
-        public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> over) => Layers.Read(
-            ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
-                .. profile.Calibrations.Select(c => c.Layer), .. Own(WorldFormat.Processing), .. over]);
-
-        /// <summary>
-        /// The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's pipeline,
-        /// unless <c>isNeeded</c> is set or the scenario has a <c>pipeline</c> key.
-        /// </summary>
-        public WrittenPipeline? PipelineFor(IReadOnlyList<NodeSpec> nodes, bool isNeeded) =>
-            !isNeeded && nodes.All(node => node.Role == Role.Consensus)
-            && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
-                .All(layer => layer.Find(WorldFormat.Pipeline.Key) is null)
-                ? null
-                : IfAny(PipelineFormat.Section, WorldFormat.Pipeline, []);
-
-        /// <summary>The <c>protocol</c> section, if the scenario or an override has one. The profile only supplies
-        /// defaults.</summary>
-        public WrittenProtocol? Protocol(params IReadOnlyList<YamlNode?> over) =>
-            Own(WorldFormat.Protocol).Concat(over).All(layer => layer is null)
-                ? null
-                : Read(ProtocolFormat.Section, WorldFormat.Protocol, over);
-
-        /// <summary>The <c>upgrade</c> section, if the scenario or an override has one.</summary>
-        public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> over) =>
-            scenario.Upgrade is null && over.All(layer => layer is null)
-                ? null
-                : Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. over]);
-
-        /// <summary>The profile's calibrations, each marked if the scenario overrides it.</summary>
-        public IReadOnlyList<CalibrationInForce> Calibrations =>
-        [
-            .. profile.Calibrations.Select(calibration => new CalibrationInForce(calibration,
-                Own(WorldFormat.Processing).Any(layer =>
-                    (layer as YamlMapping)?.Find(calibration.Constant.Text) is not null))),
-        ];
-
-        /// <summary>The <c>network</c> and <c>processing</c> overrides as text.</summary>
-        public IReadOnlyList<string> Written =>
-        [
-            .. from section in (Field[])[WorldFormat.Network, WorldFormat.Processing]
-               from layer in Own(section).OfType<YamlNode>()
-               select $"{section.Key}: {FlowText.Of(layer)}",
-        ];
-
-        private IEnumerable<YamlNode?> Own(Field field) => own.Select(layer => layer.Find(field.Key));
-
-        private T? IfAny<T>(Shape<T> shape, Field field, IReadOnlyList<YamlNode?> over)
-            where T : class =>
-            Own(field).Concat(over).Append(profile.World.Find(field.Key)).All(layer => layer is null)
-                ? null
-                : Read(shape, field, over);
-
-        public Parameters Parameters(YamlMapping set, SimDuration targetView) => ParameterFormat.Section.Read(
-            RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
-                Expanded(profile.World), Expanded(scenario.World), set), targetView));
-
-        private static YamlMapping? Expanded(YamlMapping world) =>
-            world.Find(WorldFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;
     }
 }

@@ -228,7 +228,8 @@ internal static class ProblemSearch
         : kind is ProblemKind.Stall ? "it may resume after a timeout of "
             + TimeRange.Text([.. runs.Select(run => SimTime.Zero + run.Halted!.Value.Timeout!.Value)])
         : kind is ProblemKind.SealingStall
-            ? $"emergency sealing was {PipelineSwitches.EmergencyText(scenario.Pipeline!)}"
+            ? "emergency sealing was " + PipelineSwitches.EmergencyText(
+                scenario.In(scenario.Sets.First(set => Same(set.Name, runs[0].Key.Set))).Pipeline!)
         : null;
 
     private static ResultProblem Timed(ProblemKind kind, SimTime[] times, int runs) => new(kind, times.Length, runs)

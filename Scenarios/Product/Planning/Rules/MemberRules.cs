@@ -21,11 +21,14 @@ internal static class MemberRules
     /// <summary>The pipeline must have enough nodes of each role.</summary>
     public static void TooFewNodes(Scenario scenario)
     {
-        if (scenario.Pipeline is not { } pipeline) return;
-        bool isOfProfile = !string.Equals(pipeline.At.File, scenario.NodesAt.File, StringComparison.Ordinal);
-        RefuseTooFew(pipeline.Spec, isOfProfile ? scenario.NodesAt : pipeline.At,
-            isOfProfile ? $"profile {scenario.Profile} has transactions, so it" : "the pipeline", scenario.Nodes,
-            isOfProfile ? $"; add nodes, or use 'profile: {Plain}', whose blocks are empty" : "");
+        foreach (WrittenPipeline pipeline in scenario.Sets.Select(set => set.Pipeline ?? scenario.Pipeline)
+            .OfType<WrittenPipeline>().Distinct())
+        {
+            bool isOfProfile = !string.Equals(pipeline.At.File, scenario.NodesAt.File, StringComparison.Ordinal);
+            RefuseTooFew(pipeline.Spec, isOfProfile ? scenario.NodesAt : pipeline.At,
+                isOfProfile ? $"profile {scenario.Profile} has transactions, so it" : "the pipeline", scenario.Nodes,
+                isOfProfile ? $"; add nodes, or use 'profile: {Plain}', whose blocks are empty" : "");
+        }
     }
 
     /// <summary>Every epoch must have enough members of each role, for every seed.</summary>

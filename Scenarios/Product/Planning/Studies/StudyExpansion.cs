@@ -93,7 +93,7 @@ internal static class StudyExpansion
             written = written.With(CompressionFormat.Key.Key, At(at, CompressionFormat.Written(compression)));
         YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With(SweepFormat.Sweep.Key, null)
             .With(WorldFormat.Pipeline.Key,
-                schedule.Variants.MinBy(one => one.World.PipelineSpec.Clusters.Count)!.World.Pipeline)
+                schedule.Variants.MinBy(one => one.World.Founders(Role.Collection).Length)!.World.Pipeline)
             .With(WorldFormat.Epoch.Key, At(at, epochs.Find("epoch"))! with { At = PlaceOf(WorldFormat.Epoch) })
             .With("state", At(at, epochs.Find("state")))
             .With(WorldFormat.Protocol.Key, Under(WorldFormat.Protocol, protocol))
@@ -117,6 +117,7 @@ internal static class StudyExpansion
                 .With(plan.Find("protocol") as YamlMapping ?? Mapping()).With(set.Protocol as YamlMapping ?? Mapping());
             return new YamlMapping(set.NameAt.At, []).With("name", At(set.NameAt.At, Quoted(arm.Arm.Set)))
                 .With(set.Parameters).With(WorldFormat.Processing.Key, set.Processing)
+                .With(WorldFormat.Pipeline.Key, set.Pipeline)
                 .With((YamlMapping)At(study.At, Beyond(epochs, Epochs(arm.Variant, schedule)))!)
                 .With("protocol", own.Entries.Count > 0 ? own : null)
                 .With("upgrade", Beyond(events, Events(study, world, clock)).With((YamlMapping)plan.Find("upgrade")!));

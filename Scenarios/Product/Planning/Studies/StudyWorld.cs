@@ -31,14 +31,15 @@ internal sealed class StudyWorld
                 ? Scalars.Whole(1, long.MaxValue).Read(views)
                 : 0);
 
-        PipelineSpec smallest = PipelineFormat.Section.Read(PipelineWith(study, clusters: 1)).Spec;
+        PipelineSpec smallest =
+            Layers.Read(PipelineFormat.Section, text.At, PipelineWith(study, clusters: 1), set.Pipeline).Spec;
         Joiners = [.. NodesFormat.Roles.SelectMany(role => JoinersOf(role.Role, smallest, study.Joiners))];
         (Early, Outdated) = EarlyAndOutdated(study.Procedure);
         YamlNode? usual = (profile.World.Find(WorldFormat.Pipeline.Key) as YamlMapping)?.Find("clusters");
         Pipeline = PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1,
             usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
         PipelineSpec = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(WorldFormat.Pipeline.Key),
-            Pipeline).Spec;
+            Pipeline, set.Pipeline).Spec;
         LoadState = text.Conditions.Select(condition => condition.World).Prepend(Yaml.Mapping())
             .Max(condition => LoadStateIn(condition, set, study));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
@@ -66,7 +67,7 @@ internal sealed class StudyWorld
     /// <summary>The profile's DKG phase length; zero if unspecified.</summary>
     public SimDuration DkgPhase { get; }
 
-    /// <summary>The <c>pipeline</c> section of the expanded scenario.</summary>
+    /// <summary>The <c>pipeline</c> section of the expanded scenario, without the set's overrides.</summary>
     public YamlNode Pipeline { get; }
 
     public PipelineSpec PipelineSpec { get; }
@@ -145,7 +146,7 @@ internal sealed class StudyWorld
                 condition.Find(costs), set.Processing,
             ]);
         LedgerPlace ledger = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(pipeline), Pipeline,
-            condition.Find(pipeline)).Spec.Execution.Ledger;
+            condition.Find(pipeline), set.Pipeline).Spec.Execution.Ledger;
         return ((ProcessingSpec[])[processing, study.Change.Costs.Processing?.Over(processing) ?? processing]).Max(
             one => Long(ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
     }
