@@ -60,6 +60,9 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     /// </summary>
     internal bool IsUnpaired { get; init; }
 
+    /// <summary>Whether a condition or variant does not reach both sets, so that they are not compared.</summary>
+    internal bool IsUntested { get; init; }
+
     internal WorstCaseLead AtWorst { get; init; }
 }
 
@@ -194,6 +197,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     internal int IndexOf(string set) =>
         Array.FindIndex(Groups, group => group.Name.Equals(set, StringComparison.Ordinal));
 
+    /// <summary>Whether a condition or variant behind the primary metrics does not reach a set.</summary>
+    internal bool IsUntested(string set) =>
+        IndexOf(set) is >= 0 and var at && Metrics.Take(Decisive).Any(metric => Groups[at].Escapes(metric.Metric));
+
     /// <summary>A set's estimate; null if it has no runs in this study.</summary>
     internal SetFigure? FigureOf(JudgedMetric metric, string set) =>
         IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
@@ -272,7 +279,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     private static Differences[][] Between(SetOfRuns[] sets, MetricComparison metric, Criteria criteria, int first) =>
     [
         .. sets.Take(first).Select((against, i) => sets.Skip(i + 1).Select(set =>
-            criteria.ArePaired(set.Name, against.Name)
+            criteria.ArePaired(set.Name, against.Name) && !set.Escapes(metric.Metric) && !against.Escapes(metric.Metric)
                 ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
                 : new Differences(null, null, 0, null, "")).ToArray()),
     ];
@@ -289,6 +296,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 Against = [.. metric.Against.Select((others, i) => others.Select((set, k) => set with
                 {
                     Claim = Standstill.Reserved(set.Claim, metric.Metric, longer[i][k]),
+                    IsUntested = sets[i].Escapes(metric.Metric) || sets[i + 1 + k].Escapes(metric.Metric),
                 }).ToArray())],
             }),
         ];

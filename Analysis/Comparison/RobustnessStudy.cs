@@ -63,6 +63,7 @@ public sealed record SetThere(
         BrokenRuns broken = world.Judged.Broken[at];
         int sign = metric.Criterion.IsHigherGood is true ? -1 : 1;
         SetFigure? better = figures.Where((figure, other) => world.Judged.Broken[other].All == 0
+                && !world.Judged.IsUntested(set) && !world.Judged.IsUntested(figure.Set)
                 && figure.Estimate is not null && (broken.All > 0 || judged.Lead(other, at) > 0))
             .MinBy(figure => sign * metric.Criterion.Compared(new Bounded(figure.Estimate!.Value)).Value);
         return new SetThere(world, figures[at], broken, better, world.Out.Contains(set, StringComparer.Ordinal));

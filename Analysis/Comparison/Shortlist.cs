@@ -37,7 +37,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     public Breach? Of(string set, RunsThere there)
     {
         if (string.Equals(set, Than, StringComparison.Ordinal)) return null;
-        Estimate? figure = EstimateOf(set, there);
+        Estimate? figure = IsUntested(set, there) ? null : EstimateOf(set, there);
         if (figure is null) return new Breach(this, there.Condition, null, IsShown: false);
         // With too few seeds there is no interval, so the limit is neither confirmed nor broken.
         if (!figure.HasInterval) return new Breach(this, there.Condition, figure, IsShown: false);
@@ -58,6 +58,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     {
         // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
         if (string.Equals(set, Than, StringComparison.Ordinal) || Limit.Metric.IsOfWindow) return null;
+        if (Than is not null && IsUntested(set, there)) return null;
         Bounded[] all = [.. FiguresOf(set, there)];
         Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Math.Max(
             one.Value - (Limit.Max ?? double.PositiveInfinity), (Limit.Min ?? double.NegativeInfinity) - one.Value))];
@@ -93,6 +94,9 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         && (!Limit.Metric.IsOfWindow ? Limit.Metric.CountsCases
             : FiguresOf(set, there).Count() >= Median.Fewest
                 && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
+
+    private bool IsUntested(string set, RunsThere there) =>
+        ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Escapes(Limit.Metric) is true);
 
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)
     {

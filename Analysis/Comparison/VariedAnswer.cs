@@ -22,8 +22,9 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
         Judged? set = metric.Others.FirstOrDefault(one => IsCalled(one.Figure.Set, Set));
         return new AnswerThere(there?.Assumption ?? "as assumed", there?.Instead ?? "",
             set is null ? metric.Baseline.Estimate : set.Difference, set?.Claim,
-            there is null ? null : Moved(assumed, there.Runs))
+            there is null || set is { IsUntested: true } ? null : Moved(assumed, there.Runs))
         {
+            IsUntested = set is { IsUntested: true },
             Mean = set is { Unpaired: 0, Sample: { } sample } ? new Bounded(sample.Mean, sample.Bound) : null,
         };
     }
@@ -67,6 +68,9 @@ public sealed record AnswerThere(
     /// </summary>
     public Bounded? Mean { get; init; }
 
+    /// <inheritdoc cref="Judged.IsUntested"/>
+    internal bool IsUntested { get; init; }
+
     /// <summary>The variant's name in reports.</summary>
     public string Name => Instead.Length == 0 ? Assumption
         : Assumption is VariedAnswer.Together ? $"{Assumption}, {Instead}"
@@ -100,7 +104,7 @@ public sealed record AnswerThere(
     /// <param name="margin">The equivalence margin.</param>
     public bool MayContradict(AnswerThere assumed, double margin)
     {
-        if (IsDecided || !assumed.IsDecided) return false;
+        if (IsDecided || IsUntested || !assumed.IsDecided) return false;
         if (Mean is not { } mean || Figure is null) return true;
         Bounded[] soFar = [new(Figure.Value, Figure.Bound), mean];
         int side = assumed.Verdict is Statistics.Claim.Equivalent ? 0 : Math.Sign(assumed.Mean!.Value.Value);

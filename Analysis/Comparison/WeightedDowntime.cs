@@ -40,6 +40,10 @@ public static class WeightedDowntime
     internal static IReadOnlyList<WeightedRun> TermsOf(Measurement run) =>
         run.Terms.Count > 0 ? run.Terms : [new WeightedRun(JudgedThere.Calm, 1, run)];
 
+    /// <summary>Whether a set's values of a metric come from runs that escaped their condition or variant.</summary>
+    internal static bool Escapes(this SetOfRuns set, MetricDefinition metric) => set.Runs.Any(run =>
+        run.EscapesVariant || (metric == WindowMetrics.Downtime && run.Terms.Any(term => term.Run.EscapesVariant)));
+
     private static bool IsDowntime(MetricValue value) =>
         value.Name.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal);
 }

@@ -137,7 +137,7 @@ public static partial class RobustnessText
 
     /// <summary>A message that lists the conditions and model variants in which a set loses; null for none.</summary>
     public static string? Turned(RobustnessStudy study, string? ahead) =>
-        ahead is not null && ResultOf(study, ahead) is { Robust.Count: 0 } result
+        ahead is not null && ResultOf(study, ahead) is { Unbeaten.Count: 0 } result
             ? $"{study.Scenario}: {ahead} {Losses(result, ahead)}"
             : null;
 }

@@ -54,6 +54,7 @@ internal sealed class ArmLabels
             Detail = one is { Kind: ProblemKind.VerdictReversed, Detail: { } said } ? InProse(said) : one.Detail,
         })],
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
+        Cancelled = [.. result.Cancelled.Select(one => one with { Set = Of(one.Set) })],
         Decision = Of(result.Decision),
         BestInFlowGo = Of(result.BestInFlowGo),
         Downtime = result.Downtime is not { } terms ? null : terms with

@@ -17,6 +17,7 @@ internal static class ContrastText
 
     /// <inheritdoc cref="Verdict(Contrast)"/>
     public static string Verdict(Judged judged) => judged.IsUnpaired ? CompareTable.Name(judged)
+        : judged.IsUntested ? OverrideText.NotTested
         : Verdict(judged.Claim, judged.Difference?.Value, judged.Sample?.Mean ?? 0, judged.Sample?.Above ?? 0,
             judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
 

@@ -74,8 +74,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
 internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diagnostic[] Rest)
 {
     /// <summary>
-    /// The maximum number of warnings shown after the report's conclusion. It leaves room for every critical kind of
-    /// warning.
+    /// The maximum number of warnings shown after the report's conclusion. Critical ones are all shown.
     /// </summary>
     public const int MostWarnings = 3;
 
@@ -87,7 +86,7 @@ internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diag
     {
         Diagnostic[] errors = [.. all.Where(one => one.Severity is FindingSeverity.Error)];
         Diagnostic[] first = [.. all.Skip(errors.Length).Where(one => one.Severity is not FindingSeverity.Note)
-            .Take(MostWarnings)];
+            .Where((one, i) => i < MostWarnings || one.Severity is FindingSeverity.Critical)];
         return new FirstScreen(errors, first, [.. all.Skip(errors.Length + first.Length)]);
     }
 }

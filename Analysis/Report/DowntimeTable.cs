@@ -25,7 +25,9 @@ internal static class DowntimeTable
         foreach (ConditionChance one in chances)
         {
             columns.Add(($"halts {Where(one)} ({DowntimeText.Percent(one.Chance)})",
-                set => Outages(ArmTable.ArmOf(result, set, one.Condition))));
+                set => result.Cancelled.Any(escape => (escape.Set, escape.Variant) == (set, one.Condition))
+                    ? OverrideText.NotTested
+                    : Outages(ArmTable.ArmOf(result, set, one.Condition))));
         }
 
         foreach ((string what, Func<DivergenceArm, int> runs) in ((string, Func<DivergenceArm, int>)[])

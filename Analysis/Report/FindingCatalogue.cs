@@ -62,6 +62,9 @@ public static class FindingCatalogue
             "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
             + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
             + "count as halted.") { Concern = Concern.Halt },
+        new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
+            "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
+            + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
         new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
             _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "

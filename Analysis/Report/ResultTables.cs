@@ -168,6 +168,8 @@ internal static class ResultTables
     public static string PlaceText(ScenarioResult result, string set) => result.Decision! switch
     {
         var decision when decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
+        _ when result.Cancelled.Any(one => one.IsRanked && one.Set.Equals(set, StringComparison.Ordinal)) =>
+            OverrideText.NotTested,
         { NotRuledOut.Count: > 0 } decision when decision.PlaceOf(set).Place <= SetPlace.Unbeaten =>
             decision.PlaceOf(set).Beats.Count > 0 ? "leads" : "not yet ruled out",
         var decision => PlaceText(decision.PlaceOf(set).Place),

@@ -21,7 +21,7 @@ internal static class RobustnessStatement
                 .. result.HasDefaultMetric
                     ? [$"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'."]
                     : (string[])[],
-                .. robustness.Robust.Count == 0 ? [] : robustness.Tested.Except(robustness.Robust,
+                .. robustness.Unbeaten.Count == 0 ? [] : robustness.Tested.Except(robustness.Unbeaten,
                     StringComparer.Ordinal).Select(set => $"{set} {Losses(robustness, set)}."),
             ],
             Tables = [.. Tables(robustness)],
@@ -40,7 +40,7 @@ internal static class RobustnessStatement
     {
         string cases = $"{robustness.Cases.Count.ToString(CultureInfo.InvariantCulture)} combinations of condition "
             + "and model variant";
-        if (robustness.Robust.Count == 0)
+        if (robustness.Unbeaten.Count == 0)
         {
             string set = robustness.Tested.MinBy(one => robustness.LossesOf(one).Count())!;
             (RobustnessCase first, SetLoss loss) = robustness.LossesOf(set).First();
@@ -58,8 +58,14 @@ internal static class RobustnessStatement
                 + Invariant($"{decision.FewestSeeds}.");
         }
 
-        IReadOnlyList<string> sets = robustness.Robust;
+        IReadOnlyList<string> sets = robustness.Unbeaten;
         string names = Joined(sets, "and"), many = Count(sets.Count, "set");
+        if (robustness.Cases.Count(one => one.IsUntested) is > 0 and var untested)
+        {
+            return Invariant($"Inconclusive: not every set is tested in {untested} of {robustness.Cases.Count} ")
+                + $"cases. No set beats {sets[0]} in the rest.";
+        }
+
         if (decision.Outcome is DecisionOutcome.Winner)
         {
             string best = decision.Gains is [var gain, ..] ? $"best{ContrastText.InTypicalRuns(gain)}" : "best";

@@ -74,7 +74,8 @@ internal static class SensitivityStatement
         string metric = Called(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
         string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
-            : "is not shown to shift beyond the margin with any assumption";
+            : "is not shown to shift beyond the margin with any "
+                + (answer.Variants.Any(one => one.IsUntested) ? "tested assumption" : "assumption");
         if (answer.Reference is null)
         {
             string start = $"{Digits.Capitalized(metric)} {influence}";
@@ -104,6 +105,8 @@ internal static class SensitivityStatement
         string[] starts = !answer.Assumed.IsDecided
             ? [$"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}"]
             : [.. claims.Select(text => answer.Variants.All(one => one.IsDecided) ? $"{text} under every model variant"
+                : answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left
+                    ? $"{text} as assumed; {left.Name} is {OverrideText.NotTested}"
                 : $"{text}; no model variant is shown to reverse that")];
         return Statement.Fitting([.. starts.SelectMany(start => (string[])
             [$"{start}. The difference {influence}.", $"{start}."])]);
@@ -155,7 +158,7 @@ internal static class SensitivityStatement
         if (answer.Reference is null) yield break;
         // Variants that are conclusive where the scenario's own model is not, or vice versa.
         VariantEffect[] others = [.. answer.Variants.Where(one =>
-            one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse)];
+            one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse && !one.IsUntested)];
         if (others.Length == 0) yield break;
         yield return answer.Assumed.IsDecided ? $"It is inconclusive with {Named(others, one => one.Name)}."
             : $"{answer.Set} is {Named(others, one => $"{Verdict(one)} with {one.Name}")}.";
@@ -205,6 +208,7 @@ internal static class SensitivityStatement
 
     public static string Verdict(VariantEffect variant) => variant.Verdict switch
     {
+        _ when variant.IsUntested => OverrideText.NotTested,
         Claim.Better => "better",
         Claim.Worse => "worse",
         Claim.Differs => variant.Estimate?.Value > 0 ? "higher" : "lower",

@@ -243,7 +243,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                         + Invariant($"worse (mean of {step.Seeds} seeds)."));
         }
 
-        if (set.Variants is { Robust.Count: 0 } variants)
+        if (set.Variants is { Unbeaten.Count: 0 } variants)
             yield return $"Drawback of {set.Set}: it {RobustnessStatement.Losses(variants, set.Set)}.";
     }
 

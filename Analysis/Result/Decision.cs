@@ -35,7 +35,7 @@ public enum SetPlace
     /// <summary>The set is eligible, and no eligible set beats it.</summary>
     Unbeaten,
 
-    /// <summary>Some of the set's runs are missing.</summary>
+    /// <summary>Some of the set's runs are missing, or a condition does not reach it.</summary>
     MissingRuns,
 
     /// <summary>A limit is neither confirmed nor significantly broken.</summary>

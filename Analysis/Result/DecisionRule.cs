@@ -188,11 +188,13 @@ internal sealed class DecisionRule
         ?? sets.Prepend(baseline).FirstOrDefault(other => !Same(other, set));
 
     private Contrast[] Aims(string set, string other) =>
+        worlds.Any(there => there.Judged.IsUntested(set) || there.Judged.IsUntested(other)) ? [] :
         [.. Contrast.Between(worlds, set, other, judged => judged.Metrics.Take(judged.Decisive))];
 
     /// <summary>Why a set is not eligible; null if it is.</summary>
     public SetPlace? Exclusion(string set)
     {
+        if (worlds.Any(there => there.Judged.IsUntested(set))) return SetPlace.MissingRuns;
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
         if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;

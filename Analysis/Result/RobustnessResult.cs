@@ -13,8 +13,11 @@ namespace FlowSim.Analysis.Result;
 public sealed record RobustnessResult(
     IReadOnlyList<string> Tested, IReadOnlyList<RobustnessCase> Cases, IReadOnlyList<WorstCase> WorstCases)
 {
-    /// <summary>The tested sets that lose under no condition or model variant.</summary>
-    public IReadOnlyList<string> Robust => [.. Tested.Where(set => !LossesOf(set).Any())];
+    /// <summary>The tested sets that lose under no condition or model variant, if each reaches every set.</summary>
+    public IReadOnlyList<string> Robust => Cases.Any(one => one.IsUntested) ? [] : Unbeaten;
+
+    /// <summary>The tested sets that lose no case.</summary>
+    internal IReadOnlyList<string> Unbeaten => [.. Tested.Where(set => !LossesOf(set).Any())];
 
     /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
@@ -62,6 +65,9 @@ public sealed record RobustnessResult(
 public sealed record RobustnessCase(string Name, string Condition, string? Variant, DecisionOutcome Outcome,
     IReadOnlyList<string> Winners, IReadOnlyList<SetLoss> Losses, IReadOnlyList<MetricEstimate> Estimates)
 {
+    /// <summary>Whether the condition or variant does not reach every set.</summary>
+    internal bool IsUntested { get; private init; }
+
     internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among)
     {
         JudgedStudy judged = world.Judged;
@@ -84,7 +90,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                    let figure = judged.FigureOf(metric, set)
                    where figure is not null
                    select MetricEstimate.Of(figure, metric.Metric, world.Condition),
-            ]);
+            ])
+        { IsUntested = among.Any(judged.IsUntested) };
 
         Contrast Defeat(string set) => Contrast.Between([world],
                 decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,

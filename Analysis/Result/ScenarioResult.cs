@@ -170,7 +170,7 @@ public sealed record ScenarioResult
     /// <summary>The model assumptions that the scenario or its profile lists.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
-    /// <summary>The model variants under <c>challenge</c> that were run.</summary>
+    /// <summary>The model variants under <c>challenge</c> that were run, and reach every set.</summary>
     public IReadOnlyList<string> Challenges { get; init; } = [];
 
     public MapResult? Map { get; init; }
@@ -247,6 +247,9 @@ public sealed record ScenarioResult
     /// <summary>The sets that finalize on a QC without broadcasting it, so only the next leader gains.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> SetsWithLeaderOnlyFinality { get; init; } = [];
+
+    /// <summary>The sets that a condition or model variant does not reach.</summary>
+    internal IReadOnlyList<CancelledOverride> Cancelled { get; init; } = [];
 
     /// <summary>Whether flow-go has the rules, the strategy and the safeguards of a set.</summary>
     internal bool IsInFlowGo(string set) => !SetsWithRules.Contains(set, StringComparer.Ordinal)

@@ -81,6 +81,7 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
         {
             Shift = IntervalEstimate.Of(there.Moved, metric),
             MeanDifference = IntervalEstimate.Finite(there.Mean?.Value),
+            IsUntested = there.IsUntested,
             Reverses = answer.Assumed.Contradicts(there),
             MayReverse = there.MayContradict(answer.Assumed, answer.Margin),
         };
@@ -110,6 +111,9 @@ public sealed record VariantEffect(
     /// the metric, or the difference opposes that verdict by more than the margin.
     /// </summary>
     public bool MayReverse { get; init; }
+
+    /// <inheritdoc cref="Judged.IsUntested"/>
+    internal bool IsUntested { get; init; }
 
     internal bool IsDecided => Verdict is not (null or Claim.NotMeasured or Claim.Incomplete or Claim.Undecided);
 }

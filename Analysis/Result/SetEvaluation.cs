@@ -46,8 +46,9 @@ public static class SetEvaluation
             Estimates = [.. InOrder(judged, wanted).SelectMany(metric => EstimatesOf(worlds, metric.Metric))],
             Contrasts = decision is null ? [] : [.. ContrastsOf(worlds, [decision.Ranking[0].Set], sets)],
             Assumptions = judged.Assumed,
-            Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others).Select(other => other.Name)
-                .Distinct(StringComparer.Ordinal)],
+            Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others)
+                .GroupBy(other => other.Name, StringComparer.Ordinal)
+                .Where(variant => !variant.Any(other => other.IsUntested)).Select(variant => variant.Key)],
         };
     }
 

@@ -116,6 +116,11 @@ public sealed record Scenario
     /// </summary>
     public required IReadOnlyList<string> Conditions { get; init; }
 
+    /// <summary>
+    /// The sets that this model variant does not reach. The base case has those of all variants that the file writes.
+    /// </summary>
+    internal IReadOnlyList<Analysis.Result.CancelledOverride> Cancelled { get; init; } = [];
+
     /// <summary>The conditions' probabilities.</summary>
     internal Chances Chances { get; init; } = Chances.None;
 

@@ -47,17 +47,16 @@ internal static class StudyFactors
         return sets.Count == 0 ? [.. cells] : [.. from set in sets from cell in cells select At(set, cell)];
     }
 
-    public static FactorLevel LevelOf(YamlEntry level)
-    {
-        string text = FlowText.Of(level.Value);
-        return new FactorLevel(level.Key.Text, text,
-            Numeral.Plain(text) is { } plain ? double.Parse(plain, NumberStyles.Float, CultureInfo.InvariantCulture)
-            : StudyFormat.Share.Takes(level.Value) ? StudyFormat.Share.Parse(text) / (double)StudyFormat.Everything
-            : RestoreFormat.Ages.Takes(level.Value) && RestoreFormat.Ages.Read(level.Value) is var (from, to)
-                && from == to ? from.TotalSeconds
-            : null)
+    public static FactorLevel LevelOf(YamlEntry level) =>
+        new(level.Key.Text, FlowText.Of(level.Value), NumberOf(level.Value))
         { Label = Analysis.Report.FactorLabels.Of(level.Key.Text) };
-    }
+
+    /// <inheritdoc cref="FactorLevel.Value"/>
+    public static double? NumberOf(YamlNode value) =>
+        Scalars.Real(double.MinValue, double.MaxValue) is var number && number.Takes(value) ? number.Read(value)
+        : RestoreFormat.Ages.Takes(value) && RestoreFormat.Ages.Read(value) is var (from, to) && from == to
+            ? from.TotalSeconds
+        : null;
 
     private static (string? Section, string? Key) PathOf(string factor) =>
         Array.Find(All, one => one.Name.Equals(factor, StringComparison.Ordinal)) is var (_, section, key)

@@ -283,7 +283,7 @@ internal static class StudyFormat
     /// <summary>The <c>upgrade-study</c> key in a condition or assumption variant.</summary>
     public static readonly Field<YamlNode> InWorld = new(Key.Key, new UnreadShape(Key.Shape),
         "Overrides the scenario's 'upgrade-study' key by key, except 'strategies', 'time-compression', 'rare-cause' "
-            + "and 'orderings'. A set's own keys take precedence.");
+            + "and 'orderings'. A set's own keys take precedence, unless 'overrides-sets' is true.");
 
     private static WrittenStudy Build(Values at)
     {

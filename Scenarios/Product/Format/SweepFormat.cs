@@ -134,8 +134,19 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
 
     /// <summary>The set's keys other than its name and parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
-        (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State), ("upgrade", Upgrade),
-        (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes));
+        (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State),
+        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes));
+
+    /// <summary>The set with other values of the <see cref="Sections"/> that a sweep or variant can write.</summary>
+    internal WrittenSet With(YamlMapping sections) => this with
+    {
+        Epoch = sections.Find(WorldFormat.Epoch.Key),
+        Protocol = sections.Find(WorldFormat.Protocol.Key),
+        Processing = sections.Find(WorldFormat.Processing.Key),
+        Pipeline = sections.Find(WorldFormat.Pipeline.Key),
+        Study = sections.Find(StudyFormat.InSet.Key),
+        ConsensusNodes = sections.Find(SetFormat.ConsensusNodes.Key),
+    };
 }
 
 /// <summary>An entry of <c>sets</c>.</summary>

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -41,26 +42,35 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     /// <exception cref="ScenarioException">The variant is unknown.</exception>
     public (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) LayersOf(string? world)
     {
-        (List<OtherWorld> below, List<OtherWorld> above) = ([], []);
+        OtherWorld[] all = [.. (world?.Split(',') ?? []).Select(part => Variant(part, world))];
+        return ([.. all.Where(IsBelow)], [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)]);
+    }
+
+    /// <summary>The sets that the parts of a model variant do not reach.</summary>
+    internal IEnumerable<CancelledOverride> CancelledIn(string? world, IReadOnlyList<WrittenSet> sets) =>
+        from part in world?.Split(',') ?? []
+        let variant = Variant(part, world)
+        from cancelled in Overrides.Cancelled(part, variant, sets, IsBelow(variant) ? scenario.World : null)
+        select cancelled;
+
+    /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
+    internal IEnumerable<string> Written => scenario.Conditions.Select(one => one.Name).Concat(scenario.Challenge)
+        .Select(name => name.Text).Concat(scenario.Assumed.SelectMany(one =>
+            one.Instead.Select(other => NameOf((one.Name.Text, other.Name.Text)))));
+
+    private bool IsBelow(OtherWorld variant) =>
+        !variant.OverridesSets && profile.Assumed.Any(one => one.Instead.Contains(variant));
+
+    private OtherWorld Variant(string part, string? world)
+    {
         Place? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, world))?.At;
-        foreach (string part in world?.Split(',') ?? [])
-        {
-            string[] words = part.Split('=', 2);
-            if (words.Length == 1)
-            {
-                above.Add(Named(part, scenario.Conditions, one => one.Name, "there is no condition", at));
-                continue;
-            }
-
-            IReadOnlyList<Assumption> known = Files is null || Assumed.Any(one => IsCalled(one.Name, words[0]))
-                ? Assumed
-                : [.. Assumed, .. StudyInputs.Of(scenario, profile, Files).Where(input => input.Instead.Count > 0)];
-            Assumption assumption = Named(words[0], known, one => one.Name, NotAssumed, at);
-            OtherWorld instead = Named(words[1], assumption.Instead, one => one.Name, NotAssumed, at);
-            (instead.IsInput || scenario.Assumed.Contains(assumption) ? above : below).Add(instead);
-        }
-
-        return (below, above);
+        if (part.Split('=', 2) is not [var name, var value])
+            return Named(part, scenario.Conditions, one => one.Name, "there is no condition", at);
+        IReadOnlyList<Assumption> known = Files is null || Assumed.Any(one => IsCalled(one.Name, name))
+            ? Assumed
+            : [.. Assumed, .. StudyInputs.Of(scenario, profile, Files).Where(input => input.Instead.Count > 0)];
+        Assumption assumption = Named(name, known, one => one.Name, NotAssumed, at);
+        return Named(value, assumption.Instead, one => one.Name, NotAssumed, at);
     }
 
     /// <summary>Finds the planned runs that repeat the given runs in a model variant.</summary>

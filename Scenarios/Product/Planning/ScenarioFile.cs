@@ -173,6 +173,10 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         OtherWorlds others = new(text, profile) { Files = files };
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
         if (text.Study is not null) text = StudyExpansion.Of(text, profile, files, above) with { Seeds = text.Seeds };
+        IReadOnlyList<WrittenSet> written = text.Expanded is { Source: { } source, Arms: var arms }
+            ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
+            : text.Sets;
+        text = text with { Sets = [.. text.Sets.Select(set => Overrides.Under(set, above))] };
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)]);
         WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network);
@@ -233,6 +237,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Protocol = protocol,
             Calibrations = world.Calibrations,
             Assumed = others.Assumed,
+            Cancelled = [.. (otherwise is null ? others.Written : [otherwise])
+                .SelectMany(variant => others.CancelledIn(variant, written)).Distinct()],
             Conditions = [.. text.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(text.Conditions),
             Challenge = [.. text.Challenge.Select(world => world.Text)],

@@ -137,7 +137,8 @@ public sealed class CompareCommand(
         JudgedStudy judged = on.Judged;
         HashSet<MetricDefinition> listed = ReportFiles.Listed(judged);
         ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
-        string state = judged.IsHopeless
+        string state = OverrideText.Answer(outcome.Result) is not null ? "More seeds cannot decide."
+            : judged.IsHopeless
             ? "More seeds cannot decide, as the metric is censored or not measured in some runs."
             : judged.Open.Count > 0 || outcome.Result.Decision?.SeedsNeeded is not null ? "Not all verdicts are final."
             : "All verdicts are final.";

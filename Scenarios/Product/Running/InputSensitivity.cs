@@ -51,8 +51,11 @@ internal sealed class InputSensitivity
         foreach ((string name, _, _) in VariedWorlds.Of(source.Text.Assumed
             .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
         {
-            if (assumed is not null && SharesIn(Varied(name)) is { } there)
-                reversals.AddRange(Reversals(name, assumed, there));
+            if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)
+            {
+                reversals.AddRange(Reversals(name, assumed, there).Where(one => !varied.Cancelled
+                    .IntersectBy([one.Set, one.Reference], escape => escape.Set, StringComparer.Ordinal).Any()));
+            }
         }
 
         Simulated = simulated;

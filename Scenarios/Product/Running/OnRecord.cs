@@ -80,6 +80,9 @@ public sealed record OnRecord(
             }))];
         }
 
+        HashSet<string> escaping = scenario.World is null ? [] : [.. scenario.Cancelled.Select(one => one.Set)];
+        runs = [.. runs.Select(run => !escaping.Contains(run.Item1.Set.Name) ? run
+            : (run.Item1, run.Item2 with { Measurement = run.Item2.Measurement with { EscapesVariant = true } }))];
         return new OnRecord(scenario, planned.Length, runs)
         {
             Divergence = scenario is { Strata: null, OrderingArms: [] }
@@ -179,6 +182,16 @@ public sealed record OnRecord(
 
     /// <summary>The scenario's runs in its model variants.</summary>
     public IReadOnlyList<OnRecord> Others { get; init; } = [];
+
+    /// <summary>The simulated sets that a simulated condition or variant does not reach.</summary>
+    internal IEnumerable<CancelledOverride> Cancelled =>
+        (from there in Others.Prepend(this)
+         from one in there.Scenario.World is null ? [] : there.Scenario.Cancelled
+         where there.Runs.Any(run => run.Run.Set.Name.Equals(one.Set, StringComparison.Ordinal))
+         select one with
+         {
+             IsRanked = Scenario.Conditions.Concat(WorldParts).Contains(one.Variant, StringComparer.Ordinal),
+         }).Distinct();
 
     /// <summary>The runs that failed during this command.</summary>
     internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];

@@ -142,13 +142,16 @@ internal sealed class VariedWorlds
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
         worlds.AddRange(Of(scenario.Assumed).Concat(more));
-        ILookup<string, string> runs = Plan.Of(file.With(scenario, Names))
+        ScenarioFile varied = file.With(scenario, Names);
+        ILookup<string, string> runs = Plan.Of(varied)
             .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
         bool IsSame(string world) =>
             runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name], StringComparer.Ordinal);
         NotVaried = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
             .Distinct(StringComparer.Ordinal)];
-        worlds.RemoveAll(world => IsSame(world.Name));
+        // A variant that the sets cancel needs no runs, but must be reported as not tested.
+        worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
+            one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, world.Name), Ordinal)));
     }
 
     /// <summary>

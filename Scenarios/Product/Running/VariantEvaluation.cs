@@ -56,7 +56,7 @@ internal static class VariantEvaluation
             // Report reversed verdicts only if no parameter set is robust. A scenario with a single set has no verdict
             // to reverse.
             .. from set in robustness.Tested
-               where robustness.Robust.Count == 0 && result.Decision is not null
+               where robustness.Unbeaten.Count == 0 && result.Decision is not null
                // A variant in which all sets halt does not reverse the verdict; the scenario decides whether halts fail
                // the command.
                where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>

@@ -60,7 +60,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(one => one.Set)];
-        IReadOnlyList<JudgedThere> variants = chosen.Length == 0 ? [] : UnderVariants([today.Name, .. chosen]);
+        OnRecord? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
+        IReadOnlyList<JudgedThere> variants = varied?.Robustness.Worlds ?? [];
         tune = tune with
         {
             SearchedConstants = tuned.Flags.Count < tuned.Space.Levels.Count,
@@ -75,6 +76,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return TuneEvaluation.With(Evaluation.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
         {
             HasDefaultMetric = hasDefault,
+            Cancelled = [.. result.Cancelled.Union(varied?.Cancelled ?? [])],
         };
     }
 
@@ -104,14 +106,14 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     private Point? PointOf(string set) => found.FirstOrDefault(one => Same(one.Name, set)).Set;
 
     /// <summary>
-    /// Evaluates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
+    /// Simulates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
     /// left out.
     /// </summary>
-    private IReadOnlyList<JudgedThere> UnderVariants(string[] sets)
+    private OnRecord? UnderVariants(string[] sets)
     {
         Scenario scenario = proposals.Scenarios[0];
         string[] variants = [.. new VariedWorlds(proposals, scenario).Names];
-        if (variants.Length == 0) return [];
+        if (variants.Length == 0) return null;
         ScenarioFile file = proposals.With(scenario, variants);
         PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>
             (run.Scenario.World is not { } world || variants.Contains(world, StringComparer.Ordinal))
@@ -120,7 +122,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] worlds = [.. runs.Select(run => run.Scenario).Distinct()];
         OnRecord on = OnRecord.Of(worlds[0], worlds[1..], runs, source.Find, broken, asked: null);
-        return on.Runs.Count == 0 ? [] : on.Robustness.Worlds;
+        return on.Runs.Count == 0 ? null : on;
     }
 
     /// <summary>

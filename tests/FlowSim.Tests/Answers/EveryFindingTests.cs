@@ -24,6 +24,7 @@ public sealed partial class EveryFindingTests
         {
             Problems = [new ResultProblem(ProblemKind.ExpectationMissed, 1, 10) { Metric = P50, Max = 1, Value = 3 }],
         },
+        ["override-cancelled"] = () => Plain() with { Cancelled = [new("slow", "a", "processing.build")] },
         ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
         ["not-robust"] = () => With(ProblemKind.VerdictReversed),
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
@@ -119,8 +120,8 @@ public sealed partial class EveryFindingTests
 
     [Test]
     public void Every_critical_code_fits_on_the_first_screen() =>
-        Assert.That(FindingCatalogue.All.Count(rule => rule.Severity is FindingSeverity.Critical),
-            Is.LessThanOrEqualTo(FirstScreen.MostWarnings));
+        Assert.That(FirstScreen.Of([.. FindingCatalogue.All.Select(rule => new Diagnostic(rule.Code, rule.Severity, ""))
+            .OrderBy(one => one.Severity)]).Rest.Select(one => one.Severity), Has.No.Member(FindingSeverity.Critical));
 
     [Test]
     public void An_error_precedes_the_answer()

@@ -72,7 +72,7 @@ internal static class OrderingExpansion
 
     private static IEnumerable<(string, OrderingArm)> ArmsOf(WrittenScenario text, WrittenSet set)
     {
-        YamlNode merged = StudyVariant.Merged(text, set);
+        YamlNode merged = Overrides.Study(text, set);
         RefuseOthers(merged, StudyKeys);
         RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key, StudyFormat.Release.Key]);
         WrittenStudy study = StudyFormat.Key.Read(merged);

@@ -25,6 +25,7 @@ internal static class PlanRules
         new Refused<Scenario>(MemberRules.Leaders),
         new Noted<Scenario>(QuestionRules.OneSeed),
         new Noted<Scenario>(QuestionRules.FewSeeds),
+        new Noted<Scenario>(QuestionRules.Cancelled),
 
         // Rules for the nodes, protocol and upgrade that sets share, then for each set's parameters.
         new Refused<SharedWorld>(ProtocolRules.Missing),

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -106,6 +107,15 @@ internal static class QuestionRules
                 FormattableString.Invariant($"'seeds: {seed}' means one run per set, with seed number {seed}; ")
                 + FormattableString.Invariant($"write 'seeds: 1..{seed}' for {seed} runs, or [{seed}] for one"));
     }
+
+    /// <summary>Warns of each condition or assumption that does not reach a set.</summary>
+    public static IEnumerable<Note> Cancelled(Scenario scenario) => scenario.Cancelled
+        .Select(one => one with
+        {
+            Set = scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(one.Set, Ordinal))?.Label ?? one.Set,
+        })
+        .GroupBy(one => one.Variant, StringComparer.Ordinal)
+        .Select(variant => new Note(OverrideText.Code, $"{OverrideText.Say(variant)} [{OverrideText.Code}]"));
 
     /// <summary>Warns if there are too few seeds to test the limits.</summary>
     public static IEnumerable<Note> FewSeeds(Scenario scenario)

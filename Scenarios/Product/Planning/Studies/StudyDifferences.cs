@@ -36,7 +36,7 @@ internal static class StudyDifferences
     {
         string[] changes =
         [
-            .. Changes(StudyVariant.Merged(text, first), StudyVariant.Merged(text, set), "default"),
+            .. Changes(Overrides.Study(text, first), Overrides.Study(text, set), "default"),
             .. Changes(OwnKeys(first), OwnKeys(set), "the scenario's"),
         ];
         return changes.Length == 0 ? "no change" : string.Join(", ", changes);

@@ -83,6 +83,7 @@ internal sealed class StudyEstimates
                         StudyInputs.Applied(text, other, source.Sets[arm]), scenario.Format, files, null)
                     : ScenarioFile.Resolve(
                         text, scenario.Format, files, OtherWorlds.NameOf((input.Name.Text, other.Name.Text)));
+                if (varied.World is not null && varied.Cancelled.Any(one => ArmOf(one.Set) == arm)) return null;
                 return ScheduleEstimator.Of(varied, arm, estimate.Schedules) is { Share: var share }
                     ? new InputLevel(other.Name.Text, other.Phrase, share)
                     : null;

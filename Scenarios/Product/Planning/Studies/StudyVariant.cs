@@ -50,7 +50,7 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
         if (wanted.Count > 1) worlds.Add(wanted);
         return [.. from overrides in worlds from set in text.Sets select Naming(text, set, overrides, () =>
         {
-            WrittenStudy study = StudyFormat.Key.Read(Merged(text, set, overrides));
+            WrittenStudy study = StudyFormat.Key.Read(Format.Overrides.Study(text, set, overrides));
             StudyConflicts.RefuseCappedSwaps(study);
             if (text.IsOfRelease020) study = study with { Strategies = [.. study.Strategies.Select(OfRelease020)] };
             return new StudyVariant(set, study, new StudyWorld(text, set, study, profile, nodes))
@@ -59,11 +59,6 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
             };
         })];
     }
-
-    /// <summary>The study's merged keys. The set takes precedence over conditions and assumptions.</summary>
-    public static YamlNode Merged(WrittenScenario text, WrittenSet set, params IEnumerable<OtherWorld> overrides) =>
-        Layers.Merged(StudyFormat.Key.Shape, text.At,
-            [text.Source!.Find(StudyFormat.Key.Key), .. overrides.Select(other => other.Study), set.Study]);
 
     /// <summary>The variant in simulated time.</summary>
     public StudyVariant Compressed(WrittenScenario text, StudyClock clock) => clock.Factor == 1 ? this

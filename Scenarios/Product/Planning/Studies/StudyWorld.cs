@@ -40,8 +40,8 @@ internal sealed class StudyWorld
             usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
         PipelineSpec = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(WorldFormat.Pipeline.Key),
             Pipeline, set.Pipeline).Spec;
-        LoadState = text.Conditions.Select(condition => condition.World).Prepend(Yaml.Mapping())
-            .Max(condition => LoadStateIn(condition, set, study));
+        LoadState = text.Conditions.Select(one => LoadStateIn(one.World, Overrides.Under(set, one), study))
+            .Append(LoadStateIn(Yaml.Mapping(), set, study)).Max();
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
         (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);

@@ -24,6 +24,8 @@ public sealed class PlanRuleTests
         ["QuestionRules.OneSeed"] = (World("seeds: 5"), "write 'seeds: 1..5' for 5 runs"),
         ["NetworkRules.Oversized"] = (World("network: { broadcast: direct, sizes: { proposal: 6MB } }"),
             "at most 5 MiB; direct delivery ignores this"),
+        ["QuestionRules.Cancelled"] = (OverrideTests.Consensus("processing: { build: 1ms }",
+            "conditions: [ { name: slow, processing: { build: 9ms } } ]"), "'slow' is not tested for own"),
         ["QuestionRules.FewSeeds"] = (World("limits: [ { metric: lost-views, max: 5 } ]"), "too few seeds"),
         ["ProtocolRules.Missing"] = (World($"upgrade: {{ strategy: {{ name: hcu }}, {Images} }}"),
             "needs a protocol section"),

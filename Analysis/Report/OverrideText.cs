@@ -1,0 +1,52 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Sentences on conditions and assumptions that do not reach every set.</summary>
+internal static class OverrideText
+{
+    public const string Code = "override-cancelled", NotTested = "not tested";
+
+    private const int MostNamed = 4;
+
+    public static IEnumerable<Occurrence> Findings(ScenarioResult result) => result.Cancelled.Select(one =>
+        new Occurrence(new FindingScope(one.Set, one.Variant), new FindingEvidence { Cause = one.Keys }));
+
+    public static string Say(FindingText text) =>
+        Say(text.All.Select(one => new CancelledOverride(one.Scope.Condition!, one.Scope.Set!, one.Evidence.Cause!)));
+
+    public static string Say(IEnumerable<CancelledOverride> all) => string.Concat(
+        from one in all
+        group one.Set by (one.Variant, one.Keys) into sets
+        group $"'{sets.Key.Variant}'" by (Sets: Named(sets), sets.Key.Keys) into variants
+        select $"{Named(variants)} {(variants.Count() == 1 ? "is" : "are")} {NotTested} for {variants.Key.Sets}, "
+            + $"whose own {variants.Key.Keys} takes precedence. ")
+        + "Write 'overrides-sets: true' in the condition or assumption, or remove the key from the set.";
+
+    /// <summary>The conclusion if a set cannot be ranked; null if all can.</summary>
+    public static string? Answer(ScenarioResult result) => result.Decision is not null
+        && result.Cancelled.Where(one => one.IsRanked).GroupBy(one => one.Variant, one => one.Set,
+            StringComparer.Ordinal).FirstOrDefault() is { } sets
+            ? $"No winner: '{sets.Key}' does not reach {Named(sets)}."
+            : null;
+
+    /// <summary>Replaces a conclusion that needs every set with the verdicts among those that can be ranked.</summary>
+    public static Statement WithOverrides(this Statement statement, ScenarioResult result) =>
+        Answer(result) is not { } answer ? statement : statement with
+        {
+            Answer = answer,
+            Changes = null,
+            Details =
+            [
+                .. result.Decision!.Ranking.Where(set => set is { IsEligible: true, Beats.Count: > 0 }).Take(1)
+                    .Select(set => $"Among the other sets, {set.Set} beats {Named(set.Beats)}."),
+                .. new DowntimeText(result).BreakEvens(), .. ExpectationText.Tally(result),
+            ],
+        };
+
+    private static string Named(IEnumerable<string> names) => names.ToArray() is { Length: > MostNamed } many
+        ? FormattableString.Invariant($"{string.Join(", ", many[..(MostNamed - 1)])} and ")
+            + Count(many.Length - MostNamed + 1, "other")
+        : Joined(names, "and");
+}

@@ -1,0 +1,65 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>
+/// Resolves the layers that override a scenario. In ascending precedence: the scenario, its model variants, the set or
+/// sweep cell, and the variants with <c>overrides-sets</c>.
+/// </summary>
+internal static class Overrides
+{
+    /// <summary>Merges layers of a set's keys, the lowest first.</summary>
+    public static YamlMapping Merged(params IEnumerable<YamlMapping> layers) =>
+        layers.Aggregate((lower, upper) => (YamlMapping)SetFormat.Section.Merge(lower, upper));
+
+    /// <summary>A set with the values of the variants that take precedence over it.</summary>
+    public static WrittenSet Under(WrittenSet set, params IEnumerable<OtherWorld> variants) => variants
+        .Where(variant => variant.OverridesSets)
+        .Aggregate(set, (own, variant) => own.With(Merged(own.Sections, Shared(variant.Keys, own.Sections))));
+
+    /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
+    public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<OtherWorld> variants) =>
+        Layers.Merged(StudyFormat.Key.Shape, text.At,
+            [text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(one => one.Study), Under(set, variants).Study]);
+
+    /// <summary>The sets that replace a value of a variant with their own.</summary>
+    /// <param name="scenario">The scenario's keys if they also take precedence, as over a profile's variant.</param>
+    public static CancelledOverride[] Cancelled(
+        string name, OtherWorld variant, IReadOnlyList<WrittenSet> sets, YamlMapping? scenario)
+    {
+        CancelledOverride[] all =
+        [
+            .. from set in variant.OverridesSets ? [] : sets
+               let keys = Lost(set.Sections).Except(scenario is null ? [] : Lost(Shared(scenario, set.Sections)),
+                   StringComparer.Ordinal).ToArray()
+               where keys.Length > 0
+               select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
+        ];
+        // What every set replaces in a profile is no assumption any more, just as if the scenario replaced it.
+        return scenario is not null && all.Length == sets.Count
+            && all.All(one => one.Keys.Equals(all[0].Keys, StringComparison.Ordinal)) ? [] : all;
+
+        IEnumerable<string> Lost(YamlMapping upper) => Shared(variant.Keys, upper) is { Entries.Count: > 0 } wanted
+            ? Replaced(wanted, Merged(wanted, upper), "")
+            : [];
+    }
+
+    /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>
+    private static YamlMapping Shared(YamlMapping keys, YamlMapping set) => keys with
+    {
+        Entries = [.. keys.With(SetFormat.ConsensusNodes.Key,
+                (keys.Find(WorldFormat.Nodes.Key) as YamlMapping)?.Find(NodesFormat.NameOf(Role.Consensus)))
+            .Entries.Where(entry => set.Find(entry.Key.Text) is not null)],
+    };
+
+    private static IEnumerable<string> Replaced(YamlNode wanted, YamlNode? found, string path) =>
+        (wanted, found) is (YamlMapping keys, YamlMapping merged)
+            ? keys.Entries.SelectMany(entry =>
+                Replaced(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"))
+        : wanted.SaysNothing || (found is not null && ValueOf(wanted).Equals(ValueOf(found))) ? []
+        : [path[1..]];
+
+    /// <summary>A value without its spelling, so that <c>60s</c> equals <c>1m</c>.</summary>
+    private static object ValueOf(YamlNode node) => (object?)StudyFactors.NumberOf(node) ?? FlowText.Inner(node);
+}

@@ -1,0 +1,168 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>A condition or assumption that a set cancels is reported, and supports no claim on that set.</summary>
+public sealed class OverrideTests
+{
+    private const string Code = "override-cancelled", Reversed = "overrides-sets: true, ";
+    private const string Prompt = "verifier-restarts: { before: 0s, after: 10s }";
+    private const string Late = "upgrade-study: { verifier-restarts: { before: 0s, after: 5m } }";
+
+    private const string Assumed = "assumed: [ { name: disk, because: b, instead: [ "
+        + "{ name: slow, processing: { persist: 150ms } } ] } ]";
+
+    /// <summary>Keys of a study: the inherited value, and what conditions write instead.</summary>
+    private static readonly string[][] Restated =
+    [
+        [$"upgrade-study: {{ {Prompt} }}", Late, "upgrade-study: { verifier-restarts: { before: 9s } }"],
+        ["upgrade-study: { operators: { swap-delay: 20s } }", "upgrade-study: { operators: { swap-delay: 4m } }",
+            "upgrade-study: { operators: { swap-delay: 20000ms, downtime: 5s } }"],
+        ["upgrade-study: { early: none, restores: none }", "upgrade-study: { early: { execution: 1 } }",
+            "upgrade-study: { restores: {} }"],
+        ["upgrade-study: { recovery: { for: 1m } }", "upgrade-study: { recovery: none }",
+            "upgrade-study: { recovery: { diagnosis: 9m } }"],
+        ["processing: { persist: 2ms }", "processing: { persist: { exponential: 9ms } }", "processing: { cores: 1 }"],
+        ["pipeline: { switches: { emergency-sealing: false } }", "pipeline: { workload: { rate: 2 } }",
+            "pipeline: { switches: { emergency-sealing: { share: 50% } } }"],
+    ];
+
+    public static string Consensus(string set, params string[] keys) => $$"""
+        format: 2
+        scenarios:
+          - name: s
+            question: q
+            profile: mainnet-2024
+            nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
+            epoch: { views: 1000, target-view-time: 800ms }
+            duration: 30s
+            seeds: 1..10
+            decides: [wait-to-finality-p50]
+            sets: [ { name: inherits }, { name: own, {{set}} } ]
+            {{string.Join("\n    ", keys)}}
+        """;
+
+    internal static string Study(params string[] keys) => $$"""
+        format: 2
+        scenarios:
+          - name: s
+            question: q
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }
+            seeds: 1..2
+            upgrade-study:
+              strategies: [hcu]
+              change: { chunks-affected: 3% }
+              rollout: { over: 1m }
+              verifiers: by-operator
+              {{Prompt}}
+              recovery: { for: 1m, diagnosis: 2m }
+            {{string.Join("\n    ", keys)}}
+        """;
+
+    [Test]
+    public void A_restating_set_of_a_study_has_the_same_runs_unless_it_is_reported([Range(0, 23)] int seed)
+    {
+        Random random = new(seed);
+        string[] keys = Restated[seed % Restated.Length];
+        string[] conditions = [.. keys[1..], Restated[random.Next(Restated.Length)][random.Next(1, 3)]];
+        string order = random.Next(3) == 0 ? Reversed : "";
+        var file = ScenarioFile.Of("s.yaml", Study($"sets: [ {{ name: a }}, {{ name: b, {keys[0]} }} ]",
+            $"conditions: [ {string.Join(", ", conditions.Zip("xyz", (one, name) =>
+                $"{{ name: {name}, {order}{one} }}"))} ]"));
+        foreach (var runs in Plan.Of(file).Where(run => run.Spec.Seed == 1).GroupBy(run => run.Scenario).Skip(1))
+        {
+            bool areEqual = runs.DistinctBy(run => run.Id, StringComparer.Ordinal).Count() == 1;
+            Assert.That(runs.Key.Cancelled.Select(one => one.Set), areEqual ? Is.Empty : Is.EqualTo(["b"]));
+            Assert.That(areEqual || order.Length == 0);
+        }
+    }
+
+    [Test]
+    [Long]
+    public void A_restating_set_is_never_better_or_worse([Range(0, 11)] int seed)
+    {
+        Random random = new(seed);
+        string time = FormattableString.Invariant($"{random.Next(100, 400)}ms");
+        (string set, string condition) = (seed % 4) switch
+        {
+            0 => ("processing: { persist: 2ms }", $"processing: {{ persist: {time} }}"),
+            1 => ("epoch: { target-view-time: 800ms }", $"epoch: {{ target-view-time: {time} }}"),
+            2 => ("processing: { verify-vote: 1ms }", "processing: { verify-vote: 1m }"),
+            _ => ("processing: { persist: 2ms }", $"processing: {{ build: {time} }}"),
+        };
+        bool isReversed = seed >= 8;
+        ScenarioResult result = Result(Consensus(set,
+            $"conditions: [ {{ name: c, {(isReversed ? Reversed : "")}{condition} }} ]",
+            seed / 4 == 1 ? "limits: [ { metric: wait-to-finality-p50, max: 0.1, than: own } ]" : ""));
+        Assert.That(result.Estimates.Select(one => one.VersusBaseline).Concat(result.Contrasts)
+            .Select(one => one?.Verdict), Has.None.AnyOf(Claim.Better, Claim.Worse, Claim.Differs));
+        Assert.That(result.Decision!.Winners, Is.Empty);
+        Assert.That(result.Decision.At(SetPlace.BreaksLimit), Is.Empty);
+        Assert.That(result.Findings.Any(one => one.Code is Code), Is.EqualTo(!isReversed && seed % 4 < 3));
+    }
+
+    [Long]
+    [TestCase(Late, Prompt, "upgrade-study.verifier-restarts.after")]
+    [TestCase("upgrade-study: { operators: { swap-delay: 4m } }", "operators: { swap-delay: 40s }",
+        "upgrade-study.operators.swap-delay")]
+    public void An_escaped_chance_gives_no_verdict_or_break_even(string condition, string set, string key)
+    {
+        ScenarioResult result = Result(Study($"conditions: [ {{ name: night, chance: 50%, {condition} }} ]",
+            $"sets: [ {{ name: inherits }}, {{ name: own, upgrade-study: {{ {set} }} }} ]"));
+        ResultFinding finding = result.Findings.Single(one => one.Code is Code);
+        Assert.That((finding.Severity, finding.Scope, finding.Evidence.Cause, result.Status),
+            Is.EqualTo((FindingSeverity.Critical, new FindingScope("own", "night"), key, ResultStatus.Ok)));
+        Assert.That(result.Answer, Does.StartWith("No winner: 'night' does not reach own."));
+        Assert.That(result.Contrasts, Is.Empty);
+        Assert.That(result.Downtime!.BreakEvens, Is.Empty);
+    }
+
+    [Test]
+    [Long]
+    public void Equal_sets_are_identical_under_a_condition_that_overrides_them() => Assert.That(
+        Result(Study($"conditions: [ {{ name: late, chance: 50%, {Reversed}{Late} }} ]",
+                $"sets: [ {{ name: inherits }}, {{ name: restates, upgrade-study: {{ {Prompt} }} }} ]"))
+            .Contrasts.Select(one => one.Verdict).Distinct(), Is.EqualTo([Claim.Identical]));
+
+    [Test]
+    [Long]
+    public void A_challenge_that_reaches_no_set_is_not_claimed()
+    {
+        ScenarioResult result = Result(Study("challenge: [scripts=late]",
+            $"assumed: [ {{ name: scripts, because: b, instead: [ {{ name: late, {Late} }} ] }} ]", "sets:",
+            "- { name: spread, upgrade-study: { verifier-restarts: { before: 2m, after: 2m } } }",
+            "- { name: at-height, upgrade-study: { verifier-restarts: { before: 0s, after: 2s } } }"));
+        Assert.That(result.Findings.Where(one => one.Code is Code).Select(one => one.Scope), Is.EqualTo(
+            [new FindingScope("spread", "scripts=late"), new FindingScope("at-height", "scripts=late")]));
+        Assert.That(result.Challenges, Is.Empty);
+        Assert.That(result.Contrasts, Is.Not.Empty);
+    }
+
+    [Test]
+    public void An_assumption_passes_its_precedence_to_its_variants()
+    {
+        var file = ScenarioFile.Of("s.yaml", Consensus("processing: { persist: 1ms }", "challenge: [disk=slow]",
+            Assumed.Replace("because", Reversed + "because", StringComparison.Ordinal)));
+        Assert.That(Plan.Of(file).Where(run => run.Scenario.World is not null)
+            .Select(run => run.Spec.Processing.Persist.Least).Distinct(), Is.EqualTo([150_000_000]));
+    }
+
+    [Long]
+    [TestCase("sensitivity", Assumed, "as assumed; persist=0.5ms is not tested")]
+    [TestCase("robustness", Assumed, "Inconclusive: not every set is tested in 3 of")]
+    [TestCase("compare", "conditions: [ { name: c, processing: { persist: 150ms } } ]", "No winner: 'c' does not")]
+    [TestCase("run", "conditions: [ { name: c, processing: { persist: 150ms } } ]\n"
+        + "    tune: { runs: 1200, ranges: { KI: [0.2, 0.6] } }", "No winner: 'c' does not")]
+    public void No_command_claims_what_was_not_tested(string command, string keys, string answer)
+    {
+        using Tiny tiny = new(Consensus("processing: { persist: 2ms }", keys));
+        using StringWriter output = new(), error = new();
+        int code = CommandLine.Run([command, tiny.Scenario, "--workers", "1", "--out",
+            Path.Combine(Path.GetDirectoryName(tiny.Scenario)!, "out")], output, error);
+        Assert.That(code, Is.Zero, error.ToString());
+        Assert.That(output.ToString().ReplaceLineEndings(" "), Does.Contain(answer).And.Contain($"[{Code}]"));
+    }
+
+    private static ScenarioResult Result(string yaml) => Simulate.Yaml(yaml).Scenarios.Single();
+}
