@@ -11,6 +11,17 @@ concurrency:
   cancel-in-progress: true
 jobs:
   ci:
+    # Parts that share a build share a job.
+    strategy:
+      fail-fast: false
+      matrix:
+        parts:
+          - tests long
+          - layout javascript lint api one-program
+          - determinism large
+          - native manual slurm
+          - platforms
+          - scenarios
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Chromium, Node.js, a C compiler and Slurm only as root, and by Debian's package names.
@@ -27,7 +38,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.parts }}
   # The README's commands, in each system's usual shell and with nothing but the SDK. One command a step, because
   # PowerShell reports only the last one's failure.
   readme:
