@@ -27,9 +27,24 @@ public sealed class PublicApiTests
         Assert.That(changes, Is.Empty, $"""
             The public API differs from the releases and {Additions}:
             {string.Join('\n', changes)}
-            Make each new name (+) internal, unless another project or a library user needs it. Then update the list:
+            Make each new name (+) internal, unless a library user needs it. Then update the list:
             {Wording.UpdateVariable}=1 dotnet test --filter {nameof(PublicApiTests)}
             """);
+    }
+
+    /// <summary>Updating the list of additions does not satisfy this test.</summary>
+    [Test]
+    public void The_documented_API_reaches_every_new_public_type() => Assert.That(
+        Unreached().Except(Repository.Files("-api.tar.gz").SelectMany(Released), StringComparer.Ordinal), Is.Empty,
+        "Make these types internal: the projects share their internals.");
+
+    [Test]
+    public void The_documented_API_reaches_results_rules_and_notices_but_no_machinery()
+    {
+        Type[] met = [typeof(Simulate), typeof(Decision), typeof(LeaderInput), typeof(Notice.Finalized)];
+        Type[] machinery = [typeof(SweepPlot), typeof(Worker), typeof(ValidateCommand)];
+        Assert.That(met.Concat(machinery).Select(NameOf).Intersect(Unreached(), StringComparer.Ordinal),
+            Is.EquivalentTo(machinery.Select(NameOf)));
     }
 
     [Test]
@@ -41,6 +56,15 @@ public sealed class PublicApiTests
             Is.EquivalentTo((string[])["", "..ctor(Int32)", ".Size { get; set; }", ".Limit", ".Own { get; }",
                 ".Add(Int32)", ".Add(List<String>)"]));
     }
+
+    private static IEnumerable<string> Unreached()
+    {
+        Type[] types = [.. Repository.Assemblies.SelectMany(assembly => assembly.GetExportedTypes())
+            .Where(type => !type.Name.StartsWith('<'))];
+        return types.Except(DocumentedApi.Reached(DocumentedApi.Roots(types), types)).Select(NameOf);
+    }
+
+    private static string NameOf(Type type) => type.FullName!.Replace('+', '.');
 
     private static string[] Names(string assembly)
     {

@@ -1,0 +1,64 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>The types that a library user meets: those in the manual's C#, and those in their signatures.</summary>
+internal static class DocumentedApi
+{
+    private const BindingFlags Declared = BindingFlags.DeclaredOnly | BindingFlags.Instance | BindingFlags.Static
+        | BindingFlags.Public | BindingFlags.NonPublic;
+
+    /// <summary>The types that the manual's C# blocks and the rule template name.</summary>
+    public static IEnumerable<Type> Roots(IEnumerable<Type> types)
+    {
+        string code = string.Concat(Repository.Files(".md")
+            .SelectMany(page => Regex.Matches(Repository.Text(page), "(?s)```csharp\n(.*?)```"))
+            .Select(block => block.Groups[1].Value).Concat(Repository.Files(".cs.txt").Select(Repository.Text)));
+        HashSet<string> names = new(
+            Regex.Matches(Regex.Replace(code, "(?m)(//|^#|^using ).*", ""), @"(?<![.\w])[A-Z]\w+")
+                .Select(name => name.Value), StringComparer.Ordinal);
+        return types.Where(type => !type.IsNested && names.Contains(type.Name));
+    }
+
+    /// <summary>Those of <paramref name="types"/> that the roots reach.</summary>
+    /// <remarks>An abstract record reaches its cases, since users match on them.</remarks>
+    public static HashSet<Type> Reached(IEnumerable<Type> roots, IReadOnlyCollection<Type> types)
+    {
+        HashSet<Type> own = [.. types], seen = [];
+        Stack<Type> open = new(roots);
+        while (open.TryPop(out Type? type))
+        {
+            if (!seen.Add(type)) continue;
+            foreach (Type next in Next(type, own).OfType<Type>()) open.Push(next);
+        }
+
+        seen.IntersectWith(own);
+        return seen;
+    }
+
+    private static IEnumerable<Type?> Next(Type type, HashSet<Type> own)
+    {
+        if (type.HasElementType) return [type.GetElementType()];
+        if (type.IsGenericParameter) return type.GetGenericParameterConstraints();
+        if (type.IsConstructedGenericType) return [type.GetGenericTypeDefinition(), .. type.GenericTypeArguments];
+        if (!own.Contains(type)) return [];
+        bool hasCases = type.IsAbstract && type.GetMethod("<Clone>$", Declared) is not null;
+        return
+        [
+            type.BaseType, type.DeclaringType, .. type.GetInterfaces(), .. type.GetGenericArguments(),
+            .. type.GetMembers(Declared).SelectMany(Signature),
+            .. hasCases ? own.Where(other => other.BaseType == type) : [],
+        ];
+    }
+
+    private static IEnumerable<Type> Signature(MemberInfo member) => member switch
+    {
+        FieldInfo field when field.IsPublic || field.IsFamily || field.IsFamilyOrAssembly => [field.FieldType],
+        MethodBase method when method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly =>
+            method.GetParameters().Select(parameter => parameter.ParameterType)
+                .Concat(method is MethodInfo named ? [named.ReturnType, .. named.GetGenericArguments()] : []),
+        _ => [],
+    };
+}
