@@ -1,6 +1,4 @@
 using System.Reflection;
-using System.Security.Cryptography;
-using System.Text;
 
 namespace FlowSim.Scenarios;
 
@@ -22,19 +20,16 @@ public static class Build
     /// Builds with the same value share cached runs.</summary>
     /// <remarks>Parsing and planning are excluded: their output is the specification, which the run's id covers. The
     /// hash is independent of folder, compiler and platform.</remarks>
-    public static readonly string Hash = Fingerprint(RecordSources);
+    public static readonly string Hash = SourceHashes.Fingerprint(SourceHashes.OfRecords);
 
     /// <summary>The hash of all sources, for results that also depend on planning or evaluation.</summary>
-    public static readonly string ProgramHash = Fingerprint("sources.txt");
+    public static readonly string ProgramHash = SourceHashes.Fingerprint(SourceHashes.OfProgram);
 
     /// <summary>The build id: six digits of <see cref="Hash"/>, then six of <see cref="ProgramHash"/>.</summary>
     public static readonly string Id = Hash[..Half] + ProgramHash[..Half];
 
     /// <summary>How reports name the program.</summary>
     public static readonly string Name = $"flowsim {Version} (build {Id})";
-
-    /// <summary>The resource that lists the sources of <see cref="Hash"/>.</summary>
-    internal const string RecordSources = "record-sources.txt";
 
     private const int Half = 6;
 
@@ -44,22 +39,4 @@ public static class Build
     /// <summary>Whether a string is the <see cref="Id"/> of a build with the given <see cref="Hash"/>.</summary>
     internal static bool IsIdOf(string id, string hash) => id.Length == 2 * Half && id.All(char.IsAsciiHexDigitLower)
         && hash.StartsWith(id[..Half], StringComparison.Ordinal);
-
-    /// <summary>Reads an embedded list of source files. Each line begins with the hash of a file's content.</summary>
-    internal static string[] Listed(string resource)
-    {
-        using StreamReader text = new(typeof(Build).Assembly.GetManifestResourceStream(resource)!);
-        return text.ReadToEnd().Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
-    }
-
-    /// <summary>
-    /// Hashes the source files that a resource lists. Paths are dropped and hashes sorted, because path syntax and file
-    /// order vary by platform.
-    /// </summary>
-    private static string Fingerprint(string resource)
-    {
-        string[] contents = Array.ConvertAll(Listed(resource), line => line.Split(' ')[0]);
-        Array.Sort(contents, StringComparer.Ordinal);
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(string.Join('\n', contents))));
-    }
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
 namespace FlowSim.Tests.Tidy;
@@ -46,6 +47,20 @@ public sealed class PackageTests
         Assert.That(listed.Except(asked, StringComparer.Ordinal), Is.Empty);
         Assert.That(asked.Distinct(StringComparer.Ordinal).Count(), Is.GreaterThan(15));
     }
+
+    [Test]
+    public void The_notice_names_every_bundled_package()
+    {
+        IEnumerable<string> bundled = Regex.Matches(Repository.Text("Scenarios/packages.lock.json"),
+                @"""([\w.]+?)(?:\.NativeAssets[\w.]+)?"": \{\s+""type"": ""(?!Project)")
+            .Select(match => match.Groups[1].Value).Except(Referenced("Directory.Build.props"), StringComparer.Ordinal);
+        Assert.That(Regex.Matches(Repository.Text("NOTICE"), @"(?m)^  (\S+)  +\S+ +Copyright")
+            .Select(match => match.Groups[1].Value), Is.EquivalentTo(bundled).And.Not.Empty);
+    }
+
+    [Test]
+    public void The_manual_references_this_version_of_the_library() =>
+        Assert.That(Repository.Text("docs/result-json.md"), Does.Contain($"FlowSim.Library@{Build.Version}\n"));
 
     private static string[] Referenced(string project) => Elements(project, "PackageReference");
 

@@ -3,16 +3,17 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Tidy;
 
-/// <summary>A cached run is valid as long as the sources under <c>RecordSource</c> in Product.csproj are unchanged.
+/// <summary>A cached run is valid as long as the sources under <c>RecordSource</c> in Sources.csproj are unchanged.
 /// That holds only if they use no other source.</summary>
 public sealed class RecordSourceTests
 {
-    private const string Advice = "move what it needs, or add that file to RecordSource in Product.csproj";
+    private const string Advice = "move what it needs, or add that file to RecordSource in Sources.csproj";
 
     private static readonly string[] Hashed =
     [
-        .. Build.Listed(Build.RecordSources).Select(line => Path.GetRelativePath(Repository.Root, Path.Combine(
-            Repository.Root, "Scenarios", "Product", line.Split(' ', 2)[1].Replace('\\', '/'))).Replace('\\', '/')),
+        .. SourceHashes.Listed(SourceHashes.OfRecords).Select(line => line.Split(' ', 2)[1].Replace('\\', '/'))
+            .Select(path => Path.Combine(Repository.Root, "Scenarios", "Sources", path))
+            .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/')),
     ];
 
     private static readonly string[] Sources =
@@ -59,7 +60,7 @@ public sealed class RecordSourceTests
                     && others.Contains(import.Groups[1].Value)))), Is.Empty, Advice);
         Assert.That(Sources.Where(path => IsHashed(path)
                 && Repository.Text(path).Contains("GetManifestResourceStream", StringComparison.Ordinal)),
-            Is.EqualTo(["Scenarios/Product/Build.cs"]), "the contents of resources are not hashed");
+            Is.EqualTo(["Scenarios/Sources/SourceHashes.cs"]), "the contents of resources are not hashed");
     }
 
     [Test]
