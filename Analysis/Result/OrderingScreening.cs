@@ -41,6 +41,12 @@ public sealed record StrategyWithoutGain(string Strategy, NoGain Reason);
 /// <param name="High">The upper end.</param>
 public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double Weight, double Low, double High)
 {
+    internal static ScreenedStratum Of(NodeRange lost, int schedules, int all)
+    {
+        Estimate weight = Proportion.Exact(schedules, all);
+        return new ScreenedStratum(lost, schedules, weight.Value, schedules == all ? 1 : weight.Low, weight.High);
+    }
+
     internal StratumCount With(StratumRisk? risk) =>
         new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns ?? 0 };
 }
@@ -76,9 +82,7 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
             (count, left) = (count + schedules[min], left - schedules[min]);
             if (min > 0 && (count < LeastSchedules || left < LeastSchedules || strata.Count == MostStrata - 1))
                 continue;
-            Estimate weight = Proportion.Exact(count, all);
-            strata.Add(new ScreenedStratum(
-                new NodeRange(min, max, nodes), count, weight.Value, count == all ? 1 : weight.Low, weight.High));
+            strata.Add(ScreenedStratum.Of(new NodeRange(min, max, nodes), count, all));
             (max, count) = (min - 1, 0);
         }
 

@@ -85,8 +85,9 @@ internal static class ExportVerb
             SimDuration pause = EveryOf(parsed.GetValue(every));
             DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? SomeDay;
             string results = parsed.GetRequiredValue(making.Results);
-            ExportCommand command = new(
+            ExportCommand Load() => new(
                 new RunOptions(scenarios, which.Of(parsed), results, 1, false, true), target, output, error);
+            ExportCommand command = build is null ? Load() : StoredReading.Of(build, Load);
             return Interruption.Guard(error, cancel => wanted switch
             {
                 Parquet when build is not null => command.Parquet(

@@ -57,6 +57,10 @@ public sealed class RuleRegistry
     /// <summary>The registered rules that implement an interface.</summary>
     internal static IEnumerable<UserRule> Of<TKind>() => Ambient.Value?.Own<TKind>() ?? [];
 
+    /// <summary>A placeholder for a rule of stored runs that this program lacks.</summary>
+    internal static UserRule Absent(string name) => new(name, "",
+        () => throw new ScenarioException($"the rule '{name}' needs the program that registers it"));
+
     private IEnumerable<UserRule> Own<TKind>() => rules.Where(one => one.Kind == typeof(TKind)).Select(one => one.Rule);
 
     private RuleRegistry Add<TKind, T>(string name)

@@ -286,7 +286,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     internal bool IsOfStudy => Planned?.Scenario.StudyAssumptions.Count > 0;
 
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
-    private PlannedRun? Planned { get; init; }
+    internal PlannedRun? Planned { get; private init; }
 
     /// <summary>Creates the baseline entry of a completed run.</summary>
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(

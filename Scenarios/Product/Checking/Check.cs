@@ -90,7 +90,7 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// Of the changed runs with unedited inputs, the one whose trace differs earliest; null if there is none.
     /// </summary>
     public ComparedRun? First => Runs.Where(run => run is { Before: not null, Now: not null, IsAskedOtherwise: false }
-            && (run.HasParted || run.Recounted.Count > 0))
+            && run.HostChange is not { IsCertain: true } && (run.HasParted || run.Recounted.Count > 0))
         .MinBy(run => run.HasParted ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
 
     /// <summary>
@@ -141,6 +141,9 @@ public sealed record ComparedRun(
     /// reveal an edit.
     /// </summary>
     internal bool IsCauseUnknown { get; init; }
+
+    /// <summary>The change in the code of the run's own rules; null for none.</summary>
+    internal HostChange? HostChange { get; init; }
 
     public RunKey Key => (Now ?? Before)!.Key;
 
@@ -201,6 +204,7 @@ public sealed record ComparedRun(
             compared.Add(new ComparedRun(before, now, differing, mayBeEdited && !isUnknown)
             {
                 IsCauseUnknown = isUnknown,
+                HostChange = HostChange.Between(before, now, mayBeEdited),
             });
         }
 

@@ -230,7 +230,7 @@ public sealed class CheckCommand(
         told.Write("\n");
         foreach (string line in check.Beginning) told.Write($"{line}\n");
         if (check.Beginning.Count == 0 && CheckText.WhereItBegins(check) is { } command)
-            told.Write((isSameFile && check.First is not null && !check.Runs.Any(one => one.IsCauseUnknown)
+            told.Write((isSameFile && check.First is { HostChange: null } && !check.Runs.Any(one => one.IsCauseUnknown)
                 ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"
                 : "") + $"To find the first difference: {command}\n");
         told.Write($"To accept the change: {CheckText.AcceptCommand(check)}\n");

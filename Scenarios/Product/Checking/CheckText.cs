@@ -245,6 +245,8 @@ public static class CheckText
 
         if (changed.FirstOrDefault(run => run.IsAskedOtherwise) is { } asked)
             yield return PlanChange(asked.Before!.Plan, asked.Now!.Plan);
+        foreach (HostChange rules in changed.Select(run => run.HostChange).OfType<HostChange>().Distinct())
+            yield return rules.Text;
         if (changed.Any(run => run.IsCauseUnknown))
             yield return "the baseline is from an earlier release, which expanded 'upgrade-study' differently; whether "
                 + "the study was also edited is unknown";
@@ -278,6 +280,7 @@ public static class CheckText
         // Compare flags one by one. Skip calibration notes, which come from the profile and not from the file.
         static IEnumerable<string> Words(IEnumerable<string> plan) => plan
             .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line)
+                && !line.StartsWith(HostChange.Mark, StringComparison.Ordinal)
                 && !line.StartsWith(CountedWindow.Mark, StringComparison.Ordinal))
             .SelectMany(line => line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);
 

@@ -180,7 +180,8 @@ internal sealed class Tonight(
             {
                 Root = Encoding.UTF8.GetBytes(BlockText.Of(LoneScenario.Of(file.Files.Root, name))),
             }));
-        return [.. PlanText.Of(planned.Scenario.In(planned.Set), planned.Set), RunLine.WrittenMark + hash];
+        return [.. PlanText.Of(planned.Scenario.In(planned.Set), planned.Set), RunLine.WrittenMark + hash,
+            .. HostChange.Lines(planned)];
     }
 
     /// <summary>

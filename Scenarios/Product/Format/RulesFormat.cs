@@ -150,6 +150,7 @@ internal static class RulesFormat
             (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Of<TKind>().Select(own => (own.Name, of(own)))];
             string[] names = [.. known.Select(one => one.Name)];
             return Nearest.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
+                : StoredReading.IsActive ? of(Absent(text))
                 : throw new FormatException($"unknown {kind} rule '{text}'; this program has "
                     + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
                     + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");

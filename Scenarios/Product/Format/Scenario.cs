@@ -198,6 +198,10 @@ public sealed record Scenario
     /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>
     public DivergenceWindow? DivergenceWindow { get; init; }
 
+    /// <summary>The derived windows that were stored with the runs: the scenario's own, and the one that it shares with
+    /// its conditions and challenges.</summary>
+    internal (DivergenceWindow Own, DivergenceWindow Joint)? StoredWindows { get; init; }
+
     /// <summary>The scenario with a set's overrides applied.</summary>
     public Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }

@@ -104,6 +104,10 @@ public static class Plan
         return seed => new PlannedRun(scenario, set, SpecOf(met, set, seed, Under(any, seed)), isWatched);
     }
 
+    /// <summary>Each set's run with the scenario's first seed.</summary>
+    internal static PlannedRun[] OnePerSet(Scenario scenario) =>
+        [.. scenario.Sets.Select(set => BySeed(scenario, set, isWatched: true)(scenario.Seeds[0]))];
+
     private static List<PlannedRun> Of(ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
     {
         try

@@ -37,6 +37,8 @@ internal static class PlannedWindow
     public static DivergenceWindow Of(IReadOnlyList<PlannedRun> runs)
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
+        if (runs[0].Scenario.StoredWindows is var (own, joint))
+            return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? own : joint;
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
@@ -143,7 +145,7 @@ internal static class PlannedWindow
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
             yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LateTimeOf(bug.From.Value, run));
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
-            yield return Joining(epoch, run);
+            yield return Joining(epoch, run, StoredReading.Planner);
 
         SimDuration Load(NodeSet nodes) =>
             nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? load : SimDuration.Zero;
@@ -157,16 +159,20 @@ internal static class PlannedWindow
     ];
 
     /// <summary>When the nodes that join an epoch bootstrap.</summary>
-    public static Window Joining(int epoch, PlannedRun run)
+    public static Window Joining(int epoch, PlannedRun run, PlannerVersion planner = PlannerVersion.Current)
     {
         ProtocolSpec protocol = run.Spec.Protocol!;
         ulong view = protocol.Joining.Phase switch
         {
             JoinPhase.AtOnce => 0,
-            JoinPhase.Setup => run.Set.Epoch.FirstViewOf((ulong)epoch - 1) + protocol.StakingViewsOf(epoch - 1),
-            _ => run.Set.Epoch.FirstViewOf((ulong)epoch),
+            JoinPhase.Setup => FirstViewOf((ulong)epoch - 1) + protocol.StakingViewsOf(epoch - 1),
+            _ => FirstViewOf((ulong)epoch),
         };
         return new Window(PlannedLength.TimeOf(view, run.Set), LateTimeOf(view, run) + protocol.Joining.PollInterval);
+
+        // Release 0.3.0 ignored that the first epoch may have its own length.
+        ulong FirstViewOf(ulong number) =>
+            planner is PlannerVersion.UpTo030 ? number * run.Set.Epoch.Views : run.Set.Epoch.FirstViewOf(number);
     }
 
     private static SimDuration LengthOf(Rollout rollout, RunSpec spec)

@@ -73,10 +73,11 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// Loads a file without the <c>rare-cause</c> seed screening, which workers do not need because they are given each
     /// seed.
     /// </summary>
-    internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
+    internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others, string? only = null)
     {
         YamlNode written = YamlText.Parse(files.Root);
-        return Of(files, FileFormat.Of(written), TextsOf(written, files), 0, others, null, screens: _ => false);
+        return Of(files, FileFormat.Of(written), [.. TextsOf(written, files).Where(text =>
+            only?.Equals(text.NameAt.Text, StringComparison.Ordinal) ?? true)], 0, others, null, screens: _ => false);
     }
 
     /// <summary>Loads a file with its upgrade studies planned as in release 0.2.0.</summary>
@@ -162,7 +163,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         (IReadOnlyList<string> skipped, IReadOnlyList<string> commas) = (text.Unchecked, text.CommaNotes);
         text = text with { State = text.State?.Read(files.Include) };
-        Profile profile = ProfileName.IsPath(text.Profile.Text)
+        Profile profile = ProfileName.IsPath(text.Profile.Text) || files.IsPacked(text.Profile.Text)
             ? Profile.Read(files.Include(text.Profile))
             : Profile.Named(text.Profile.Text);
         SnapshotLayer? saved = text.State is { Snapshot: { } snapshot, At: var named }

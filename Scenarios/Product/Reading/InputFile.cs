@@ -183,6 +183,9 @@ public sealed class Closure
         return file;
     }
 
+    /// <summary>Whether the packed files have this name. A stored plan also packs its built-in profile.</summary>
+    internal bool IsPacked(string name) => packed.ContainsKey(name);
+
     /// <summary>Packs the user's files, so that another FlowSim process reads identical input.</summary>
     public PackedFiles Pack() => new(Root.Name, Root.Bytes, included);
 

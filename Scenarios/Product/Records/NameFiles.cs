@@ -25,8 +25,8 @@ internal sealed class NameFiles(string results)
     /// <exception cref="IOException">The disk failed or is full.</exception>
     public void Write(string scenario, IEnumerable<PlannedRun> runs)
     {
-        string hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(scenario)));
-        string path = Path.Combine(folder, $"{Build.ShortOf(Build.Hash)}-{Build.ShortOf(hash)}{Ending}");
+        string path = PathOf(Build.Hash, scenario);
+        if (StoredFormat.IsNewer(path, Format)) return;
         Dictionary<RunKey, UInt128> ids = [];
         foreach ((UInt128 id, RunKey key) in Read(path)) ids[key] = id;
         (UInt128 Id, RunKey Key)[] planned = [.. runs.Select(run => (RunId.Short(run.Id), run.Key))];
@@ -52,7 +52,14 @@ internal sealed class NameFiles(string results)
     /// <summary>Deletes the name files of a build whose runs are gone.</summary>
     public void Delete(string build)
     {
-        foreach (string path in PathsOf(build)) File.Delete(path);
+        foreach (string path in PathsOf(build).Where(path => !StoredFormat.IsNewer(path, Format))) File.Delete(path);
+    }
+
+    /// <summary>The path of a scenario's name file, which may not exist.</summary>
+    public string PathOf(string build, string scenario)
+    {
+        string hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(scenario)));
+        return Path.Combine(folder, $"{Build.ShortOf(build)}-{Build.ShortOf(hash)}{Ending}");
     }
 
     private string[] PathsOf(string build) => Directory.Exists(folder)

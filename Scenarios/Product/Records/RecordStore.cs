@@ -45,7 +45,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     {
         RecordStore store = In(results, _ => { });
         if (wanted.All(store.Has)) return;
-        StoredFile[] others = [.. store.Files().Where(file => file.Kind == Stored.Run
+        StoredFile[] others = [.. store.Files().Where(file => file is { Kind: Stored.Run, IsNewer: false }
             && !file.Build.Equals(Build.Hash, StringComparison.Ordinal))];
         string[] programs = [.. others.Select(file => Build.ShortOf(file.Build)).Distinct(StringComparer.Ordinal)];
         if (programs.Length == 0) return;
@@ -93,10 +93,13 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     }
 
     /// <summary>
-    /// Sets the run keys that a shard stores with each run, so that later builds can identify the runs.
+    /// Sets the plans and run keys that a shard stores with its runs, so that later builds can evaluate them.
     /// </summary>
-    internal void NameShardRuns(IEnumerable<PlannedRun> runs) =>
+    internal void PlanShard(ScenarioFile file, IReadOnlyList<PlannedRun> runs)
+    {
         names = runs.ToLookup(run => run.Id, run => run.Key, StringComparer.Ordinal);
+        packed.Plans = StoredPlan.Of(file, runs);
+    }
 
     /// <inheritdoc cref="Publish(string, byte[])"/>
     public void Publish(RunRecord record) => Publish(record.Id, RecordText.Write(record));

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Records;
 public static class RecordText
 {
     private const string Family = "flowsim-run/";
-    private const string Format = Family + "3";
+    internal const string Format = Family + "3";
 
     /// <summary>The first release's format.</summary>
     private const string FirstFormat = Family + "1";

@@ -56,6 +56,8 @@ public sealed record RunRecord(
 /// <param name="Replay">The command that reproduces the run.</param>
 public sealed record Violation(string Id, RunKey Key, string Line, string Digest, string Replay)
 {
+    internal const string Format = "flowsim-violation/1";
+
     /// <summary>Serializes the violation as one JSON object.</summary>
     public byte[] Text()
     {
@@ -63,7 +65,7 @@ public sealed record Violation(string Id, RunKey Key, string Line, string Digest
         using (var json = new Utf8JsonWriter(stream, new JsonWriterOptions { Indented = true, NewLine = "\n" }))
         {
             json.WriteStartObject();
-            json.WriteString("format", "flowsim-violation/1");
+            json.WriteString("format", Format);
             json.WriteString("id", Id);
             json.WriteString("scenario", Key.Scenario);
             json.WriteString("set", Key.Set);

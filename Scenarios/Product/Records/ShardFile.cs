@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -7,13 +8,15 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Records;
 
 /// <summary>An append-only file with a shard's finished runs, one per line.</summary>
-/// <remarks>The header line names the format, build and metrics. Every line ends with a checksum. A killed process
+/// <remarks>The header line names the format, build and metrics. The plans follow, each on a line of three words,
+/// which releases before 0.5.0 skip. Every line ends with a checksum. A killed process
 /// leaves at most one partial line, which readers ignore.</remarks>
 /// <param name="Count">The study's number of shards.</param>
 /// <param name="Build">The writer's build hash; empty if the header is damaged or of a later format.</param>
 public sealed partial record ShardFile(string Path, int Count, string Build)
 {
     private const string Format = "flowsim-shard/1";
+    private const string PlanMark = "plan", PlanEncoding = "deflate";
     private const string Ending = ".shard";
     private const int CheckLength = 16;
 
@@ -46,6 +49,33 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     /// <summary>Encodes a run as one line.</summary>
     public static byte[] Line(string id, byte[] packed) => Line($"{id} {Convert.ToBase64String(packed)}");
 
+    /// <summary>Encodes a plan as one line.</summary>
+    internal static byte[] Line(StoredPlan plan)
+    {
+        using MemoryStream bytes = new();
+        using (DeflateStream deflated = new(bytes, CompressionLevel.Optimal)) deflated.Write(plan.Bytes());
+        return Line($"{PlanMark} {PlanEncoding} {Convert.ToBase64String(bytes.ToArray())}");
+    }
+
+    /// <summary>The plans of the file's runs.</summary>
+    /// <exception cref="InvalidDataException">A plan is damaged or of a newer format.</exception>
+    internal IEnumerable<StoredPlan> Plans()
+    {
+        foreach ((string line, _) in LinesOf(Path).Where(one => IsPlan(one.Text)))
+        {
+            if (WordsOf(line) is not [_, PlanEncoding, var text]) throw new InvalidDataException("the plan is damaged");
+            using DeflateStream plan =
+                new(new MemoryStream(Convert.FromBase64String(text)), CompressionMode.Decompress);
+            using MemoryStream bytes = new();
+            plan.CopyTo(bytes);
+            yield return StoredPlan.Read(bytes.ToArray());
+        }
+    }
+
+    /// <summary>The build hash on the first line, in whatever format; empty if there is none.</summary>
+    internal string AnyBuild => LinesOf(Path).Take(1).SelectMany(line => line.Text.Split(' '))
+        .FirstOrDefault(StoredFile.IsHash, "");
+
     /// <summary>The intact runs.</summary>
     /// <param name="damaged">Receives one message if any lines are damaged.</param>
     public IEnumerable<StoredRun> Runs(Action<string> damaged) =>
@@ -56,7 +86,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     {
         PackedRun? format = null;
         int broken = 0;
-        foreach ((string line, long offset) in LinesOf(Path))
+        foreach ((string line, long offset) in LinesOf(Path).Where(one => !IsPlan(one.Text)))
         {
             string[]? words = WordsOf(line);
             if (words is [Format, var build, .. var metrics]) format = new PackedRun(build, metrics);
@@ -87,9 +117,12 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
 
     /// <summary>Why the file's runs cannot be read; null if they can.</summary>
     internal string? Problem => Build.Length > 0 ? null
-        : LinesOf(Path).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault() is null
-            ? $"{Path}: the header line is damaged, so its runs count as missing; delete the file"
-            : $"{Path}: written by a newer version of FlowSim, so its runs count as missing";
+        : IsNewer ? $"{Path}: {StoredFormat.Newer}, so its runs count as missing"
+        : $"{Path}: the header line is damaged, so its runs count as missing; delete the file";
+
+    /// <summary>Whether the header names a later format, or is intact but unknown.</summary>
+    internal bool IsNewer => Build.Length == 0
+        && (StoredFormat.IsNewer(Path, Format) || LinesOf(Path).Take(1).Any(line => WordsOf(line.Text) is not null));
 
     /// <summary>Reads a shard file's header; null if the name is not a shard file's.</summary>
     public static ShardFile? At(string path)
@@ -98,7 +131,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
         if (!name.Success) return null;
         string[]? head = LinesOf(path).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault();
         return new ShardFile(path, int.Parse(name.Groups[1].Value, CultureInfo.InvariantCulture),
-            head is [Format, { Length: 64 } build, ..] ? build : "");
+            head is [Format, var build, ..] && StoredFile.IsHash(build) ? build : "");
     }
 
     /// <summary>Reads lines with their offsets, even while another process writes. The last may be partial.</summary>
@@ -125,6 +158,8 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
 
         if (filled > 0) yield return (Encoding.ASCII.GetString(buffer, 0, filled).TrimEnd('\r'), offset);
     }
+
+    private static bool IsPlan(string line) => line.StartsWith(PlanMark + " ", StringComparison.Ordinal);
 
     private static StoredRun RunOf(string[] words, PackedRun format) =>
         new(words[0], Convert.FromBase64String(words[1]), format);

@@ -20,6 +20,9 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
 
     private Dictionary<UInt128, (int File, long Offset)> Index => field ??= Read();
 
+    /// <summary>The plans with which this process's file begins.</summary>
+    internal IReadOnlyList<StoredPlan> Plans { get; set; } = [];
+
     /// <summary>Looks up a run by id; null if missing.</summary>
     public StoredRun? Find(string id)
     {
@@ -79,10 +82,11 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
     private int Begin(Shard shard)
     {
         Directory.CreateDirectory(folder);
+        byte[] head = [.. ShardFile.Head(Metrics), .. Plans.SelectMany(ShardFile.Line)];
         for (int attempt = 1; ; attempt++)
         {
             string path = Path.Combine(folder, ShardFile.NameOf(shard, attempt));
-            if (!NewFile.TryCreate(path, ShardFile.Head(Metrics))) continue;
+            if (!NewFile.TryCreate(path, head)) continue;
             files.Add((new ShardFile(path, shard.Count, Build.Hash), Format));
             return files.Count - 1;
         }

@@ -29,6 +29,9 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
     /// <summary>The number of runs in the file; only shard files have several.</summary>
     public int Runs => ShortIds.Count();
 
+    /// <summary>Whether the file has a format that this build cannot read, and must therefore keep.</summary>
+    internal bool IsNewer { get; private init; }
+
     /// <summary>The ids of the file's runs; see <see cref="RunId.Short"/>.</summary>
     internal IEnumerable<UInt128> ShortIds =>
         ShardFile.At(Path)?.Entries(_ => { }).Select(entry => RunId.Short(entry.Words[0]))
@@ -49,21 +52,39 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
         string build = name.Groups["aside"].Success ? "" : BuildIn(file);
         return new StoredFile(path, build.Length == 0 ? Stored.Damaged
             : name.Groups["violation"].Success ? Stored.Violation : Stored.Run, build, file.Length,
-            file.LastWriteTimeUtc);
+            file.LastWriteTimeUtc)
+        { IsNewer = StoredFormat.IsNewer(path, RecordText.Format, Violation.Format) };
     }
 
     public static StoredFile Of(ShardFile shard)
     {
         FileInfo file = new(shard.Path);
-        return new StoredFile(shard.Path, shard.Build.Length == 0 ? Stored.Damaged : Stored.Run, shard.Build,
-            file.Length, file.LastWriteTimeUtc);
+        string build = shard.IsNewer ? shard.AnyBuild : shard.Build;
+        return new StoredFile(shard.Path, build.Length == 0 ? Stored.Damaged : Stored.Run, build, file.Length,
+            file.LastWriteTimeUtc)
+        { IsNewer = shard.IsNewer };
     }
 
-    /// <summary>The file's runs. Those without a stored key are labelled by their id.</summary>
+    /// <summary>Reads the file's runs, which counts as use. Those without a stored key are labelled by their id.
+    /// </summary>
     /// <exception cref="InvalidDataException">The file is damaged or of another format.</exception>
-    public IEnumerable<RunRecord> Read() => ShardFile.At(Path) is { } shard
-        ? shard.Runs(_ => { }).Select(run => run.Read(Unnamed(run.Id)))
-        : [RecordText.Read(File.ReadAllBytes(Path), Unnamed(System.IO.Path.GetFileName(Path)))];
+    public IEnumerable<RunRecord> Read()
+    {
+        Use();
+        return ShardFile.At(Path) is { } shard
+            ? shard.Runs(_ => { }).Select(run => run.Read(Unnamed(run.Id)))
+            : [RecordText.Read(File.ReadAllBytes(Path), Unnamed(System.IO.Path.GetFileName(Path)))];
+    }
+
+    /// <summary>Protects the file from pruning, before it is read.</summary>
+    /// <exception cref="InvalidDataException">The file is of a newer format.</exception>
+    internal void Use()
+    {
+        if (IsNewer) throw new InvalidDataException(StoredFormat.Newer);
+        RecordStore.MarkUsed(Path);
+    }
+
+    internal static bool IsHash(string text) => text.Length == 64 && text.All(char.IsAsciiHexDigitLower);
 
     private static RunKey Unnamed(string id) => new("unnamed", id[..12], 0);
 
@@ -104,7 +125,7 @@ public sealed partial record StoredFile(string Path, Stored Kind, string Build, 
             while (json.Read())
             {
                 if (json.TokenType is JsonTokenType.PropertyName && json.ValueTextEquals("build") && json.Read())
-                    return json.GetString() is { Length: 64 } build ? build : "";
+                    return json.GetString() is { } build && IsHash(build) ? build : "";
             }
         }
         catch (Exception damaged) when (damaged is JsonException or InvalidOperationException or FileNotFoundException)

@@ -218,14 +218,19 @@ public sealed partial class Batch(
         return stopped is null;
     }
 
+    private void StorePlans()
+    {
+        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
+        string[] names = [.. runs.Select(run => run.Scenario.Name).Distinct(StringComparer.Ordinal)];
+        foreach (string name in names) new NameFiles(options.Out).Write(name, planned[name]);
+        new PlanFiles(options.Out, Build.Hash)
+            .Write(StoredPlan.Of(file, names.SelectMany(name => planned[name]), isSearch: Searched is not null));
+    }
+
     private void Execute(RecordStore store, ScenarioQueue? queue, Action<Scenario> early, CancellationToken cancel)
     {
-        if (options.Shard is not null) store.NameShardRuns(runs);
-        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
-        foreach (string scenario in runs.Select(run => run.Scenario.Name).Distinct(StringComparer.Ordinal))
-        {
-            if (options.Shard is null) new NameFiles(options.Out).Write(scenario, planned[scenario]);
-        }
+        if (options.Shard is null) StorePlans();
+        else store.PlanShard(file, runs);
 
         // A restarted shard skips runs that already have a stored violation.
         PlannedRun[] due = [.. runs.Where(run =>

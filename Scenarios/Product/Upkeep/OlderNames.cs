@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Upkeep;
 
 /// <summary>Finds the scenario, set and seed of runs cached by another FlowSim build.</summary>
 /// <remarks>It first looks up a run's trace digest in exported tables and baseline files. It then reads the run names
-/// that builds since 0.3.0 store. Last, it matches run ids with the runs that scenario files plan.</remarks>
+/// that builds since 0.3.0 store, and the stored plans. Last, it matches run ids with the runs that scenario files
+/// plan.</remarks>
 internal sealed class OlderNames
 {
     private readonly string results;
@@ -38,6 +39,8 @@ internal sealed class OlderNames
 
         AddConsistent(RecordsOf(new NameFiles(results).Of(build.Hash)));
         AddConsistent(build.Copies.SelectMany(one => one.Names, (one, key) => (one, key)));
+        foreach ((RunRecord record, RunKey key) in RecordsOf(build.Plans.SelectMany(plan => plan.Ids())))
+            Add(record, key);
         if (IsComplete) return;
         foreach (ScenarioFile file in files.All.TakeWhile(_ => !IsComplete))
             AddConsistent(StoredScenarioFiles.OrNothing(() => Planned(file)) ?? []);
@@ -56,6 +59,27 @@ internal sealed class OlderNames
     /// <summary>Every (scenario, set, seed) that a run is known by; empty if unknown.</summary>
     public IEnumerable<RunKey> Of(RunRecord record) => names.GetValueOrDefault(record.Id, []);
 
+    /// <summary>
+    /// Identifies by name the runs with a host's rules, where no plan was stored: their ids cover the rules' code.
+    /// Empty unless the other runs' ids, or else the file's checksum or date, show that the names are of this scenario.
+    /// </summary>
+    public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
+    {
+        ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Of(run).Length > 0);
+        if (StoredReading.Planner is PlannerVersion.Current || !hasRule[true].Any()) return [];
+        ILookup<RunKey, UInt128> latest = new NameFiles(results).Of(build.Hash).ToLookup(one => one.Key, one => one.Id);
+        ILookup<RunKey, RunRecord> any = build.Records.SelectMany(Of, (record, key) => (record, key))
+            .ToLookup(one => one.key, one => one.record);
+        PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];
+        return (others.Length > 0 ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())
+            : files.IsUnedited(file, plan[0].Scenario.Name))
+            ? hasRule[true].SelectMany(run => IdsOf(run.Key), (run, id) => (id, run.Key))
+            : [];
+
+        IEnumerable<UInt128> IdsOf(RunKey key) => latest.Contains(key) ? latest[key]
+            : digests.GetValueOrDefault(key)?.Count == 1 ? any[key].Select(record => RunId.Short(record.Id)) : [];
+    }
+
     /// <summary>The position of a set among those of its scenario; the baseline set is first.</summary>
     private (bool IsGone, int Index) PositionOf(RunKey run)
     {
@@ -68,7 +92,8 @@ internal sealed class OlderNames
 
     /// <summary>Whether a scenario of this name has a <c>tune</c> section.</summary>
     public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
-        .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal));
+        .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal))
+        || build.Plans.Any(plan => plan.IsSearch && plan.Name.Equals(scenario, StringComparison.Ordinal));
 
     /// <summary>
     /// Whether the runs are the stratified sample of a <c>rare-cause</c> study, judging by the scenario file, its

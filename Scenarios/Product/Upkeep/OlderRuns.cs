@@ -16,27 +16,33 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
     /// <summary>Shows a build's runs by scenario, and writes their reports.</summary>
     /// <param name="build">The build's fingerprint.</param>
     /// <param name="files">Its stored files.</param>
-    public int Show(string build, IReadOnlyList<StoredFile> files)
+    public int Show(string build, IReadOnlyList<StoredFile> files) => StoredReading.Of(build, () =>
     {
-        StoredBuild stored = new(build, files, error);
+        StoredBuild stored = new(results, build, files, error);
         StoredScenarioFiles sources = new(results, stored, Source);
         OlderNames names = new(results, stored, sources);
         StoredReports reports = new(results, stored, names, output, error);
         output.Write($"{results}: {StoredReports.Count(stored.Records.Count, "cached run")} by {reports.Program}\n");
-        foreach (StoredVersion version in StoredVersion.All(stored, sources, names)) reports.Write(version);
+        foreach (StoredVersion version in StoredVersion.All(stored, sources, names))
+        {
+            reports.Write(version);
+            if (StoredReading.Planner < PlannerVersion.Current && !stored.IsRelease020
+                && version.Scenario?.Migrated(names) is { } plan) new PlanFiles(results, build).Write(plan);
+        }
+
         reports.WriteRest();
         foreach (Violation broken in stored.Violations)
             output.Write($"\n{broken.Line}\n  to reproduce with that build: {broken.Replay}\n");
         if (stored.Records.Count > 0) output.Write($"\nReports and CSV files: {reports.Folder}\n");
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
-    }
+    });
 
     /// <summary>A build's runs whose scenario, set and seed are known, from one version of each scenario.</summary>
-    internal IReadOnlyList<Measurement> Named(string build, IReadOnlyList<StoredFile> files)
+    internal Measurement[] Named(string build, IReadOnlyList<StoredFile> files) => StoredReading.Of(build, () =>
     {
-        StoredBuild stored = new(build, files, error);
+        StoredBuild stored = new(results, build, files, error);
         StoredScenarioFiles sources = new(results, stored, Source);
-        return [.. StoredVersion.All(stored, sources, new OlderNames(results, stored, sources))
-            .Where(version => version.Number == 1).SelectMany(version => version.Runs)];
-    }
+        return StoredVersion.All(stored, sources, new OlderNames(results, stored, sources))
+            .Where(version => version.Number == 1).SelectMany(version => version.Runs).ToArray();
+    });
 }

@@ -31,7 +31,8 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         (Scenario Scenario, SavedSearch? Search)[] tuned =
             [.. SavedSearch.Scenarios(read).Select(one => (one, SavedSearch.Find(results, read, one)))];
         SavedSearch[] searches = [.. tuned.Select(one => one.Search).OfType<SavedSearch>()];
-        PlannedRun[] own = [.. Plan.Of(read).Concat(searches.SelectMany(one => one.Runs)).DistinctBy(run => run.Key)];
+        IReadOnlyList<PlannedRun> written = Plan.Of(read);
+        PlannedRun[] own = [.. written.Concat(searches.SelectMany(one => one.Runs)).DistinctBy(run => run.Key)];
         string[] trials = [.. searches.SelectMany(one => one.RunIds)];
         string[] plan = [.. own.Select(run => run.Id).Union(trials, StringComparer.Ordinal)];
         (string Id, string Digest, RunKey Key)[] named =
@@ -55,15 +56,22 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         // Pack each run's scenario, set and seed: records lack them, and a later build cannot derive them.
         byte[] names =
             Encoding.UTF8.GetBytes(string.Concat(RunNames.Lines(named.Select(run => (run.Digest, run.Key)))));
+        PlanFiles folder = new(bundle.Results, Build.Hash);
+        StoredPlan[] plans = [.. StoredPlan.Of(read, written),
+            .. searches.SelectMany(one => StoredPlan.Of(one.Proposals, one.Runs, isSearch: true))];
         NewFile.Replace(zip, stream => bundle.Write(stream,
         [
             .. inputs, ($"{bundle.Results}/{RunNames.Kept}", () => names), .. FilesOf(searches, bundle),
+            .. plans.Select(one => (Slashed(folder.PathOf(one)), (Func<byte[]>)one.Bytes)),
             .. records.Select(path =>
                 ($"{bundle.Results}/{Slashed(Path.GetRelativePath(results, path))}", Reader(path))),
         ]));
         output.Write(FormattableString.Invariant(
             $"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB\n")
             + $"To open it: flowsim unpack {Quote.Argument(zip)}\n");
+        if (OwnRules.Of(own) is [_, ..] rules)
+            output.Write($"The results open without {OwnRules.Text(rules)}, which the bundle lacks. Send your program "
+                + "too if others should simulate.\n");
         foreach ((Scenario one, SavedSearch? search) in tuned)
             output.Write(search is null
                 ? $"{SavedSearch.Missing(results, read, one)}\n"

@@ -61,7 +61,11 @@ public sealed class RecordsCommand(
         if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
         foreach (ProgramRecords gone in going.Where(one => isPruned && one.Build.Length > 0
             && !one.Files.Any(file => File.Exists(file.Path))))
+        {
             new NameFiles(results).Delete(gone.Build);
+            new PlanFiles(results, gone.Build).Delete();
+        }
+
         output.Write(pruned.Length == 0 ? "\nnothing to prune\n"
             : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Sum(pruned, file => ids[file])}\n");
         return ExitCode.Ok;
@@ -71,8 +75,9 @@ public sealed class RecordsCommand(
 
     private ProgramRecords[] Programs() =>
     [
-        .. RecordStore.In(results, _ => { }).Files().GroupBy(file => file.Build, StringComparer.Ordinal)
-            .Select(group => new ProgramRecords(group.Key, [.. group])).OrderByDescending(group => group.UsedAt)
+        .. RecordStore.In(results, _ => { }).Files()
+            .GroupBy(file => (file.Build, file is { Build: "", IsNewer: true }))
+            .Select(group => new ProgramRecords(group.Key.Build, [.. group])).OrderByDescending(group => group.UsedAt)
             .ThenBy(group => group.Build, StringComparer.Ordinal),
     ];
 
@@ -97,6 +102,7 @@ public sealed class RecordsCommand(
     private string? WhyKept(ProgramRecords program, DateTime recent) =>
         program.Build.Equals(Build.Hash, StringComparison.Ordinal) ? "this build"
         : keep.Any(program.IsNamed) ? "--keep"
+        : program.Files.Any(file => file.IsNewer) ? "newer format"
         : program.UsedAt > recent ? "used within a day"
         : null;
 
@@ -114,6 +120,7 @@ public sealed class RecordsCommand(
         [
             .. new[] { (Stored.Run, "run"), (Stored.Violation, "violation"), (Stored.Damaged, "damaged record") }
                 .Select(kind => (Number: Runs(files, kind.Item1, ids), kind.Item2))
+                .Append((Number: files.Count(file => file.IsNewer), "newer file"))
                 .Where(kind => kind.Number > 0)
                 .Select(kind => FormattableString.Invariant(
                     $"{kind.Number:N0} {kind.Item2}{(kind.Number == 1 ? "" : "s")}")),
@@ -127,8 +134,8 @@ public sealed class RecordsCommand(
     /// <summary>Counts distinct runs, as a repeated shard stores the same runs again.</summary>
     private static int Runs(IReadOnlyList<StoredFile> files, Stored kind, Func<StoredFile, IEnumerable<UInt128>> ids) =>
         kind == Stored.Damaged
-            ? files.Count(file => file.Kind == kind)
-            : files.Where(file => file.Kind == kind).SelectMany(ids).Distinct().Count();
+            ? files.Count(file => file.Kind == kind && !file.IsNewer)
+            : files.Where(file => file.Kind == kind && !file.IsNewer).SelectMany(ids).Distinct().Count();
 
     private static string Size(IReadOnlyList<StoredFile> files) =>
         FormattableString.Invariant($"{files.Sum(file => file.Bytes) / 1e6:N1} MB");
@@ -136,7 +143,8 @@ public sealed class RecordsCommand(
     /// <summary>One build's stored files; the fingerprint is empty for damaged files.</summary>
     private sealed record ProgramRecords(string Build, IReadOnlyList<StoredFile> Files)
     {
-        public string Name { get; } = Build.Length == 0 ? "(damaged)" : Scenarios.Build.ShortOf(Build);
+        public string Name { get; } =
+            Build.Length > 0 ? Scenarios.Build.ShortOf(Build) : Files[0].IsNewer ? "(unknown)" : "(damaged)";
 
         public DateTime UsedAt { get; } = Files.Max(file => file.UsedAt);
 

@@ -9,12 +9,14 @@ internal sealed class StoredBuild
 {
     private readonly Dictionary<UInt128, RunRecord> records = [];
     private readonly Dictionary<UInt128, Violation> violations = [];
+    private readonly List<StoredPlan> plans = [];
 
     /// <summary>Loads a build's records.</summary>
+    /// <param name="results">The results folder.</param>
     /// <param name="hash">The fingerprint of the build.</param>
     /// <param name="files">Its stored files.</param>
     /// <param name="error">Receives warnings about unreadable files.</param>
-    public StoredBuild(string hash, IReadOnlyList<StoredFile> files, TextWriter error)
+    public StoredBuild(string results, string hash, IReadOnlyList<StoredFile> files, TextWriter error)
     {
         Hash = hash;
         List<RunRecord> copies = [];
@@ -35,7 +37,17 @@ internal sealed class StoredBuild
         // If a run is also in a shard file, prefer its standalone record, which has the per-view data.
         Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(one => one.Id, StringComparer.Ordinal)];
         foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
+        foreach (string path in new PlanFiles(results, hash).Paths)
+            AddPlans(path, () => [StoredPlan.Read(File.ReadAllBytes(path))], error);
+        // Reading touches a shard file, so the attempt number in its name says best which is the latest.
+        foreach (ShardFile shard in files.Where(file => !file.IsNewer).Select(file => ShardFile.At(file.Path))
+            .OfType<ShardFile>().OrderByDescending(shard => shard.Path.Length)
+            .ThenByDescending(shard => shard.Path, StringComparer.Ordinal))
+            AddPlans(shard.Path, shard.Plans, error);
     }
+
+    /// <summary>The stored plans, the latest first.</summary>
+    public IReadOnlyList<StoredPlan> Plans => plans;
 
     public string Hash { get; }
 
@@ -53,12 +65,12 @@ internal sealed class StoredBuild
     /// <summary>The record with an id, as <see cref="RunId.Short"/> gives it; null for none.</summary>
     public RunRecord? RecordOf(UInt128 id) => records.GetValueOrDefault(id);
 
-    /// <summary>The record of a planned run; null for none.</summary>
-    public RunRecord? RecordOf(PlannedRun run) => IdsOf(run).Select(RecordOf).FirstOrDefault(one => one is not null);
+    /// <summary>The record with the first of the ids that has one; null for none.</summary>
+    public RunRecord? RecordOf(IEnumerable<UInt128> ids) => ids.Select(RecordOf).FirstOrDefault(one => one is not null);
 
-    /// <summary>The violation that ended a planned run; null for none.</summary>
-    public Violation? ViolationOf(PlannedRun run) => violations.Count == 0 ? null
-        : IdsOf(run).Select(violations.GetValueOrDefault).FirstOrDefault(one => one is not null);
+    /// <summary>The violation that ended a run with one of the ids; null for none.</summary>
+    public Violation? ViolationOf(IEnumerable<UInt128> ids) => violations.Count == 0 ? null
+        : ids.Select(violations.GetValueOrDefault).FirstOrDefault(one => one is not null);
 
     /// <summary>
     /// The ids that the stored build may have given a planned run, with and without invariant checks.
@@ -68,8 +80,26 @@ internal sealed class StoredBuild
         from isWatched in (bool[])[true, false]
         select RunId.Short(RunId.Recorded(Hash, asked, isWatched));
 
+    private void AddPlans(string path, Func<IEnumerable<StoredPlan>> read, TextWriter error)
+    {
+        try
+        {
+            foreach (StoredPlan part in read())
+            {
+                if (plans.Find(plan => plan.Key.Equals(part.Key, StringComparison.Ordinal)) is { } known)
+                    known.Add(part);
+                else plans.Add(part);
+            }
+        }
+        catch (InvalidDataException unreadable)
+        {
+            error.Write($"{path}: {unreadable.Message}; its study is planned again from the scenario file\n");
+        }
+    }
+
     private static Violation ViolationIn(StoredFile file)
     {
+        file.Use();
         try
         {
             using JsonDocument json = JsonDocument.Parse(File.ReadAllBytes(file.Path));

@@ -9,8 +9,8 @@ using FlowSim.Scenarios.Running;
 namespace FlowSim.Scenarios.Upkeep;
 
 /// <summary>Prints and writes the reports on runs cached by another FlowSim build.</summary>
-/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose file is found and
-/// matches the runs also gets the reports that <c>run</c> writes.</remarks>
+/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose plan is stored,
+/// or whose file matches the runs, also gets the reports that <c>run</c> writes.</remarks>
 /// <param name="results">The results folder.</param>
 /// <param name="build">The build's stored records.</param>
 /// <param name="names">The scenario, set and seed of its runs.</param>
@@ -58,7 +58,7 @@ internal sealed class StoredReports(
             output.Write($"\nOther runs are also called {variants[0][0].Key.Scenario}, but have other inputs. Their "
                 + $"reports are in {FolderOf(variants[0][0].Key.Scenario, version.Number)}.\n");
         foreach (Measurement[] variant in variants)
-            WriteTables(variant, version, isShown: !variant.Any(run => evaluated.ContainsKey(run.Key)));
+            WriteTables(variant, version, version.IsShown && !variant.Any(run => evaluated.ContainsKey(run.Key)));
         reported.UnionWith(runs.Select(run => run.Digest));
         if (own is not null) WriteAnswer(own, version with { Runs = runs }, evaluated);
         TellFailures();
@@ -104,9 +104,10 @@ internal sealed class StoredReports(
             .Where(gap => own.Report is ReportKind.Summary || gap is not NotStored.Views)
             .Concat(ofAnswer.Where(one => one.IsSo).Select(one => one.Gap)).Order()];
         own = WithGaps(own, gaps);
-        output.Write($"\nFrom {scenario.File}:\n");
-        PlanNotes.Tell(own.On!.Runs.Select(run => run.Run), output);
-        new TerminalExporter(output, columns: null).Export(own);
+        TextWriter shown = version.IsShown ? output : TextWriter.Null;
+        shown.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
+        PlanNotes.Tell(own.On!.Runs.Select(run => run.Run), shown);
+        new TerminalExporter(shown, columns: null).Export(own);
         ReportFiles.Json(own, Reports(name, version, gaps, scenario.File));
         ReportFolder reports = Reports(name, version, gaps);
         ReportFiles.Markdown(own, reports);

@@ -8,23 +8,32 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Upkeep;
 
-/// <summary>
-/// A scenario whose planned run ids match another build's stored runs, so that those can be evaluated as usual.
-/// </summary>
-/// <remarks>An id is the hash of all inputs of a run. A scenario file that was edited after the runs, or that this
-/// build plans differently, therefore matches none of them. So no run is evaluated with the wrong time window or time
-/// compression.</remarks>
+/// <summary>A scenario with another build's stored runs, so that those can be evaluated as usual.</summary>
+/// <remarks>A stored plan lists the runs' ids. Without one, the scenario file is planned again. An id is the hash of
+/// all inputs of a run, so a file with other inputs matches none, and no run is evaluated with the wrong time window or
+/// time compression.</remarks>
 internal sealed class StoredScenario
 {
     private readonly StoredBuild build;
+    private readonly ScenarioFile file;
     private readonly Scenario[] variants;
     private readonly PlannedRun[] plan;
     private readonly Dictionary<RunKey, RunRecord> records = [];
     private readonly List<FinishedRun> violations = [];
 
-    private StoredScenario(StoredBuild build, string file, Scenario[] variants)
+    /// <param name="name">The scenario's name in its file.</param>
+    /// <param name="named">Stored runs of that name.</param>
+    /// <param name="idsOf">Gives the ids that are known without hashing the planned runs.</param>
+    public StoredScenario(StoredBuild build, ScenarioFile file, string name, IReadOnlyList<Measurement> named,
+        Func<PlannedRun[], IEnumerable<(UInt128 Id, RunKey Key)>> idsOf)
     {
-        (this.build, Source, this.variants) = (build, file, variants);
+        RunLimits.RefusePlan(file);
+        (this.build, this.file) = (build, file);
+        variants = [.. file.Scenarios.Where(one => one.NameInFile.Equals(name, StringComparison.Ordinal))];
+        // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
+        ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
+        if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
+            variants = [.. variants.Select(one => one with { Seeds = seeds })];
         plan =
         [
             .. from scenario in variants
@@ -32,21 +41,32 @@ internal sealed class StoredScenario
                from run in scenario.Seeds.Select(Plan.BySeed(scenario, set, isWatched: true))
                select run,
         ];
+        ILookup<RunKey, UInt128> known = idsOf(plan).ToLookup(one => one.Key, one => one.Id);
         foreach (PlannedRun run in plan)
         {
-            if (build.RecordOf(run) is { } record)
-                records[run.Key] = record with { Measurement = record.Measurement with { Key = run.Key } };
-            else if (build.ViolationOf(run) is { } broken)
+            IEnumerable<UInt128> ids = known.Contains(run.Key) ? known[run.Key] : build.IdsOf(run);
+            if (!Add(run.Key, ids) && build.ViolationOf(ids) is { } broken)
                 violations.Add(new FinishedRun(run, 0, new Failure(broken.Line, broken.Digest, "", IsResult: true),
                     IsReused: true, TimeSpan.Zero));
         }
+
+        // These are runs under other seeds, and in variants that the file does not list.
+        foreach (IGrouping<RunKey, UInt128> ids in known.Where(ids => OlderNames.IsFolderName(ids.Key.Scenario)))
+            Add(ids.Key, ids);
     }
 
-    /// <summary>The path of the scenario file.</summary>
-    public string Source { get; }
+    /// <summary>The path of the scenario file; null if no file has this version of the scenario any more.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>The stored plan; null if the file was planned again.</summary>
+    public StoredPlan? Stored { get; init; }
 
     /// <summary>The scenario file's name.</summary>
-    public string File => Path.GetFileName(Source);
+    public string File => Path.GetFileName(Source ?? file.Name);
+
+    public bool IsStratified => variants[0].Strata is not null;
+
+    public IEnumerable<string> Digests => records.Values.Select(record => record.Digest);
 
     /// <summary>
     /// The runs of the base case, and of the scenario's <c>conditions</c> and <c>challenge</c> entries.
@@ -60,33 +80,15 @@ internal sealed class StoredScenario
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int Violations => violations.Count;
 
-    /// <summary>
-    /// Finds a scenario that plans some of the stored runs; null if none does. A later file replaces the first match
-    /// only if it plans the same runs and more. A match in the user's file is final.
-    /// </summary>
-    /// <param name="build">The build's stored records.</param>
-    /// <param name="files">The files that may have the scenario.</param>
-    /// <param name="name">The scenario's name in its file.</param>
-    /// <param name="named">Stored runs of that name, in the base case and in any variants.</param>
-    /// <param name="taken">The files to skip, by <see cref="Source"/>.</param>
-    public static StoredScenario? Find(StoredBuild build, StoredScenarioFiles files, string name,
-        IReadOnlyList<Measurement> named, IReadOnlySet<string> taken)
-    {
-        HashSet<string?> wanted = new(named.Select(run => run.Digest), StringComparer.Ordinal);
-        (StoredScenario? best, HashSet<string?> covered) = (null, new(StringComparer.Ordinal));
-        foreach (ScenarioFile file in files.All.Where(one => !taken.Contains(one.Name)))
-        {
-            if (VariantsIn(file, name).Length == 0) continue;
-            if (StoredScenarioFiles.OrNothing(() => In(build, files, file, name, named)) is not { } found) continue;
-            HashSet<string?> own = new(found.records.Values.Select(record => record.Digest).Where(wanted.Contains),
-                StringComparer.Ordinal);
-            if (!own.IsProperSupersetOf(covered)) continue;
-            (best, covered) = (found, own);
-            if (ReferenceEquals(file, files.Given) || covered.Count == wanted.Count) break;
-        }
+    public bool HasOtherStrataThan(StoredPlan stored) =>
+        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } own, { } then)
+        && !then.IsLike(StoredDesign.Sample.Of(own));
 
-        return best;
-    }
+    /// <summary>The plan to store for an earlier release; null if it is stored, or if runs are missing.</summary>
+    public StoredPlan? Migrated(OlderNames names) => Stored is not null
+        || Runs.Others.Prepend(Runs).Any(there => there.Runs.Count + there.Failures.Count < there.Planned) ? null
+        : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
+            names.IsSearch(variants[0].Name));
 
     /// <summary>
     /// This scenario's stored runs, plus the given runs that differ from its plan only in the seed, sorted by set and
@@ -114,27 +116,10 @@ internal sealed class StoredScenario
         Array.Find(variants, one => one.Name.Equals(key.Scenario, StringComparison.Ordinal)) is { } scenario
         && scenario.Sets.FirstOrDefault(set => set.Name.Equals(key.Set, StringComparison.Ordinal)) is { } own
         && StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, own, isWatched: true)(key.Seed)) is { } run
-        && build.RecordOf(run) is { } record
+        && build.RecordOf(build.IdsOf(run)) is { } record
             ? record.Measurement with { Key = key }
             : null;
 
-    private static StoredScenario In(
-        StoredBuild build, StoredScenarioFiles files, ScenarioFile file, string name, IReadOnlyList<Measurement> named)
-    {
-        // 'sensitivity' and 'robustness' simulate variants that the file does not list.
-        string[] others = [.. named.Select(run => run.Key.Scenario)
-            .Except(file.Scenarios.Select(one => one.Name), StringComparer.Ordinal)];
-        if (others.Length > 0) file = files.With(file, others) ?? file;
-        RunLimits.RefusePlan(file);
-        Scenario[] variants = VariantsIn(file, name);
-        // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
-        ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
-        if (variants[0].Strata is null && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
-            variants = [.. variants.Select(one => one with { Seeds = seeds })];
-        return new StoredScenario(build, file.Name, variants);
-    }
-
-    /// <summary>The named scenario's base case, then its variants.</summary>
-    private static Scenario[] VariantsIn(ScenarioFile file, string name) =>
-        [.. file.Scenarios.Where(one => one.NameInFile.Equals(name, StringComparison.Ordinal))];
+    private bool Add(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
+        && records.TryAdd(key, record with { Measurement = record.Measurement with { Key = key } });
 }

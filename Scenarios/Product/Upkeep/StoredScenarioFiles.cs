@@ -1,11 +1,14 @@
+using System.Security.Cryptography;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Upkeep;
 
 /// <summary>The scenario files that another build's runs may come from, read as that build planned them.</summary>
 internal sealed class StoredScenarioFiles
 {
+    private readonly string results, hash;
     private readonly bool isOfRelease020;
     private readonly Lazy<ScenarioFile?>[] files;
 
@@ -16,7 +19,7 @@ internal sealed class StoredScenarioFiles
     /// <exception cref="ScenarioException">The user's file cannot be read.</exception>
     public StoredScenarioFiles(string results, StoredBuild build, string? given)
     {
-        isOfRelease020 = build.IsRelease020;
+        (this.results, hash, isOfRelease020) = (results, build.Hash, build.IsRelease020);
         Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath)
             .Distinct(StringComparer.Ordinal)];
         Given = given is null ? null : Read(new Closure(given), []);
@@ -51,6 +54,18 @@ internal sealed class StoredScenarioFiles
         OrNothing(() => Read(file.Files, others));
 
     /// <summary>
+    /// Whether a file is known to be as it was simulated: it has its checksum in the bundle, or it is older than the
+    /// scenario's stored names and no other file with reports has that scenario.
+    /// </summary>
+    public bool IsUnedited(ScenarioFile file, string scenario) =>
+        Bundles(results).Any(one => Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes))
+            .Equals(one.Bundle.Sums.GetValueOrDefault(one.Bundle.Scenario), StringComparison.Ordinal))
+        || (File.GetLastWriteTimeUtc(file.Name)
+                <= File.GetLastWriteTimeUtc(new NameFiles(results).PathOf(hash, scenario))
+            && OfOwners.Where(owner => owner.Scenarios.Any(one => one.Name.Equals(scenario, StringComparison.Ordinal)))
+                .ToArray() is [var only] && only.Name.Equals(file.Name, StringComparison.Ordinal));
+
+    /// <summary>
     /// Returns null if reading fails. A scenario file may be gone or broken by now; the runs are shown without it.
     /// </summary>
     public static T? OrNothing<T>(Func<T> read)
@@ -69,10 +84,8 @@ internal sealed class StoredScenarioFiles
     private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
         isOfRelease020 ? ScenarioFile.OfRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
 
-    /// <summary>
-    /// The paths of the unpacked bundle's scenario file, and of those with reports in the results folder.
-    /// </summary>
-    private static IEnumerable<string> OwnerPaths(string results)
+    /// <summary>The unpacked bundles that the results folder belongs to.</summary>
+    private static IEnumerable<(string Folder, Bundle Bundle)> Bundles(string results)
     {
         string whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(results));
         for (string? top = Path.GetDirectoryName(whole); top is not null; top = Path.GetDirectoryName(top))
@@ -80,9 +93,17 @@ internal sealed class StoredScenarioFiles
             string path = Path.Combine(top, Bundle.Name);
             if (File.Exists(path) && Bundle.Read(File.ReadAllText(path)) is { } bundle
                 && Path.GetFullPath(bundle.Results, top).Equals(whole, StringComparison.Ordinal))
-                yield return Path.Combine(top, bundle.Scenario);
+                yield return (top, bundle);
         }
+    }
 
+    /// <summary>
+    /// The paths of the unpacked bundle's scenario file, and of those with reports in the results folder.
+    /// </summary>
+    private static IEnumerable<string> OwnerPaths(string results)
+    {
+        foreach ((string top, Bundle bundle) in Bundles(results)) yield return Path.Combine(top, bundle.Scenario);
+        string whole = Path.GetFullPath(results);
         foreach (string made in Directory.EnumerateDirectories(whole).Order(StringComparer.Ordinal)
             .Select(folder => Path.Combine(folder, "made.txt")).Where(File.Exists))
         {
@@ -98,7 +119,7 @@ internal sealed class StoredScenarioFiles
 
     /// <summary>
     /// The YAML files beside the results folder and in the current folder. They are tried because shards do not record
-    /// their scenario file.
+    /// their scenario file's path.
     /// </summary>
     private static IEnumerable<string> NearbyPaths(string results) => YamlIn([Path.Combine(results, ".."), "."]);
 

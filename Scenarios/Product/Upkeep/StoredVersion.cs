@@ -10,11 +10,14 @@ namespace FlowSim.Scenarios.Upkeep;
 /// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
 internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
 {
+    /// <summary>Whether the answer is printed. A scenario's earlier edits only get report files.</summary>
+    public bool IsShown => Number == 1 || Scenario is not { Source: null };
+
     /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
         names.Named.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
-            .SelectMany(runs => Of(build, files, runs.Key, [.. runs]));
+            .SelectMany(runs => Of(new PlanSearch(build, files, names, runs.Key), [.. runs]));
 
     /// <summary>
     /// Whether a run may have used time compression. Release 0.2.0 introduced it together with the divergence log, so a
@@ -22,19 +25,16 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
     /// </summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
-    private static List<StoredVersion> Of(
-        StoredBuild build, StoredScenarioFiles files, string name, Measurement[] named)
+    private static List<StoredVersion> Of(PlanSearch search, Measurement[] named)
     {
         List<StoredVersion> versions = [];
         Measurement[] left = named;
-        HashSet<string> taken = new(StringComparer.Ordinal);
-        while (left.Length > 0 && StoredScenario.Find(build, files, name, left, taken) is { } scenario)
+        while (left.Length > 0 && search.Next(left) is { } scenario)
         {
             Measurement[] own = scenario.RunsAmong(left);
             versions.Add(new StoredVersion(
                 [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
-            taken.Add(scenario.Source);
             // Drop the runs that this scenario version covers, even if their set was renamed. Runs of different sets
             // can have the same digest, so compare run keys too.
             ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);

@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
 using FlowSim.Analysis.Report;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
@@ -89,6 +91,15 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         return bytes.ToArray();
     }
 
+    /// <summary>The rules of a host program that the bundle's scenarios use; null if they cannot be read.</summary>
+    private static UserRule[]? RulesOf(Bundle bundle, string folder) =>
+        StoredReading.Of(bundle.Sources, () => StoredScenarioFiles.OrNothing(() =>
+        {
+            Closure files = new(Path.Combine(folder, bundle.Scenario));
+            WrittenSize.Refuse(YamlText.Parse(files.Root), 0, []);
+            return OwnRules.In(ScenarioFile.Unscreened(files, []).Scenarios);
+        }));
+
     private void Tell(Bundle bundle, string folder)
     {
         bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
@@ -99,6 +110,18 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         string results = $"--out {Word(bundle.Results)}";
         string words = $"{Word(bundle.Scenario)} {results}";
         output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; all checksums match\n");
+        string records = $"flowsim records {results} --program {Build.ShortOf(bundle.Sources)}";
+        if (RulesOf(bundle, folder) is [_, ..] rules)
+        {
+            output.Write($"""
+                simulated by {bundle.Program} with {OwnRules.Text(rules)}, which the bundle lacks
+                  show the results:            {records}
+                  to simulate again, get the sender's program and give it the arguments: run {words} --fresh
+
+                """);
+            return;
+        }
+
         output.Write(isThis
             ? $"""
                 simulated by {whose}, {bundle.Program}
@@ -108,7 +131,7 @@ public sealed class UnpackCommand(string zip, TextWriter output)
                 """
             : $"""
                 simulated by another build, {bundle.Program}; this is {Build.Name}
-                  show its results:            flowsim records {results} --program {Build.ShortOf(bundle.Sources)}
+                  show its results:            {records}
                   simulate with this build:    {CommandHint.Program} {(bundle.HasBaseline ? "check" : "run")} {words}
 
                 """);

@@ -105,6 +105,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
     {
         if (runs.Length == 0) return;
+        if (draft.IsOriginal) new PlanFiles(options.Out, Build.Hash).Write(StoredPlan.Of(draft.File, runs));
         IRunSource source = !draft.IsOriginal ? records : new CachedRuns(records.Store!,
             options with { IsFresh = false, IsWatched = runs[0].IsWatched, Engine = QueueKind.Wheel });
         source.Simulate(draft.File, runs, done =>

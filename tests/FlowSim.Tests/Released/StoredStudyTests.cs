@@ -6,7 +6,7 @@ namespace FlowSim.Tests.Released;
 /// <summary>A study that a release stored opens with its own tables and result, in real time.</summary>
 public sealed class StoredStudyTests
 {
-    private const string Build020 = "ec39e3", Build030 = "ea8233", Build040 = "264b45";
+    internal const string Build020 = "ec39e3", Build030 = "ea8233", Build040 = "264b45";
 
     /// <summary>Bundles that 0.2.0 packed, each with the reports that it wrote for them.</summary>
     private const string StudiesOf020 = "59b6fc07-studies";
@@ -154,6 +154,7 @@ public sealed class StoredStudyTests
         Assert.That(then.Call(records).Output, Does.Contain("From compressed.yaml:")
             .And.Contain("note: 'time-compression: 720' may bias").And.Contain("with * are lower bounds"));
         File.Delete(then.PathOf("un/compressed.yaml"));
+        Directory.Delete(then.PathOf("un/results/.plans"), recursive: true);
         string[] lines = then.Call(records).Output.Split('\n');
         Assert.That(lines, Has.Length.LessThan(25).And.Some.Contains("All times are simulated seconds")
             .And.Some.Contains("Sealing stopped"));
@@ -168,6 +169,7 @@ public sealed class StoredStudyTests
             """);
         tiny.Run();
         File.Delete(tiny.Scenario);
+        Directory.Delete(tiny.PathOf("results/.plans"), recursive: true);
         Assert.That(Problems(OfThisBuild(tiny)), Is.EquivalentTo(Problems(tiny.Derived)
             .Where(problem => !problem.StartsWith("expectation", StringComparison.Ordinal))).And.Not.Empty);
 
@@ -205,12 +207,14 @@ public sealed class StoredStudyTests
     }
 
     [TestCase("name: slow", "name: slow\n        max-timeout: 9s", "base slow", "scenario-file")]
+    [TestCase("name: slow", "name: slow\n        max-timeout: 9s", "base slow", "")]
     [TestCase("name: base", "name: today", "today slow", "")]
     public void An_edited_set_keeps_its_comparison(string old, string edited, string sets, string gaps)
     {
         using Tiny tiny = new();
         tiny.Run();
         Edit(tiny.Scenario, old, edited);
+        if (gaps.Length > 0) Directory.Delete(tiny.PathOf("results/.plans"), recursive: true);
         string now = OfThisBuild(tiny);
         Assert.That(Scenario(now)["sets"]!.AsArray().Select(set => set!.ToString()), Is.EqualTo(sets.Split(' ')));
         Assert.That(Column(now, "runs.csv", "set").Distinct(StringComparer.Ordinal), Is.EqualTo(sets.Split(' ')));
@@ -287,7 +291,7 @@ public sealed class StoredStudyTests
         }
     }
 
-    private static void AssertReleasedReports(Release then, string scenario, string folder)
+    internal static void AssertReleasedReports(Release then, string scenario, string folder)
     {
         string released = then.PathOf($"results/{scenario}"), now = Path.Combine(folder, scenario.Split('/')[1]);
         // 'compare' wrote these two, with all metrics.
@@ -315,26 +319,26 @@ public sealed class StoredStudyTests
             Path.Combine(now, table));
     }
 
-    private static void Edit(string path, string old, string now) =>
+    internal static void Edit(string path, string old, string now) =>
         File.WriteAllText(path, File.ReadAllText(path).Replace(old, now, StringComparison.Ordinal));
 
-    private static string[] Column(string folder, string table, params string[] columns) =>
+    internal static string[] Column(string folder, string table, params string[] columns) =>
         Kept.Cells(File.ReadAllText(Path.Combine(folder, table)), columns);
 
-    private static JsonNode Scenario(string folder) =>
+    internal static JsonNode Scenario(string folder) =>
         JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "result.json")))!["scenarios"]![0]!;
 
-    private static string[] GapsIn(string folder, string scenario) =>
+    internal static string[] GapsIn(string folder, string scenario) =>
         [.. (Scenario(Path.Combine(folder, scenario))["notStored"]?.AsArray() ?? []).Select(gap => gap!.ToString())];
 
-    private static string Unpacked(Release then, string bundle, string build)
+    internal static string Unpacked(Release then, string bundle, string build)
     {
         Assert.That(then.Call("unpack", then.PathOf($"{bundle}.zip"), "--to", then.PathOf("un")).Code, Is.Zero);
         return Opened(then, "un/results", build);
     }
 
     /// <summary>Runs <c>records</c> and returns the folder of its reports.</summary>
-    private static string Opened(Release then, string results, string build, params string[] more)
+    internal static string Opened(Release then, string results, string build, params string[] more)
     {
         (int code, _, string error) =
             then.Call(["records", "--out", then.PathOf(results), "--program", build, .. more]);
@@ -342,7 +346,7 @@ public sealed class StoredStudyTests
         return Directory.GetDirectories(then.PathOf(results), "by-*").Single();
     }
 
-    private static string OfThisBuild(Tiny tiny)
+    internal static string OfThisBuild(Tiny tiny)
     {
         Assert.That(CommandLine.Run(["records", "--out", tiny.Results, "--program", Build.Hash], TextWriter.Null,
             TextWriter.Null), Is.Zero);

@@ -15,7 +15,7 @@ public sealed class ResultsFolderTests
         string second = Path.Combine(one.Results, "s-2", "tiny", "runs.csv");
         Assert.That(File.ReadAllText(second), Is.Not.EqualTo(File.ReadAllText(Path.Combine(one.Derived, "runs.csv"))));
         Assert.That(Directory.GetDirectories(one.Results).Select(Path.GetFileName),
-            Is.EquivalentTo([".names", "records", "s", "s-2"]));
+            Is.EquivalentTo([".names", ".plans", "records", "s", "s-2"]));
         Assert.That(File.ReadLines(Path.Combine(one.Results, "s", "made.txt")).First(), Is.EqualTo("../s.yaml"));
     }
 

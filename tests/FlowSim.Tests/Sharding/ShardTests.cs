@@ -72,7 +72,7 @@ public sealed class ShardTests
         Make(tiny, 1, 1);
         string file = Path.Combine(tiny.Results, "records", "1-of-1.shard");
         byte[] bytes = File.ReadAllBytes(file);
-        bytes[Array.IndexOf(bytes, (byte)'\n') + 100] ^= 1;
+        bytes[^100] ^= 1;
         File.WriteAllBytes(file, bytes);
         (_, string output, string error) = tiny.Run();
         Assert.That(error, Is.EqualTo($"{file}: 1 damaged line; the affected runs count as missing\n"));
@@ -120,7 +120,7 @@ public sealed class ShardTests
     {
         using Tiny tiny = new();
         Make(tiny, 1, 1);
-        Assert.That(File.ReadLines(Path.Combine(tiny.Results, "records", "1-of-1.shard")).Skip(1)
+        Assert.That(File.ReadLines(Path.Combine(tiny.Results, "records", "1-of-1.shard")).Skip(2)
             .Select(line => line.Length), Has.Exactly(4).Items.And.All.LessThan(1000));
     }
 

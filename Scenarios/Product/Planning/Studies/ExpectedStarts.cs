@@ -63,7 +63,8 @@ internal sealed class ExpectedStarts
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0)];
         earlyJoiners = run.Met.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.Met.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
-        joinTimes = [PlannedWindow.Joining(1, run).From, PlannedWindow.Joining(2, run).From];
+        PlannerVersion planner = isForEstimate ? PlannerVersion.Current : StoredReading.Planner;
+        joinTimes = [PlannedWindow.Joining(1, run, planner).From, PlannedWindow.Joining(2, run, planner).From];
         members = [.. Enumerable.Range(0, keys.Length)
             .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })
             .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,

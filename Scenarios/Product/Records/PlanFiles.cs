@@ -1,0 +1,56 @@
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>A build's plans under <c>.plans</c>, one file per version of a scenario. Shard files hold their own.
+/// </summary>
+/// <param name="results">The results folder.</param>
+/// <param name="build">The hash of the build that simulates the runs.</param>
+internal sealed class PlanFiles(string results, string build)
+{
+    private readonly string folder = Path.Combine(results, ".plans");
+
+    /// <summary>The files, the most recently simulated first.</summary>
+    public string[] Paths => !Directory.Exists(folder) ? [] :
+    [
+        .. Directory.GetFiles(folder, $"{Build.ShortOf(build)}-*.plan").Order(StringComparer.Ordinal)
+            .OrderByDescending(File.GetLastWriteTimeUtc),
+    ];
+
+    public string PathOf(StoredPlan plan) => Path.Combine(folder, $"{Build.ShortOf(build)}-{plan.Key}.plan");
+
+    /// <summary>Stores plans, each merged with its stored parts.</summary>
+    /// <exception cref="IOException">The disk failed or is full.</exception>
+    public void Write(params IEnumerable<StoredPlan> plans)
+    {
+        foreach (StoredPlan plan in plans)
+        {
+            string path = PathOf(plan);
+            StoredPlan? known = Intact(path);
+            if (known?.Add(plan) ?? !StoredFormat.IsNewer(path, StoredPlan.Format))
+            {
+                Directory.CreateDirectory(folder);
+                NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
+                NewFile.Replace(path, stream => stream.Write((known ?? plan).Bytes()));
+            }
+
+            RecordStore.MarkUsed(path);
+        }
+    }
+
+    /// <summary>Deletes the plans of a build whose runs are gone.</summary>
+    public void Delete()
+    {
+        foreach (string path in Paths.Where(path => !StoredFormat.IsNewer(path, StoredPlan.Format))) File.Delete(path);
+    }
+
+    private static StoredPlan? Intact(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? StoredPlan.Read(File.ReadAllBytes(path)) : null;
+        }
+        catch (InvalidDataException)
+        {
+            return null;
+        }
+    }
+}

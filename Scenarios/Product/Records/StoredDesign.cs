@@ -1,0 +1,99 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>What the planner decided for one variant of a scenario. Its members are part of a stored format.</summary>
+/// <param name="Seeds">Null for those in the scenario file.</param>
+/// <param name="Window">The divergence window that the file or its study sets.</param>
+/// <param name="Derived">Otherwise, with an upgrade, the two <see cref="Scenario.StoredWindows"/>.</param>
+/// <param name="Activation">A study's planned activation, in nanoseconds.</param>
+internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window, StoredDesign.Period[] Derived,
+    long? Activation, StoredDesign.Clock? Compression, string[] Assumptions, StoredDesign.Sample? Strata)
+{
+    public static StoredDesign Of(ScenarioFile file, Scenario scenario)
+    {
+        PlannedRun[] runs = scenario.DivergenceWindow is null ? Plan.OnePerSet(scenario) : [];
+        IEnumerable<Scenario> joint = file.Scenarios.Where(one => scenario.World is null
+            && one.NameInFile.Equals(scenario.Name, StringComparison.Ordinal)
+            && scenario.Conditions.Concat(scenario.Challenge).Contains(one.World, StringComparer.Ordinal));
+        return new StoredDesign(
+            scenario.Strata is { BySeed: var screened } ? [.. scenario.Seeds.Where(screened.ContainsKey)]
+                : file.LeastSeeds > 0 ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null,
+            scenario.DivergenceWindow is { } window ? Period.Of(window) : null,
+            runs.All(run => run.Spec.Upgrade is null) ? [] :
+            [
+                Period.Of(PlannedWindow.Of(runs)),
+                Period.Of(PlannedWindow.Of([.. runs, .. joint.SelectMany(Plan.OnePerSet)])),
+            ],
+            scenario.StudyActivation?.Nanoseconds,
+            scenario.Compression is { } time ? new Clock(time.Factor, time.ShortensDowntimes, time.ExceedsRule) : null,
+            [.. scenario.StudyAssumptions], scenario.Strata is { } strata ? Sample.Of(strata) : null);
+    }
+
+    /// <summary>Replaces this build's decisions with the stored ones.</summary>
+    public Scenario Over(Scenario scenario) => scenario with
+    {
+        Seeds = Seeds ?? scenario.Seeds,
+        HasBareSeed = Seeds is null && scenario.HasBareSeed,
+        DivergenceWindow = Window?.Read(),
+        StoredWindows = Derived is [var own, var joint] ? (own.Read(), joint.Read()) : null,
+        StudyActivation = Activation is { } at ? new SimTime(at) : null,
+        Compression = Compression is var (factor, shortens, exceeds)
+            ? new TimeCompression(factor) { ShortensDowntimes = shortens, ExceedsRule = exceeds }
+            : null,
+        StudyAssumptions = Assumptions,
+        Strata = Strata?.Read(scenario),
+    };
+
+    /// <summary>A divergence window, in simulated nanoseconds.</summary>
+    internal sealed record Period(long From, long Until, ulong? LastHeight)
+    {
+        public static Period Of(DivergenceWindow window) =>
+            new(window.From.Nanoseconds, window.Until.Nanoseconds, window.LastHeight);
+
+        public DivergenceWindow Read() => new(new SimTime(From), new SimTime(Until)) { LastHeight = LastHeight };
+    }
+
+    internal sealed record Clock(int Factor, bool ShortensDowntimes, bool ExceedsRule);
+
+    /// <summary>A stratum. Its weight is stored as a count of schedules, which is equal on all platforms.</summary>
+    internal sealed record Part(Stratum Stratum, NodeRange? LostNodes, int Schedules, ulong[] Seeds);
+
+    /// <summary>The stored form of <see cref="SeedStrata"/>.</summary>
+    internal sealed record Sample(CaseKind Event, Role Role, double Probability, string? Strategy,
+        StrategyWithoutGain[] WithoutGain, ulong[] Ordinary, Part[] Parts)
+    {
+        public static Sample Of(SeedStrata strata) => new(strata.Cause.Event, strata.Cause.Role, strata.Probability,
+            strata.Screening?.Strategy, [.. strata.Screening?.WithoutGain ?? []], [.. strata.Ordinary.Order()],
+            [
+                .. strata.All.Where(one => one.Stratum is not null).Select(one => new Part(
+                    one.Stratum!.Value, one.LostNodes, strata.Screening?.Of(one.LostNodes!).Schedules ?? 0,
+                    [.. strata.BySeed.Keys.Order().Where(seed =>
+                        strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes)])),
+            ]);
+
+        /// <summary>Whether both have the same seeds with the same weights.</summary>
+        public bool IsLike(Sample other) => Probability.Equals(other.Probability) && Parts.Length == other.Parts.Length
+            && Parts.Zip(other.Parts).All(pair =>
+                pair.First.Schedules == pair.Second.Schedules && pair.First.Seeds.SequenceEqual(pair.Second.Seeds));
+
+        public SeedStrata Read(Scenario scenario)
+        {
+            (ulong Seed, Part Part)[] seeds = [.. Parts.SelectMany(part => part.Seeds, (part, seed) => (seed, part))];
+            SeedStrata strata = new(new WrittenRareCause(scenario.NodesAt, Event, Role, null), Probability,
+                seeds.ToDictionary(one => one.Seed, one => one.Part.Stratum));
+            int all = Parts.Sum(part => part.Schedules);
+            return !strata.Cause.IsOrderings ? strata : strata with
+            {
+                Screening = new OrderingScreening(Strategy, all,
+                    [.. Parts.Select(part => ScreenedStratum.Of(part.LostNodes!, part.Schedules, all))], WithoutGain),
+                LostNodes = seeds.ToDictionary(one => one.Seed, one => one.Part.LostNodes!),
+                Ordinary = Ordinary.ToHashSet(),
+            };
+        }
+    }
+}

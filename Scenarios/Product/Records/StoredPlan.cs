@@ -1,0 +1,129 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>The plan of one version of a scenario, stored so that later builds need not derive it.</summary>
+/// <param name="Key">A hash of the scenario's inputs and the planner. Plans with one key are parts of one plan.</param>
+/// <param name="Name">The scenario's name in its file.</param>
+/// <param name="Files">The scenario file, the files that it references, and its built-in profile.</param>
+/// <param name="Designs">The base case and each variant, by name.</param>
+/// <param name="Runs">Each run's <see cref="RunId.Short"/>, seed, variant and set, separated by spaces.</param>
+/// <param name="IsSearch">Whether the sets are the proposals of a <c>tune</c> search.</param>
+internal sealed partial record StoredPlan(string Key, string Name, PackedFiles Files,
+    Dictionary<string, StoredDesign> Designs, HashSet<string> Runs, bool IsSearch)
+{
+    public const string Format = "flowsim-plan/1";
+
+    /// <summary>A plan for each scenario that has some of the runs.</summary>
+    public static StoredPlan[] Of(ScenarioFile file, IEnumerable<PlannedRun> runs, bool isSearch = false) =>
+    [
+        .. runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal)
+            .Select(own => Of(file, own.Key, own.Select(run => (run.Id, run.Key)), isSearch)),
+    ];
+
+    public static StoredPlan Of(
+        ScenarioFile file, string name, IEnumerable<(string Id, RunKey Key)> runs, bool isSearch)
+    {
+        Scenario[] variants = [.. file.Scenarios.Where(one => one.NameInFile.Equals(name, StringComparison.Ordinal))];
+        SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
+        foreach ((string mention, byte[] bytes) in file.Files.Pack().Included) included.Add(mention, bytes);
+        if (variants[0].Profile is var profile && Profile.BuiltIn.Contains(profile, StringComparer.Ordinal))
+            included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
+        PackedFiles files = new(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
+        string[] inputs =
+        [
+            Build.ProgramHash, files.Name, FormattableString.Invariant($"{variants[0].Format.Number}"),
+            TextOf(file.Files.Root, name), .. included.Values.Select(bytes => Hash(bytes)),
+            .. OwnRules.In(variants).Select(rule => rule.Code),
+        ];
+        return new StoredPlan(Hash(Encoding.UTF8.GetBytes(string.Join('\n', inputs))), name, files,
+            variants.ToDictionary(one => one.Name, one => StoredDesign.Of(file, one), StringComparer.Ordinal),
+            runs.Select(run => FormattableString.Invariant($"{RunId.Short(run.Id):x32} {run.Key.Seed} ")
+                    + $"{Uri.EscapeDataString(run.Key.Scenario)} {Uri.EscapeDataString(run.Key.Set)}")
+                .ToHashSet(StringComparer.Ordinal), isSearch);
+    }
+
+    /// <summary>Parses what <see cref="Bytes"/> wrote.</summary>
+    /// <exception cref="InvalidDataException">The bytes are damaged or of a newer format.</exception>
+    public static StoredPlan Read(byte[] bytes)
+    {
+        if (StoredFormat.IsNewer(bytes, Format)) throw new InvalidDataException(StoredFormat.Newer);
+        try
+        {
+            // Git and file transfers may change or add line endings.
+            if (Encoding.ASCII.GetString(bytes).TrimEnd().Split(' ', 3) is [Format, var check, var json]
+                && check.Equals(Hash(Encoding.ASCII.GetBytes(json)), StringComparison.Ordinal)
+                && JsonSerializer.Deserialize(json, PlanJson.Default.StoredPlan) is { } plan) return plan;
+        }
+        catch (JsonException)
+        {
+        }
+
+        throw new InvalidDataException("the plan is damaged");
+    }
+
+    /// <summary>One line: the format, a checksum and JSON.</summary>
+    public byte[] Bytes()
+    {
+        byte[] json = JsonSerializer.SerializeToUtf8Bytes(this, PlanJson.Default.StoredPlan);
+        return [.. Encoding.ASCII.GetBytes($"{Format} {Hash(json)} "), .. json, (byte)'\n'];
+    }
+
+    /// <summary>Adds the runs, variants and seeds of another part of this plan.</summary>
+    /// <returns>Whether anything was new.</returns>
+    public bool Add(StoredPlan part)
+    {
+        bool isNew = !Runs.IsSupersetOf(part.Runs);
+        Runs.UnionWith(part.Runs);
+        foreach ((string variant, StoredDesign design) in part.Designs)
+        {
+            if (Designs.TryGetValue(variant, out StoredDesign? known)
+                && (known.Seeds?.Length ?? 0) >= (design.Seeds?.Length ?? 0)) continue;
+            (Designs[variant], isNew) = (design, true);
+        }
+
+        return isNew;
+    }
+
+    /// <summary>The planned runs. One that was planned with and without invariant checks has two ids.</summary>
+    public IEnumerable<(UInt128 Id, RunKey Key)> Ids()
+    {
+        foreach (string run in Runs)
+        {
+            if (run.Split(' ') is [var id, var number, var variant, var set]
+                && ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
+                yield return (RunId.Short(id), new(Uri.UnescapeDataString(variant), Uri.UnescapeDataString(set), seed));
+        }
+    }
+
+    /// <summary>Whether a file that has the scenario has it as it was planned, apart from comments.</summary>
+    public bool IsOf(ScenarioFile file) => TextOf(file.Files.Root, Name)
+            .Equals(TextOf(Closure.Unpack(Files).Root, Name), StringComparison.Ordinal)
+        && file.Files.Pack().Included.All(one =>
+            Files.Included.GetValueOrDefault(one.Key, one.Value).AsSpan().SequenceEqual(one.Value));
+
+    /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
+    public ScenarioFile Load()
+    {
+        var file = ScenarioFile.Unscreened(Closure.Unpack(Files), [], only: Name);
+        return file with
+        {
+            Scenarios = [.. file.Scenarios.Select(one => Designs.GetValueOrDefault(one.Name)?.Over(one) ?? one)],
+        };
+    }
+
+    private static string TextOf(InputFile file, string name) => BlockText.Of(LoneScenario.Of(file, name));
+
+    private static string Hash(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes))[..16];
+
+    [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UseStringEnumConverter = true,
+        RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+    [JsonSerializable(typeof(StoredPlan))]
+    private sealed partial class PlanJson : JsonSerializerContext;
+}
