@@ -22,6 +22,9 @@ public sealed record MapCell(
     /// <summary>Halted runs that still satisfy the study's outcome (a limit on one metric).</summary>
     public int MetOfStopped { get; init; }
 
+    /// <summary>The harms of the runs that satisfy the outcome, once for each run.</summary>
+    internal IReadOnlyList<Harm> Harms { get; init; } = [];
+
     /// <summary>Aggregates the runs of a cell.</summary>
     /// <param name="runs">The counted runs.</param>
     /// <param name="leftOut">The number of excluded runs.</param>
@@ -29,24 +32,25 @@ public sealed record MapCell(
     {
         (int met, int unmeasured) = (0, 0);
         List<Bounded> values = [];
+        List<Harm> harms = [];
         foreach (Measurement run in runs)
         {
             Bounded? value = WindowValues.Find(run, outcome.Metric.Name);
             if (value is { } measured) values.Add(outcome.IsDistance ? measured.Magnitude : measured);
             else unmeasured++;
-            met += outcome.IsMet(value) ? 1 : 0;
+            if (!outcome.IsMet(value)) continue;
+            met++;
+            harms.AddRange(Harm.Of(run));
         }
 
         return new MapCell(x, y, runs.Count, met, unmeasured, leftOut,
             runs.Count == 0 ? null : Proportion.Of(met, runs.Count),
             Statistics.Median.Of(values, outcome.Metric.Unit))
         {
-            Stopped = runs.Count(IsStopped),
-            MetOfStopped = runs.Where(IsStopped)
-                .Count(run => outcome.IsMet(WindowValues.Find(run, outcome.Metric.Name))),
+            Stopped = runs.Count(Harm.Halt.IsIn),
+            MetOfStopped = harms.Count(harm => harm == Harm.Halt),
+            Harms = harms.ToArray(),
         };
-
-        static bool IsStopped(Measurement run) => run.Halted is not null || run.UnsealedSince is not null;
     }
 }
 

@@ -108,7 +108,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// <see cref="Measurement.Halted"/> alone would miss a late stall during a rollout, as it gives the network time to
     /// resume after each planned restart.
     /// </remarks>
-    private static RunHalt? AtEnd(Measurement run)
+    internal static RunHalt? AtEnd(Measurement run)
     {
         if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, "finality")) is not { } since)
             return run.UnsealedSince is { } unsealed ? new RunHalt(run.Key.Seed, HaltKind.Sealing, unsealed) : null;

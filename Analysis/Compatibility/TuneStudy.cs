@@ -34,7 +34,7 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
             AimThere[] Where(Func<Contrast, bool> holds) => [.. aims.Where(holds).Select(aim =>
                 new AimThere(MetricCatalogue.Named(aim.Metric), aim.Condition) { IsShown = aim.IsSignificant })];
             SetPlace place = decision.PlaceOf(name).Place;
-            return new FoundSet(name, place is SetPlace.BreaksLimit or SetPlace.Halts,
+            return new FoundSet(name, place >= SetPlace.BreaksLimit,
                 place is SetPlace.Beaten ? decision.Ranking.First(other => decision.Beats(other.Set, name)).Set : null,
                 Where(aim => aim.IsGain), Where(aim => aim.IsCost || aim.IsSuspect), Behind(worlds, name))
             {

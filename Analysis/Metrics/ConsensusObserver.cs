@@ -23,7 +23,8 @@ public sealed class ConsensusObserver : IMeter
         PublicationDelays.P50, PublicationDelays.P1, PublicationDelays.Undelayed, PublicationDelays.ProtocolRuntime,
         EpochEnds.Error, EpochEnds.WorstError, ControllerErrors.Integral, ControllerErrors.Max, ControllerErrors.Min,
         ControllerErrors.Spread, Recovery.Time, Recovery.Unrecovered, ControllerLimits.Target, ControllerLimits.AtMax,
-        ControllerLimits.AtMin, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc,
+        ControllerLimits.AtMin, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc, ScheduleDrift.OffSchedule,
+        ScheduleDrift.Drift,
     ], (spec, warmupViews) => new ConsensusObserver(spec, warmupViews))
     {
         Frequent =
@@ -51,6 +52,7 @@ public sealed class ConsensusObserver : IMeter
     private readonly ControllerLimits limits;
     private readonly ControllerRecorder controller;
     private readonly Recovery recovery;
+    private readonly ScheduleDrift drift;
     private readonly HaltWatch halt;
     private readonly ForkWatch fork;
     private ulong newestObserved;
@@ -70,6 +72,7 @@ public sealed class ConsensusObserver : IMeter
         limits = new ControllerLimits(committee);
         controller = new ControllerRecorder(directory, committee, window);
         recovery = new Recovery(committee);
+        drift = new ScheduleDrift(committee, spec);
         halt = new HaltWatch(committee, directory);
         fork = new ForkWatch(directory);
         BeginFirstView(spec);
@@ -137,6 +140,7 @@ public sealed class ConsensusObserver : IMeter
             case Notice.Ending or Notice.Stopped or Notice.Started or Notice.RefusedToStart:
                 halt.Heard(node, entry.Notice, entry.At);
                 finality.Heard(node, entry.Notice, entry.At);
+                drift.Heard(node, entry.Notice, entry.At);
                 fork.Heard(node, entry.Notice, entry.At);
                 controller.Heard(node, entry.Notice);
                 break;
@@ -164,6 +168,7 @@ public sealed class ConsensusObserver : IMeter
         errors.Report(sheet, end);
         limits.Report(sheet);
         recovery.Report(sheet, end);
+        drift.Report(sheet);
     }
 
     /// <summary>
@@ -184,6 +189,7 @@ public sealed class ConsensusObserver : IMeter
         series.Add(slot.ToRow(directory.LeaderNameOf(new View(slot.View))));
         errors.Take(in slot);
         recovery.Take(in slot);
+        drift.Take(in slot);
     }
 
     private void Entered(int node, Notice.EnteredView entered, SimTime at)
@@ -192,6 +198,7 @@ public sealed class ConsensusObserver : IMeter
         blockRate.Entered(node, entered.View, at);
         chain.Entered(entered.View, at);
         controller.Entered(entered);
+        drift.Entered(node, at);
     }
 
     /// <summary>
@@ -204,6 +211,7 @@ public sealed class ConsensusObserver : IMeter
         if (observation.View.Value + CatchingUpViews <= newestObserved) return;
         ref ViewSlot slot = ref window.At(observation.View.Value);
         ControllerErrors.Observed(ref slot, in observation);
+        ScheduleDrift.Observed(ref slot, in observation);
         controller.Observed(node, ref slot, in observation);
         limits.Observed(in observation);
     }

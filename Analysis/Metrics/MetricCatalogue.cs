@@ -20,6 +20,7 @@ public static class MetricCatalogue
         FinalityLag.Kind,
         SkippedActions.Kind,
         RecoveryObserver.Kind,
+        ScriptedRecoveries.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];

@@ -130,7 +130,7 @@ public static class PipelineMetrics
         .. StageLoads.All, SealAfterExecution, SealingLag, SealingLagMax, Throughput, Unsealed, Refused, ExecutionForks,
         SealPoolCrashes,
         DivergedExecutors, ChunkFaults, EmergencySeals,
-        MessagesPerBlock, .. ByKind,
+        MessagesPerBlock, .. ByKind, CollectionWatch.Longest, CollectionWatch.Start,
     ];
 
     /// <summary>The quantile levels reported for each latency.</summary>

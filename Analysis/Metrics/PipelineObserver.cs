@@ -11,12 +11,13 @@ public sealed class PipelineObserver : IMeter
 {
     public static readonly MeterKind Kind = new(PipelineMetrics.All,
         (spec, warmupViews) => new PipelineObserver(spec, warmupViews))
-    { Needs = Requirement.Pipeline, Frequent = [typeof(Notice.Finalized)] };
+    { Needs = Requirement.Pipeline, Frequent = [typeof(Notice.Finalized), typeof(Notice.Pledged)] };
 
     private readonly ObservedCommittee committee;
     private readonly StageLoads loads = new();
     private readonly TransactionTimes transactions;
     private readonly SealingWatch sealing = new();
+    private readonly CollectionWatch collections;
     private int emergencySeals;
     private ulong newestFinal;
     private long blocks;
@@ -35,6 +36,9 @@ public sealed class PipelineObserver : IMeter
     {
         committee = new ObservedCommittee(new NodeDirectory(spec), warmupViews);
         transactions = new TransactionTimes(loads);
+        collections = spec.Pipeline?.Clusters is { } clusters && spec.Nodes.Any(node => node.Role is Role.Collection)
+            ? new CollectionWatch(clusters.Count, clusters.TransactionExpiry - clusters.IngestExpiryBuffer)
+            : new CollectionWatch(0, 0);
     }
 
     public void On(in TraceEvent entry)
@@ -53,6 +57,7 @@ public sealed class PipelineObserver : IMeter
     {
         if (result is null) return;
         transactions.Report(sheet, end);
+        collections.Report(sheet, end);
         sheet.Put(PipelineMetrics.ExecutionForks, forked.Count);
         sheet.Put(PipelineMetrics.SealPoolCrashes, overflowed.Count);
         sheet.Put(PipelineMetrics.DivergedExecutors, diverged.Count);
@@ -96,8 +101,12 @@ public sealed class PipelineObserver : IMeter
     {
         switch (notice)
         {
-            case Notice.Submitted submitted when since is not null:
-                transactions.Submitted(submitted.Transaction.Id, at);
+            case Notice.Submitted submitted:
+                collections.Submitted(submitted.Transaction, at);
+                if (since is not null) transactions.Submitted(submitted.Transaction.Id, at);
+                break;
+            case Notice.Pledged pledged:
+                collections.Guaranteed(pledged.Guarantee, at);
                 break;
             case Notice.Unanswered { Call: { IsScript: false, Id: var id } } when since is not null:
                 transactions.Submitted(new TransactionId(id), at);
@@ -123,6 +132,7 @@ public sealed class PipelineObserver : IMeter
         newestFinal = block.View.Value;
         blocks++;
         sealing.Finalized(payload.LastSeal.Height, at);
+        collections.Finalized(block.Height, at);
         emergencySeals += payload.Seals.Count(seal => seal.IsEmergency);
         if (block.View.Value < committee.FirstCounted) return;
         ulong lag = block.Height.Value - payload.LastSeal.Height.Value;

@@ -1,16 +1,23 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
 using static FlowSim.Analysis.Metrics.RecoveryMetrics;
 
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures the outages that needed the runbook, and the repairs, sporks and cancelled upgrades.</summary>
-/// <param name="alert">How long sealing stalls before operators are alerted.</param>
-internal sealed class RecoveryObserver(SimDuration alert) : IMeter
+internal sealed class RecoveryObserver(RunSpec spec) : IMeter
 {
     public static readonly MeterKind Kind =
-        new(All, (spec, _) => new RecoveryObserver(spec.Upgrade!.Runbook!.Alert.For))
+        new(All, (spec, _) => new RecoveryObserver(spec))
         { Needs = Requirement.Runbook, Frequent = [typeof(Notice.Finalized)] };
+
+    /// <summary>How long sealing stalls before operators are alerted.</summary>
+    private readonly SimDuration alert = spec.Upgrade!.Runbook!.Alert.For;
+
+    /// <summary>When operators found a cause that does not end with a fault, or sporked.</summary>
+    private readonly List<SimTime> lasting = [];
 
     private readonly Layer sealing = new();
 
@@ -32,6 +39,7 @@ internal sealed class RecoveryObserver(SimDuration alert) : IMeter
             case Notice.Diagnosed found:
                 isSporked |= found.Cause == IncidentCause.RepairFailed;
                 if (found.IsOutage) diagnoses.Add(entry.At);
+                if (found.Cause is not (IncidentCause.OfflineNodes or IncidentCause.Unknown)) lasting.Add(entry.At);
                 break;
             case Notice.Mended { What: Remedy.RollBack }:
                 repaired.Add(entry.Node.Index);
@@ -48,12 +56,23 @@ internal sealed class RecoveryObserver(SimDuration alert) : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        Outage[] outages = [.. sealing.Standstills(end).Where(NeededSteps)];
-        sheet.Put(Outages, outages.Length);
+        Outage[] outages = [.. sealing.Standstills(end).Where(stall => NeededSteps(stall) && !EndedWithFault(stall))];
+        sheet.Put(RecoveryMetrics.Outages, outages.Length);
         sheet.Put(OutageTime, Outage.Total(outages, end));
         sheet.Put(RepairedNodes, repaired.Count);
         sheet.Put(Sporks, isSporked ? 1 : 0);
         sheet.Put(CalledOff, isCalledOff ? 1 : 0);
+    }
+
+    /// <summary>Whether a stall began and ended with a temporary fault, so that the steps meanwhile were futile.
+    /// </summary>
+    private bool EndedWithFault(Outage stall)
+    {
+        IEnumerable<Window> faults = spec.LinkFaults.Where(fault => fault.MayLose).Select(fault => fault.During)
+            .Concat(spec.NodeFaults.Where(fault => fault.Effect.KeepsAway).Select(fault => fault.During));
+        return !lasting.Exists(at => stall.From < at && at < stall.Until) && faults.Any(fault =>
+            fault.From <= stall.From + Layer.Tolerance && stall.From < fault.Until && fault.Until <= stall.Until
+            && !steps.Exists(step => fault.Until <= step && step < stall.Until));
     }
 
     /// <summary>

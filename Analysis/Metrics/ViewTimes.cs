@@ -181,6 +181,9 @@ public struct ViewSlot
     internal int LateStays;
     internal long LateStaySum;
 
+    /// <summary>Controller outputs clamped to the lower limit, minus those clamped to the upper one.</summary>
+    internal int Clamps;
+
     /// <summary>The mean controller error over the nodes that observed the view's block.</summary>
     public readonly double MeanError => Observations == 0 ? double.NaN : ErrorSum / Observations;
 

@@ -117,7 +117,7 @@ internal sealed class ArmLabels
     {
         Ranking = [.. decision.Ranking.Select(one => one with { Set = Of(one.Set), Beats = Of(one.Beats) })],
         Contenders = Of(decision.Contenders),
-        FailsMore = [.. decision.FailsMore.Select(one => (Of(one.Set), one.Metric))],
+        FailsMore = [.. decision.FailsMore.Select(one => (Of(one.Set), one.Harm))],
         Best = Of(decision.Best),
         NotRuledOut = Of(decision.NotRuledOut),
         Leader = OfAny(decision.Leader),

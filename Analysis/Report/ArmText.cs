@@ -47,6 +47,9 @@ internal sealed class ArmText(ScenarioResult result)
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Answer = verdict ?? (AsksForRates ? rates.Answer : open),
+            Favoured = sweep is not null || (verdict is null && AsksForRates) ? []
+                : today is not null ? downtime.Favoured()
+                : DecisionText.Favoured(result, decision),
             Details =
             [
                 .. today is null ? Ranking() : downtime.Changes(),
@@ -148,17 +151,11 @@ internal sealed class ArmText(ScenarioResult result)
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
             : Same(gain.Metric, WindowMetrics.Downtime.Name) ? "of downtime per upgrade"
             : null;
-        // Halts need not be a primary metric, so say if the leading arm halts more often.
-        string halts = result.Conditions.Where(one => HaltShare(leader, one) > HaltShare(gain.Reference, one))
-            .MaxBy(one => HaltShare(leader, one)) is { } worst
-            ? $", but halts in {ArmTable.Cell(result, WindowMetrics.Halted.Name, leader, worst)} runs"
-                + Digits.Under(worst, result)
-            : "";
         if (what is null)
         {
             head += ContrastText.InTypicalRuns(gain);
-            return Statement.Fitting($"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}{halts}.",
-                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}{halts}.");
+            return Statement.Fitting($"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.",
+                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}.");
         }
 
         bool isLeaderFirst = Same(leader, result.Sets[0]);
@@ -166,18 +163,15 @@ internal sealed class ArmText(ScenarioResult result)
         string start = $"{head}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
         return Statement.Fitting(
             [
-                .. result.Sets.Count > 3 || halts.Length > 0 ? (string[])[]
+                .. result.Sets.Count > 3 ? (string[])[]
                     : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
-                $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}{halts}.",
-                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}{halts}.",
+                $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}.",
+                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}.",
             ]);
 
         string Under(string set) =>
             $"{Value(result, gain.Metric, set, gain.Condition)} {(IsOfStrategies ? "under" : "with")} {set}";
     }
-
-    private double? HaltShare(string set, string condition) =>
-        result.Find(WindowMetrics.Halted.Name, set, condition)?.Estimate?.Value;
 
     private string Inconclusive(Decision decision)
     {
@@ -229,12 +223,12 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
         if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
         const string Start = "Without a flow-go release,";
-        yield return place > SetPlace.Unbeaten ? $"{Start} no set is eligible."
-            : decision.Ranking.Count == 1 ? $"{Start} only {best} remains."
+        yield return place > SetPlace.Unbeaten ? $"{Start} no set is eligible." : HarmText.Added(
+            decision.Ranking.Count == 1 ? $"{Start} only {best} remains."
             : decision.Outcome is DecisionOutcome.TradeOff
                 ? $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric."
             : Tied(decision) is { } tied ? $"{Start} {best} leads, but {tied}."
-            : $"{Start} {best} is best.";
+            : $"{Start} {best} is best.", result, [best]);
         if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }

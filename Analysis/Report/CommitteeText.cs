@@ -48,6 +48,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
 
     public Statement Of(bool isShort) => new(HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend())
     {
+        Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
         Details =
         [
             .. HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count

@@ -20,6 +20,9 @@ internal static class DecisionText
         Contrast? basis = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
         return new Statement(asked ?? own)
         {
+            Favoured = decision is null ? []
+                : asked is null ? Favoured(result, decision)
+                : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
             Details =
             [
                 .. asked is null ? (string[])[] : [own], .. decision is null ? [] : Details(result, decision, isShort),
@@ -36,6 +39,14 @@ internal static class DecisionText
     [
         .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
             .Distinct(StringComparer.Ordinal),
+    ];
+
+    /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
+    public static string[] Favoured(ScenarioResult result, Decision decision) =>
+    [
+        .. Recommended(result, decision),
+        .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
+            i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive),
     ];
 
     /// <summary>The decision in at most 25 words. Where possible, it compares with the baseline.</summary>
@@ -168,7 +179,9 @@ internal static class DecisionText
         DecisionOutcome.Equivalent => Equivalent(result, decision),
         DecisionOutcome.Inconclusive =>
             [.. InconclusiveText.Reasons(result, decision).Select(why => $"Inconclusive: {why}.")],
-        DecisionOutcome.NoneEligible => [decision.At(SetPlace.Halts).Count == 0 ? "No set meets the limits."
+        DecisionOutcome.NoneEligible => [decision.At(SetPlace.SealsIncorrectly).Count > 0
+                ? $"{Disqualified(decision)}, and every other set halts or breaks a limit."
+            : decision.At(SetPlace.Halts).Count == 0 ? "No set meets the limits."
             : decision.At(SetPlace.BreaksLimit).Count == 0 ? AllHalt(result)
             : "No set meets the limits without a halt."],
         DecisionOutcome.Unranked => Unranked(result, decision),
@@ -196,6 +209,9 @@ internal static class DecisionText
 
     public static string NotMeasured(string metric) =>
         $"no run measured {metric}; lengthen the runs, or remove it from 'decides'";
+
+    private static string Disqualified(Decision decision) =>
+        $"Incorrect seals rule out {Joined(decision.At(SetPlace.SealsIncorrectly), "and")}";
 
     private static string AllHalt(ScenarioResult result)
     {
@@ -250,6 +266,8 @@ internal static class DecisionText
             string only = decision.Gains.Count == 0 && decision.PlaceOf(winner).Beats.Count > 0
                     && decision.At(SetPlace.Beaten).Count > 0 ? $"{winner} is best if halted runs count at their worst"
                 : decision.At(SetPlace.Beaten).Count > 0 ? $"No set beats {winner}"
+                : decision.At(SetPlace.SealsIncorrectly).Count > 0
+                    ? $"{Disqualified(decision)}, which leaves {winner}"
                 : !hasLimits ? $"Only {winner} avoids a halt"
                 : $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}";
             return [$"{only}{ValueOf(result, winner)}.", $"{only}."];

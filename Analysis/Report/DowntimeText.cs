@@ -46,6 +46,11 @@ internal sealed class DowntimeText(ScenarioResult result)
             : $"With today's flow-go, {Best} {(beaten.Length == others.Length ? "is best" : "leads")}: {values}";
     }
 
+    /// <summary>The arms that <see cref="Today"/> may favour: the best, and those that only a failure holds back.
+    /// </summary>
+    public string[] Favoured() =>
+        [Best, .. InFlowGo.At(SetPlace.Unbeaten).Where(set => result.IsInFlowGo(set) && FailsMore(InFlowGo, set))];
+
     /// <summary>
     /// Sentences that follow <see cref="Today"/>: the arms not ruled out, and the best change to flow-go.
     /// </summary>
@@ -64,10 +69,11 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Contrasts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
         yield return change.MeanGain > 0
-            ? $"The best change to flow-go is {changed}, with {Value(changed!)}"
+            ? HarmText.Added($"The best change to flow-go is {changed}, with {Value(changed!)}"
                 + (result.Decision.Beats(changed!, result.Sets[0]) ? $", which beats {result.Sets[0]}" : "")
                 + $". Its paired difference from {Best} is "
-                + $"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}."
+                + $"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}.",
+                result, [changed!])
             : $"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.";
     }
 
@@ -86,12 +92,14 @@ internal sealed class DowntimeText(ScenarioResult result)
     /// another arm.
     /// </summary>
     public IEnumerable<string> Failures() =>
-        from failure in result.Decision!.FailsMore.GroupBy(one => one.Metric, one => one.Set, StringComparer.Ordinal)
+        from failure in result.Decision!.FailsMore
+            .Where(one => result.Decision.PlaceOf(one.Set).Place is not SetPlace.SealsIncorrectly)
+            .GroupBy(one => one.Harm, one => one.Set)
         let today = result.BestInFlowGo is not { } present ? [] : failure.Where(set =>
             result.IsInFlowGo(set) && !present.FailsMore.Contains((set, failure.Key))).ToArray()
         select $"{Joined(failure, "and")} cannot lead"
             + (today.Length > 0 ? " over a change to flow-go" : "") + ": the upgrade "
-            + (Same(failure.Key, RecoveryMetrics.CalledOff.Name) ? "was called off" : "sealed an incorrect result")
+            + (failure.Key == Harm.CalledOff ? "was called off" : "sealed an incorrect result")
             + " more often.";
 
     /// <summary>For each condition, the probability at which another arm becomes best, if any.</summary>

@@ -26,8 +26,8 @@ internal static class DrawbackSummary
     private static IEnumerable<string> Phrases(ScenarioResult result, string set) =>
         result.Drawbacks.Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one)
                 && one.Contrast.Set.Equals(set, StringComparison.Ordinal))
-            .OrderBy(one => one.Kind).ThenByDescending(one => one.IsOffSchedule).ThenByDescending(one => one.IsHarm)
-            .Select(one => Phrase(result, one));
+            .OrderBy(one => one.Kind).ThenByDescending(one => one.IsOffSchedule)
+            .ThenByDescending(one => one.IsSerious).Select(one => Phrase(result, one));
 
     private static string Phrase(ScenarioResult result, Drawback drawback)
     {

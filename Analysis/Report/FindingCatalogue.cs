@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Result.FindingSeverity;
 
@@ -49,12 +50,12 @@ public static class FindingCatalogue
             text => text.InRuns("Two blocks of one height were finalized", "do not use the metrics of those runs"),
             "Two blocks were finalized at one height, because more nodes were Byzantine or lost their disks than the "
             + "protocol tolerates. No divergence rate counts such a run.") { Concern = Concern.Failure },
-        new("halt", Critical, HaltFindings.Halts, HaltFindings.SayHalts,
-            "Finalization or sealing was [halted](../read-results.md#halts-and-outages) when the run ended, or when "
+        new(Harm.Halt.Code, Critical, HaltFindings.Halts, HaltFindings.SayHalts,
+            "Finalization or sealing was [halted](../read-results.md#harms) when the run ended, or when "
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
             + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
             + "outage in seconds as `value`.") { Concern = Concern.Halt },
-        new("incorrect-seal", Critical, UpgradeFindings.IncorrectSeals,
+        new(Harm.IncorrectSeal.Code, Critical, UpgradeFindings.IncorrectSeals,
             text => text.InRuns("An incorrect execution result was sealed"),
             "An incorrect execution result was sealed, in the divergence window or after it.")
         { Concern = Concern.Divergence },
@@ -62,6 +63,15 @@ public static class FindingCatalogue
             "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
             + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
             + "count as halted.") { Concern = Concern.Halt },
+        new(Harm.CollectionOutage.Code, Critical, HarmFindings.CollectionOutages,
+            text => text.InRuns("A cluster stopped collecting transactions"),
+            "Transactions waited, and their cluster finalized no collection for a minute or more. `value` is the "
+            + "longest outage in simulated seconds, and `cause` is `resumed` or `to-the-end`.")
+        { Concern = Concern.Halt },
+        new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
+            text => text.InRuns("The target view time cannot be held"),
+            "Cruise control is saturated and still [loses ground](../read-results.md#harms), so epochs end `early` or "
+            + "`late` (the `cause`). If most runs drift, `value` is the mean `schedule-drift`."),
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
@@ -102,7 +112,8 @@ public static class FindingCatalogue
         new("not-activated", Warning, UpgradeFindings.NotActivated,
             text => text.InRuns("The upgrade never took effect"),
             "The new rules never took effect, although finalization did not halt."),
-        new("called-off", Warning, UpgradeFindings.CalledOff, text => text.InRuns("The upgrade was called off"),
+        new(Harm.CalledOff.Code, Warning, UpgradeFindings.CalledOff,
+            text => text.InRuns("The upgrade was called off"),
             "Operators who follow the [runbook](../divergence-study.md#recovery) gave the upgrade up."),
         new("spork", Warning, UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
             "The runbook's repairs did not end an outage, so operators took its last resort."),

@@ -142,7 +142,7 @@ internal static class HaltFindings
         {
             HaltKind.FinalizationMayResume => "Finalization stalled until the end",
             HaltKind.Sealing => "Sealing stopped",
-            HaltKind.Resumed => "The chain halted, and resumed only after the counted period,",
+            HaltKind.Resumed => "The chain stalled, and resumed only after the counted period,",
             HaltKind.Recovered => "The network halted until operators repaired it",
             _ => "Finalization stopped",
         };

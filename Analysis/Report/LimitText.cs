@@ -12,6 +12,8 @@ internal static class LimitText
 {
     private const int MostNamed = 3;
 
+    private const string ForSeals = "Ruled out by significantly more incorrect seals";
+
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
     public static string Rule(ScenarioResult result) =>
         "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
@@ -30,6 +32,7 @@ internal static class LimitText
         return Statement.Fitting(start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
                 + Others(SetPlace.LimitUnconfirmed, "may break one", "may break one")
                 + Others(SetPlace.Halts, "halts", "halt")
+                + Others(SetPlace.SealsIncorrectly, "seals incorrect results", "seal incorrect results")
                 + Others(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".",
             Invariant($"{met.Length} of {decision.Ranking.Count} sets are shown to meet {limits}."));
 
@@ -49,6 +52,7 @@ internal static class LimitText
             decision.At(SetPlace.BreaksLimit) is var sets && sets.Count < result.Sets.Count
                 ? Named("Ruled out by the limits", sets)
                 : null,
+            Named(ForSeals, decision.At(SetPlace.SealsIncorrectly)),
             namesRivals && decision.Ranking[0].Beats.Count > 0
                 ? Named("Not yet ruled out", decision.NotRuledOut)
                 : null,
@@ -60,9 +64,11 @@ internal static class LimitText
             + ".";
     }
 
-    /// <summary>Sentences on the sets that break or may break a limit.</summary>
+    /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<string> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
     {
+        if (sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set).ToArray() is [_, ..] names)
+            yield return $"{ForSeals}: {DivergenceText.Joined(names, "and")}.";
         foreach ((SetPlace place, string label) in ((SetPlace, string)[])
             [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
         {

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
@@ -17,10 +18,11 @@ internal static class MapText
     {
         IGrouping<string, MapCellResult>[] lines = Lines(map);
         string outcome = Outcome(map);
-        return new Statement(lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
+        string answer = lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
             : lines.SelectMany(line => line).All(IsHeld) ? $"{Digits.Capitalized(outcome)} in {Everywhere(map)}."
             : Statement.Fitting($"With {NameOf(map, lines[0])}, {outcome} {Boundary(map, lines[0])}.",
-                $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}."))
+                $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.");
+        return new Statement(HarmText.Inserted(answer, Harms(map)))
         {
             Details = lines.SelectMany(line => line).All(IsHeld) ? []
                 : [.. lines.Skip(1).Take(MostDetails)
@@ -36,6 +38,23 @@ internal static class MapText
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
 
     public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
+
+    /// <summary>The harms of the runs that meet the outcome; empty for none.</summary>
+    private static string Harms(MapResult map)
+    {
+        string[] counts =
+        [
+            .. from harm in Harm.All
+               let runs = map.Cells.Sum(cell => cell.Harms.Count(one => one == harm))
+               where runs > 0
+               select Invariant($"{harm.Verb} in {runs}"),
+        ];
+        return counts.Length == 0 ? "" : $"the network {DivergenceText.Joined(counts, "and")} of the "
+            + $"{DivergenceText.Count(map.Cells.Sum(cell => cell.Met.Events), "run")} with this outcome";
+    }
+
+    /// <summary>The harms of a cell that its mark for halts does not cover.</summary>
+    private static IEnumerable<Harm> OtherHarms(MapCellResult cell) => cell.Harms.Where(harm => harm != Harm.Halt);
 
     private static string Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
@@ -80,6 +99,9 @@ internal static class MapText
         ],
         [
             .. map.Cells.Any(cell => cell.Halted > 0) ? ["* The chain halted in some runs of the cell."] : (string[])[],
+            .. Harm.All.Intersect(map.Cells.SelectMany(OtherHarms)).Select(harm => harm.Verb).ToArray() is [_, ..] verbs
+                ? [$"! In some of these runs, the network {DivergenceText.Joined(verbs, "or")}."]
+                : (string[])[],
             .. map.Cells.Sum(cell => cell.NotMeasured) is > 0 and var unmeasured
                 ? [Invariant($"Runs without the metric count as not met: {unmeasured}.")]
                 : (string[])[],
@@ -90,5 +112,5 @@ internal static class MapText
 
     private static string Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
         : Invariant($"{Runs(cell)} = {100 * share.Value:0}% ({100 * share.Low:0}-{100 * share.High:0})")
-            + (cell.Halted > 0 ? "*" : "");
+            + (cell.Halted > 0 ? "*" : "") + (OtherHarms(cell).Any() ? "!" : "");
 }

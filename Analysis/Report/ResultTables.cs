@@ -130,8 +130,8 @@ internal static class ResultTables
         {
             Tones = [.. sets.Select(set => result.Decision?.PlaceOf(set).Place switch
             {
-                SetPlace.Winner when result.Decision.Best.Contains(set, StringComparer.Ordinal) => Tone.Good,
-                SetPlace.BreaksLimit or SetPlace.Halts => Tone.Bad,
+                SetPlace.Winner when result.Decision.IsHarmlessBest(set) => Tone.Good,
+                >= SetPlace.BreaksLimit => Tone.Bad,
                 _ => Tone.Plain,
             })],
         };
@@ -171,7 +171,11 @@ internal static class ResultTables
         _ when result.Cancelled.Any(one => one.IsRanked && one.Set.Equals(set, StringComparison.Ordinal)) =>
             OverrideText.NotTested,
         { NotRuledOut.Count: > 0 } decision when decision.PlaceOf(set).Place <= SetPlace.Unbeaten =>
-            decision.PlaceOf(set).Beats.Count > 0 ? "leads" : "not yet ruled out",
+            decision.PlaceOf(set).Beats.Count > 0
+                ? HarmText.Label("leads", decision.PlaceOf(set).HarmKinds)
+                : "not yet ruled out",
+        var decision when decision.PlaceOf(set) is { Place: <= SetPlace.Unbeaten } first =>
+            HarmText.Label(PlaceText(first.Place), first.HarmKinds),
         var decision => PlaceText(decision.PlaceOf(set).Place),
     };
 
@@ -184,6 +188,7 @@ internal static class ResultTables
         SetPlace.Beaten => "beaten",
         SetPlace.BreaksLimit => "breaks limit",
         SetPlace.Halts => "halts",
+        SetPlace.SealsIncorrectly => "incorrect seals",
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
@@ -21,7 +22,7 @@ public static class ResultText
         statement = statement.WithOutages(labelled).WithRules(labelled).WithOverrides(labelled);
         return statement with
         {
-            Answer = Qualified(labelled, statement.Answer, diagnostics),
+            Answer = WithHarms(labelled, statement, Qualified(labelled, statement.Answer, diagnostics)),
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
             Notes = [.. statement.Notes, .. EstimateText.Notes(labelled)],
@@ -103,6 +104,15 @@ public static class ResultText
             || (result.Divergence is { } rates && ImpactText.Leads(rates))
             || result.PrimaryMetrics.Any(metric => Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
         return isBiased ? $"{answer} Compression may bias this." : answer;
+    }
+
+    /// <summary>Adds the harms of the favoured sets to a conclusion. A single set's answer reports its own halts.
+    /// </summary>
+    private static string WithHarms(ScenarioResult result, Statement statement, string answer)
+    {
+        bool isSingle = result is { Sets.Count: 1, RareCause: null, Map: null, Limitations: null };
+        return HarmText.Added(answer, result, isSingle ? result.Sets : statement.Favoured, (harm, scope) =>
+            harm == Harm.Halt && (statement.TellsHalts ? scope.Condition is null : isSingle));
     }
 
     private static Statement Body(ScenarioResult result, bool isShort)

@@ -11,12 +11,14 @@ internal static class RobustnessStatement
     public static Statement Of(ScenarioResult result, RobustnessResult robustness, bool isShort) =>
         new(Answer(robustness, result.Decision, result.Seeds))
         {
+            Favoured = robustness.Robust,
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
             Details =
             [
                 .. result.Decision is { } decision
-                    ? [$"With the assumed model: {DecisionText.Answer(result, decision)}"]
+                    ? [HarmText.Added($"With the assumed model: {DecisionText.Answer(result, decision)}", result,
+                        DecisionText.Recommended(result, decision).Except(robustness.Robust, StringComparer.Ordinal))]
                     : (string[])[],
                 .. result.HasDefaultMetric
                     ? [$"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'."]
@@ -144,6 +146,7 @@ internal static class RobustnessStatement
 
     private static string Loss(SetLoss loss) => loss.BeatenBy is { } gain ? $"is beaten by {gain.Set}"
         : loss.Place is SetPlace.Halts ? "halts"
+        : loss.Place is SetPlace.SealsIncorrectly ? "seals more incorrect results"
         : "breaks a limit";
 
     private static string Where(RobustnessCase one) => one.Condition is not JudgedThere.Calm ? $"under {one.Name}"

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -24,14 +25,15 @@ internal static class RuleRolloutText
         statement = statement with { Notes = [.. notes, .. statement.Notes] };
         if (!ResultText.AsksForDivergence(result) || rolling.Length > 1 || all.Count > rolling.Length + 1)
         {
-            string[] lines = [.. all.Select(one => $"{one.Set}: {Verdict(one)}")];
+            string[] lines = [.. all.Select(one => $"{one.Set}: {Told(one)}")];
             return statement with { Details = [.. statement.Details, .. lines] };
         }
 
         RuleRollout first = rolling.FirstOrDefault(all[0]);
-        string[] others = [.. all.Where(one => one != first).Select(Verdict)];
-        return !AsksOnlyThis(result)
-            ? statement with { Answer = Verdict(first), Details = [.. others, statement.Answer, .. statement.Details] }
+        string[] others = [.. all.Where(one => one != first).Select(Told)];
+        string ranking = HarmText.Added(statement.Answer, result, statement.Favoured);
+        Statement verdict = !AsksOnlyThis(result)
+            ? statement with { Answer = Verdict(first), Details = [.. others, ranking, .. statement.Details] }
             : new Statement(Verdict(first))
             {
                 Size = statement.Size,
@@ -39,6 +41,10 @@ internal static class RuleRolloutText
                 Tables = [Table(all)],
                 Notes = [.. notes, $"{Missed.Text(first.Runs)}.", .. Limits(result.Divergence!, hasKinds: false)],
             };
+        return verdict with { Favoured = [first.Set], TellsHalts = true };
+
+        string Told(RuleRollout one) => HarmText.Added(
+            Verdict(one), result, [one.Set], (harm, scope) => harm == Harm.Halt && scope.Condition is null);
     }
 
     /// <summary>Whether the rule rollout is the only question, so divergence rates would add nothing.</summary>
@@ -65,7 +71,7 @@ internal static class RuleRolloutText
             $"The new rules (not in flow-go) need a protocol version: node by node, they had {Evidence(one)}.",
         { ChangesLeaders: true } => "The new rules (not in flow-go) need a protocol version, as they change the "
             + $"leaders, although node by node they had {Evidence(one)}.",
-        { RunsWithHalt: > 0 } =>
+        { RunsWithHalt: > 0 } or { HasHarm: true } =>
             $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(one)}.",
         { AddsMessage: true } =>
             "The new rules (not in flow-go) can ship node by node if old nodes relay QC messages: "

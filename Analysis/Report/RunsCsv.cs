@@ -26,6 +26,8 @@ public static class RunsCsv
         DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
         UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All, PipelineMetrics.MessagesOf(MessageKind.Certificate),
         LeaderDispute.Kind.Metric,
+        ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
+        ScriptedRecoveries.Count,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =

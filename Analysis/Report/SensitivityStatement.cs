@@ -24,6 +24,8 @@ internal static class SensitivityStatement
         string? halted = Halted(result);
         return new Statement(halted ?? Answer(answers[0], isSeveral))
         {
+            Favoured = halted is not null || answers[0].Reference is not { } reference ? []
+                : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Details =

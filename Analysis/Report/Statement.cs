@@ -24,6 +24,12 @@ public sealed record Statement(string Answer)
     /// <summary>The findings, most severe first.</summary>
     internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
+    /// <summary>The sets that the conclusion speaks well of. Their harms are added to its first sentence.</summary>
+    internal IReadOnlyList<string> Favoured { get; init; } = [];
+
+    /// <summary>Whether the conclusion already reports the halts of the base case.</summary>
+    internal bool TellsHalts { get; init; }
+
     /// <summary>Sentences that complete the report's conclusion.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 

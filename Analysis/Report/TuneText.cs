@@ -15,6 +15,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     public Statement Of(bool isShort) => new(Answer())
     {
+        Favoured = (tune.Overall.Set ?? Recommended) is { } set ? [set] : [],
         Details = [.. Details(isShort), .. ExpectationText.Tally(result)],
         Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
         Drawbacks =
@@ -106,10 +107,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         Contrast? gain = Gain(choice);
         Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed)
-            ?? Harm(choice.Set!)?.Contrast;
+            ?? Serious(choice.Set!)?.Contrast;
         SetPlace today = choice.Decision.PlaceOf(tune.Today).Place;
         string why = detail == 0 ? ""
             : today is SetPlace.Halts ? " Today's values halt."
+            : today is SetPlace.SealsIncorrectly ? " Today's values seal incorrect results."
             : today is SetPlace.BreaksLimit ? " Today's values break a limit."
             : gain is null ? ""
             : $" It {(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain, hasAmount: detail == 2)}{Where(gain)}.";
@@ -149,13 +151,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, JudgedThere.Calm), largest)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
-    private Drawback? Harm(string set) => result.Drawbacks.Where(one => one.IsHarm && Same(one.Contrast.Set, set))
+    private Drawback? Serious(string set) => result.Drawbacks
+        .Where(one => one.IsSerious && Same(one.Contrast.Set, set))
         .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
 
     /// <summary>
     /// A drawback serious enough for the report's conclusion: more failures, or epochs that miss their schedule.
     /// </summary>
-    private string Warning(ProposedSet set) => Harm(set.Set) switch
+    private string Warning(ProposedSet set) => Serious(set.Set) switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
             $" Drawback: epochs end {new Digits(worse.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}"
@@ -203,7 +206,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Set: null } => $"{Unconfirmed(choice)}.",
         _ => (choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
             && choice.Decision.PlaceOf(tune.Today).Place < SetPlace.BreaksLimit ? "keep today's flags. " : "")
-            + Sentence(choice, Changes(tune.Find(choice.Set)), 2),
+            + HarmText.Added(Sentence(choice, Changes(tune.Find(choice.Set)), 2), result, [choice.Set]),
     };
 
     private IEnumerable<string> About(TuneChoice choice)

@@ -47,12 +47,20 @@ public enum SetPlace
 
     /// <summary>Some run halted, forked or violated an invariant. In an upgrade study, a halt does not count.</summary>
     Halts,
+
+    /// <summary>The set seals incorrect results in significantly more runs than another.</summary>
+    SealsIncorrectly,
 }
 
 /// <summary>A set's entry in the ranking.</summary>
 /// <param name="Beats">The sets that this one dominates: it is better in a primary metric and worse in none.</param>
 public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string> Beats)
 {
+    /// <summary>The finding codes of the harms that the set has in any run, the gravest first.</summary>
+    public IReadOnlyList<string> Harms => [.. HarmKinds.Select(harm => harm.Code)];
+
+    internal IReadOnlyList<Harm> HarmKinds { get; init; } = [];
+
     internal bool IsEligible => Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten;
 }
 
@@ -107,9 +115,9 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     /// <summary>
     /// Sets that cannot win on downtime because they cancel the upgrade or seal an incorrect result more often than
-    /// another set. <c>Metric</c> names the failure.
+    /// another set.
     /// </summary>
-    internal IReadOnlyList<(string Set, string Metric)> FailsMore { get; init; } = [];
+    internal IReadOnlyList<(string Set, Harm Harm)> FailsMore { get; init; } = [];
 
     /// <summary>The fewest seeds with which a difference can be significant.</summary>
     public int FewestSeeds { get; init; }
@@ -129,6 +137,10 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
         [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
 
     public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set.Equals(set, StringComparison.Ordinal));
+
+    /// <summary>Whether a set may be marked as the best without a qualification.</summary>
+    internal bool IsHarmlessBest(string set) =>
+        Best.Contains(set, StringComparer.Ordinal) && PlaceOf(set).HarmKinds.Count == 0;
 
     /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>
     public bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other, StringComparer.Ordinal);

@@ -15,7 +15,10 @@ internal sealed class DecisionRule
     private readonly IReadOnlyList<JudgedThere> worlds;
     private readonly Shortlist? limits;
     private readonly string baseline;
-    private readonly UpgradeFailures failures;
+    private readonly HarmComparison harms;
+
+    /// <summary>The sets that their incorrect seals disqualify. They beat no set.</summary>
+    private readonly HashSet<string> disqualified;
 
     /// <summary>All sets, those with the best point estimates first.</summary>
     private readonly string[] sets;
@@ -31,10 +34,12 @@ internal sealed class DecisionRule
         this.worlds = worlds;
         this.limits = limits;
         baseline = worlds[0].Judged.Study.Sets[0];
-        failures = new UpgradeFailures(worlds);
+        harms = new HarmComparison(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)];
-        foreach (string set in sets)
+        disqualified =
+            [.. sets.Where(set => harms.SealsMoreIncorrectly(set, [.. sets.Where(other => !Same(other, set))]))];
+        foreach (string set in sets.Where(set => !disqualified.Contains(set)))
         {
             foreach (string other in sets)
             {
@@ -69,7 +74,9 @@ internal sealed class DecisionRule
         PlacedSet[] ranking =
         [
             .. sets.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
-                [.. sets.Where(other => beats.Contains((set, other)))])).OrderBy(set => PlaceAtWorst(set, eligible)),
+                [.. sets.Where(other => beats.Contains((set, other)))]) { HarmKinds = [.. harms.Of(set)] })
+                .OrderBy(set => PlaceAtWorst(set, eligible))
+                .ThenBy(set => set.Place is SetPlace.Halts ? harms.RunsWith(Harm.Halt, set.Set) : 0),
         ];
         string[] unbeaten = outcome is not (DecisionOutcome.Winner or DecisionOutcome.Inconclusive) ? []
             : [.. ranking.Select(set => set.Set).Intersect(front, StringComparer.Ordinal)];
@@ -91,8 +98,8 @@ internal sealed class DecisionRule
             FailsMore =
             [
                 .. from set in sets
-                   from metric in sets.SelectMany(other => failures.Of(set, other)).Distinct()
-                   select (set, metric.Name),
+                   from harm in sets.SelectMany(other => harms.FailsMore(set, other)).Distinct()
+                   select (set, harm),
             ],
             FewestSeeds = worlds[0].Judged.FewestSeeds,
         };
@@ -129,7 +136,7 @@ internal sealed class DecisionRule
     /// values.
     /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
-        set.Place is SetPlace.Winner or SetPlace.BreaksLimit or SetPlace.Halts ? set.Place
+        set.Place is SetPlace.Winner or >= SetPlace.BreaksLimit ? set.Place
         : limits?.Sets.Any(one => Same(one.Set, set.Set) && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
             ? SetPlace.BreaksLimit
         : Trails(set.Set, eligible) ? SetPlace.Beaten
@@ -142,7 +149,7 @@ internal sealed class DecisionRule
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
-    private bool FailsMore(string set, string other) => failures.Of(set, other).Any();
+    private bool FailsMore(string set, string other) => harms.FailsMore(set, other).Any();
 
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);
@@ -198,6 +205,7 @@ internal sealed class DecisionRule
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
         if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;
+        if (disqualified.Contains(set)) return SetPlace.SealsIncorrectly;
         if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set, StringComparer.Ordinal)))
             return SetPlace.BreaksLimit;
         if (worlds.Any(there =>
@@ -212,7 +220,7 @@ internal sealed class DecisionRule
         there.Judged.Violated.Contains(set, StringComparer.Ordinal)
         || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
             && (there.Judged.IsOfUpgrade ? broken.Forked > 0
-                : broken.All > 0 || there.Judged.Groups[at].Runs.Any(run => run.UnsealedSince is not null)));
+                : broken.All > 0 || there.Judged.Groups[at].Runs.Any(Harm.EndsHalted)));
 
     /// <summary>
     /// A set's ranking score: its point estimates in equivalence margins, summed over primary metrics and conditions;

@@ -47,7 +47,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     ];
 
     /// <summary>Whether timeouts or failures are significantly more frequent, or epochs miss their schedule.</summary>
-    internal bool IsHarm => Kind is DrawbackKind.Worse
+    internal bool IsSerious => Kind is DrawbackKind.Worse
         && (IsOffSchedule || Contrast.Metric is "local-timeouts" or "views-left-by-tc" or "lost-views"
             || MetricCatalogue.Named(Contrast.Metric).IsTrouble);
 

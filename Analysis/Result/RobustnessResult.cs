@@ -77,7 +77,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
             decision.Outcome, decision.Winners,
             [
                 .. from set in decision.Ranking
-                   where set.Place is SetPlace.Beaten or SetPlace.BreaksLimit or SetPlace.Halts
+                   where set.Place >= SetPlace.Beaten
                    select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
                 // A set whose runs all violated an invariant is missing from the ranking.
                 .. from set in among

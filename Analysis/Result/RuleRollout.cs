@@ -5,12 +5,16 @@ namespace FlowSim.Analysis.Result;
 /// protocol version.</param>
 /// <param name="ChangesLeaders">Whether the images differ in their leader rule.</param>
 /// <param name="RunsWithDispute">Runs in which a node rejected a proposal because of its leader.</param>
-/// <param name="RunsWithHalt">Runs in which finalization or sealing was halted at the end.</param>
+/// <param name="RunsWithHalt">Runs in which finalization or sealing halted, whether or not operators repaired it.
+/// </param>
 public sealed record RuleRollout(
     string Set, bool IsNodeByNode, bool ChangesLeaders, int Runs, int RunsWithDispute, int RunsWithHalt)
 {
     /// <summary>Whether a later software image broadcasts QCs while the initial image does not.</summary>
     public bool AddsMessage { get; init; }
+
+    /// <summary>Whether any run had a harm, in the base case or under a condition.</summary>
+    internal bool HasHarm { get; init; }
 
     /// <summary>The runs in which a node of any role diverged.</summary>
     public int RunsWithDivergence { get; init; }

@@ -22,7 +22,7 @@ public sealed record MapResult(
         [
             .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
                 new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,
-                cell.Unmeasured, cell.LeftOut)),
+                cell.Unmeasured, cell.LeftOut) { Harms = cell.Harms }),
         ]);
 }
 
@@ -33,7 +33,11 @@ public sealed record MapResult(
 /// <param name="Halted">Counted runs whose chain halted.</param>
 /// <param name="NotMeasured">Runs without the metric, which count as not met.</param>
 /// <param name="LeftOut">Runs that are not counted: they forked, or ended before the fault.</param>
-public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut);
+public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut)
+{
+    /// <inheritdoc cref="MapCell.Harms"/>
+    internal IReadOnlyList<Harm> Harms { get; init; } = [];
+}
 
 /// <summary>One pass/fail criterion of a grid study, under one upgrade strategy.</summary>
 /// <param name="Verdict">As in scoreboard.csv.</param>

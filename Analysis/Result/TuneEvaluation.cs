@@ -39,15 +39,19 @@ public static class TuneEvaluation
         Drawbacks = [.. tune.Chosen.SelectMany(one => Drawback.Of(judged.Worlds, one.Set, tune.Today))],
     };
 
-    private static bool Harms(JudgedStudy judged, string set) =>
-        Drawback.Of(judged.Worlds, set, judged.Study.Sets[0]).Any(one => one.IsHarm);
+    private static bool Harms(JudgedStudy judged, string set)
+    {
+        (HarmComparison harms, string today) = (new(judged.Worlds), judged.Study.Sets[0]);
+        return Harm.All.Any(harm => harms.RunsWith(harm, set) > harms.RunsWith(harm, today))
+            || Drawback.Of(judged.Worlds, set, today).Any(one => one.IsSerious);
+    }
 
     private static TuneChoice Choose(JudgedStudy judged, IReadOnlyList<ProposedSet> proposals)
     {
         string today = judged.Study.Sets[0];
         Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
             set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
-        bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
+        bool isOut = decision.PlaceOf(today).Place >= SetPlace.BreaksLimit;
         // Among tied proposals, prefer in this order: no run that breaks a limit, flag changes only, enough timeout
         // headroom, fewest changes.
         TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];

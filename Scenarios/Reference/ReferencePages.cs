@@ -247,7 +247,7 @@ internal static class MetricsPage
         ("Transactions, execution and seals", PipelineObserver.Kind.Metrics),
         ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
-        ("Recovery", RecoveryMetrics.All),
+        ("Recovery", [.. RecoveryMetrics.All, ScriptedRecoveries.Count]),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
     ];
 

@@ -78,12 +78,15 @@ public sealed class ClusterPlan
         clusterOf[epoch][node.Index] is >= 0 and var index ? new ClusterId(index) : null;
 
     /// <summary>The cluster responsible for a transaction in an epoch; null if the epoch has none.</summary>
-    public ClusterId? Route(TransactionId transaction, int epoch)
+    public ClusterId? Route(TransactionId transaction, int epoch) =>
+        ofEpoch[epoch].Length == 0 ? null : ofEpoch[epoch][PlaceOf(transaction, ofEpoch[epoch].Length)];
+
+    /// <summary>The position of a transaction's cluster among an epoch's clusters.</summary>
+    internal static int PlaceOf(TransactionId transaction, int clusters)
     {
-        if (ofEpoch[epoch].Length == 0) return null;
         Span<byte> id = stackalloc byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64BigEndian(id, transaction.Value);
-        return ofEpoch[epoch][ClusterAssignment.Route(id, ofEpoch[epoch].Length)];
+        return ClusterAssignment.Route(id, clusters);
     }
 
     /// <summary>Adopts the protocol state's clusters when an epoch begins. They differ from the plan after an ejection,

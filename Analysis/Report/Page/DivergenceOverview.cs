@@ -28,7 +28,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         {
             RoleDivergence role = RoleOf(arm);
             bool isLone = result.Arms.Count == 1;
-            string which = (isFew ? "" : ReferenceEquals(arm, ranked[0]) ? "Best, " : "Worst, ") + Qualified(arm);
+            string which = (isFew ? "" : ReferenceEquals(arm, ranked[0]) ? "Fewest, " : "Most, ") + Qualified(arm);
             string least = role.Nodes.Censored > 0 ? "≥ " : "";
             string what = $"{NodesOf(role.Role)} that diverged";
             int unharmed = UpgradeFindings.Unharmed(arm);

@@ -27,7 +27,7 @@ public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList
             [.. judged.Worlds.Select(world => Digits.Heading(world.Condition))],
             [
                 .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
-                    set.Equals(taken, StringComparison.Ordinal),
+                    set.Equals(taken, StringComparison.Ordinal) && tune.Overall.Decision.PlaceOf(set).HarmKinds is [],
                     tune.Overall.Decision.PlaceOf(set).Place >= SetPlace.Beaten,
                     [.. judged.Worlds.Select(world => metrics.Select((_, metric) =>
                         PlaceOf(world.Judged, world.Judged.Metrics[metric], set)).ToArray())])

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
@@ -150,10 +151,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         ],
     ];
 
-    private SheetPart Halt() => new(MayHalt,
+    private SheetPart Halt() => new(MayHalt, HarmText.Inserted(
         order.Comparison?.Risk(Planned).Text ?? (order.IsShort
             ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
-            : new LongAnswer(order, Planned, checks).Text))
+            : new LongAnswer(order, Planned, checks).Text), Planned.OtherHarms))
     {
         IsSimulated = order.IsShort || order.Playbook is BySpork or ByHeight || Planned.Stuck > 0,
     };
@@ -267,6 +268,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         if (Share(stuck) > Share(Planned))
             turns.Add($"{stuck.Rehearsal.If}, finalization or sealing halts in "
                 + FormattableString.Invariant($"{stuck.Stuck} of {Words.Count(stuck.Runs.Count, "run")}."));
+        turns.AddRange(others.Where(other => other.OtherHarms.Length > 0 && Planned.OtherHarms.Length == 0)
+            .Select(other => $"{other.Rehearsal.If}, {other.OtherHarms}."));
         if ((late != stuck || turns.Count == 0) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
                 ? $"the network is back to normal after {late.HalfText(DivergenceMetrics.NormalAfter)} instead of "

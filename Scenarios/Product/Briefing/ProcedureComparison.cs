@@ -1,5 +1,7 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
@@ -36,10 +38,10 @@ internal sealed record ProcedureComparison(
         ],
         Points = Precautions is not { } stressed ? [] :
         [
-            ("Staging, restores and joins", $"In a stress test, {Harm(stressed, ProcedureStudy.Careful)} with this "
+            ("Staging, restores and joins", $"In a stress test, {Impact(stressed, ProcedureStudy.Careful)} with this "
                 + $"plan. With the version staged {Words.Time(ProcedureStudy.StagedFor)} before the height, "
-                + $"{Harm(stressed, ProcedureStudy.Staged)}. With restores and joins, "
-                + $"{Harm(stressed, ProcedureStudy.Restoring)}. Each node restarted, and in the last case was "
+                + $"{Impact(stressed, ProcedureStudy.Staged)}. With restores and joins, "
+                + $"{Impact(stressed, ProcedureStudy.Restoring)}. Each node restarted, and in the last case was "
                 + $"restored, every {Words.Time(ProcedureStudy.Stress)} on average. Real rates are far lower."),
         ],
         IsSimulated = true,
@@ -69,10 +71,15 @@ internal sealed record ProcedureComparison(
         {
             string[] open = [.. Timings.Where(one => one != Best && !decision.Beats(Best.Name, one.Name))
                 .Select(one => one.Text)];
-            yield return $"Restarting verification nodes {Best.Text} lost the least time"
+            string verdict = $"Restarting verification nodes {Best.Text} lost the least time"
                 + (open.Length == 0 ? "."
                     : $", but {Words.Count(Timed.Seeds, "seed")} do not show that it beats restarting them "
                         + $"{string.Join(", or ", open)}.");
+            Measurement[] runs = [.. Timed.Samples.Where(sample => Same(sample.Scope.Set!, Best.Name))
+                .SelectMany(sample => sample.Runs)];
+            string[] harms =
+                [.. Harm.Of(runs).Select(harm => HarmText.InRuns(harm, runs.Count(harm.IsIn), runs.Length))];
+            yield return HarmText.Inserted(verdict, harms.Length == 0 ? "" : $"it {Words.List(harms)}");
         }
 
         if (Asked == Simulated) yield break;
@@ -95,7 +102,7 @@ internal sealed record ProcedureComparison(
         ];
     }
 
-    private static string Harm(ScenarioResult result, string set) =>
+    private static string Impact(ScenarioResult result, string set) =>
         $"{Counts(ArmOf(result, set).Of(Role.Execution)!.Nodes)} execution nodes diverged and "
             + $"{HaltRisk.Runs(ArmOf(result, set).RunsHalted)} halted";
 

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -114,6 +115,12 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     /// <summary>The number of runs that did not recover.</summary>
     public int Stuck => Halted + Unsealed;
 
+    /// <summary>The harms that <see cref="Stuck"/> does not count, as a clause; empty for none.</summary>
+    internal string OtherHarms => Harm.All
+        .Select(harm => (Harm: harm, Runs: Runs.Count(run => harm.IsIn(run) && !(harm == Harm.Halt && IsStuck(run)))))
+        .Where(one => one.Runs > 0).Select(one => HarmText.InRuns(one.Harm, one.Runs, Runs.Count)).ToArray()
+        is [_, ..] harms ? $"the network {Words.List(harms)}" : "";
+
     /// <summary>The rate of runs that did not recover.</summary>
     internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
 
@@ -146,7 +153,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
         run.Starts.Where(start => start is { IsManifest: true, Role: Role.Execution });
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
-    public static bool IsStuck(Measurement run) => IsHalted(run) || run.UnsealedSince is not null;
+    public static bool IsStuck(Measurement run) => run.ForkedSince is not null || Harm.EndsHalted(run);
 
     private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;
 

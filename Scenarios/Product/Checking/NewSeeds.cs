@@ -119,8 +119,11 @@ internal sealed record RunEvent(string Name, string Verb)
 {
     public static readonly RunEvent Violation = new("violation", "violated an invariant");
     public static readonly RunEvent Fork = new("fork", "forked");
-    public static readonly RunEvent Halt = new("halt", "halted");
-    public static readonly RunEvent IncorrectSeal = new("incorrect-seal", "sealed an incorrect result");
+    public static readonly RunEvent Halt = new(Harm.Halt.Code, "halted");
+    public static readonly RunEvent IncorrectSeal = new(Harm.IncorrectSeal.Code, "sealed an incorrect result");
+    public static readonly RunEvent CollectionOutage = new(Harm.CollectionOutage.Code, "had a collection outage");
+    public static readonly RunEvent CalledOff = new(Harm.CalledOff.Code, "called the upgrade off");
+    public static readonly RunEvent OffSchedule = new(Harm.OffSchedule.Code, "ran off schedule");
     public static readonly RunEvent Outage = new(RunFindings.Outage, "had an outage that ended");
     public static readonly RunEvent UnapprovedSeals = new(RunFindings.UnapprovedSeals, "had seals without approvals");
     public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
@@ -129,7 +132,10 @@ internal sealed record RunEvent(string Name, string Verb)
 
     /// <summary>All event kinds, the most severe first.</summary>
     public static readonly IReadOnlyList<RunEvent> All =
-        [Violation, Fork, Halt, IncorrectSeal, Outage, Divergence, UnapprovedSeals, Miss, EarlyEnd];
+    [
+        Violation, Fork, Halt, IncorrectSeal, Outage, CollectionOutage, CalledOff, OffSchedule, Divergence,
+        UnapprovedSeals, Miss, EarlyEnd,
+    ];
 }
 
 /// <summary>A run with a new seed.</summary>
@@ -169,10 +175,10 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
 
         if (measured.Halted is not null) yield return (RunEvent.Halt, WrongRun.Text(WrongRun.ChainStopped));
         else if (measured.UnsealedSince is not null) yield return (RunEvent.Halt, "sealing halted");
-        else if (measured[WindowMetrics.Halted.Name] > 0)
-            yield return (RunEvent.Halt, "halted when the divergence window closed");
-        if (measured[WindowMetrics.IncorrectSeal.Name] > 0 || measured[ConsistentButWrong.Kind.Name] > 0)
-            yield return (RunEvent.IncorrectSeal, "an incorrect result was sealed");
+        else if (Harm.Halt.IsIn(measured))
+            yield return (RunEvent.Halt, RecoveryMetrics.HasRecovered(measured) ? "halted until a repair" : "halted");
+        if (Harm.IncorrectSeal.IsIn(measured)) yield return (RunEvent.IncorrectSeal, "an incorrect result was sealed");
+        if (Harm.CalledOff.IsIn(measured)) yield return (RunEvent.CalledOff, "the upgrade was called off");
         if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])
             is > 0 and var nodes) yield return (RunEvent.Divergence, $"{Words.Count((int)nodes, "node")} diverged");
         // Expectations apply only to the base case, not to model variants.

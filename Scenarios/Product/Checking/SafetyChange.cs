@@ -18,7 +18,7 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
 
     /// <summary>
-    /// The measures of halts, incorrect seals and divergence, in order of severity. <c>InWindow</c> metrics cover the
+    /// The measures of harms and divergence, in order of severity. <c>InWindow</c> metrics cover the
     /// divergence window. <c>InRun</c> metrics cover the whole run; the first available one is used.
     /// </summary>
     public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
@@ -36,6 +36,9 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
                 new(DivergenceMetrics.DivergedNodes, "diverged nodes of any role in whole runs", null),
                 new(PipelineMetrics.DivergedExecutors, "execution nodes that detected their divergence", null),
             ]),
+        ([], [new(CollectionWatch.Longest, "seconds of collection outage", null)]),
+        ([], [new(RecoveryMetrics.CalledOff, "called-off upgrades", _ => 1)]),
+        ([], [new(ScheduleDrift.OffSchedule, "runs off schedule", _ => 1)]),
     ];
 
     /// <summary>Adds <see cref="HaltedAtEnd"/> to a run, if it can be derived from the run's metrics.</summary>

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
@@ -26,8 +27,7 @@ public static class BrokenChains
     public static bool IsMissed(Scenario scenario, IReadOnlyList<Measurement> runs)
     {
         bool mayHalt = scenario.MayHalt || scenario is not { Map: null, Grid: null, Arms.Count: 0 };
-        return runs.Any(run => run.ForkedSince is not null
-            || (!mayHalt && (run.Halted is not null || run.UnsealedSince is not null)));
+        return runs.Any(run => run.ForkedSince is not null || (!mayHalt && Harm.EndsHalted(run)));
     }
 }
 

@@ -187,7 +187,7 @@ internal static class Evaluation
     private static RunKey? FirstTroubled(OnRecord on) =>
         on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.Divergence is not null)?.Run
         ?? on.Others.Prepend(on).SelectMany(there => there.Measured)
-            .FirstOrDefault(run => (run.Halted?.Since ?? run.UnsealedSince ?? run.ForkedSince) is not null)?.Key
+            .FirstOrDefault(run => run.ForkedSince is not null || Harm.Of(run).Any())?.Key
         ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run
         ?? on.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -64,8 +65,10 @@ internal static class RuleEvaluation
                where runs.Any(run => ChangesRules(spec, run))
                select new RuleRollout(set.Key, spec.AllRules.All(rules => rules.Activation is null),
                    spec.MayDisputeLeaders, runs.Length, runs.Count(run => run[LeaderDispute.Kind.Name] > 0),
-                   runs.Count(run => run.Halted is not null || run.UnsealedSince is not null))
+                   runs.Count(Harm.Halt.IsIn))
                {
+                   HasHarm = records.Samples.Any(sample =>
+                       set.Key.Equals(sample.Scope.Set, StringComparison.Ordinal) && Harm.Of(sample.Runs).Any()),
                    AddsMessage = spec.ImageParameters[0].Rules is not { BroadcastsQc: true }
                        && spec.AllRules.Any(rules => rules.BroadcastsQc),
                    RunsWithDivergence = runs.Count(run => run[DivergenceMetrics.DivergedNodes.Name] > 0),
@@ -94,6 +97,6 @@ internal static class RuleEvaluation
     /// Whether new consensus rules wait for an activation that never came, although the network stayed live.
     /// </summary>
     private static bool StaysInactive(RunSpec spec, Measurement run) =>
-        spec.AllRules.Any(rules => rules.Activation is not null) && run is { Halted: null, UnsealedSince: null }
+        spec.AllRules.Any(rules => rules.Activation is not null) && !Harm.Halt.IsIn(run)
         && run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is null);
 }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
@@ -32,11 +31,6 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
         (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
             .OrderByDescending(one => one.Role == Role.Execution).ThenBy(one => one.Divergence!.At);
-
-    /// <summary>Adds an expectation that no node diverges, so that <c>run</c> fails on a divergence too.</summary>
-    public static YamlMapping Forbidden(YamlMapping scenario) => scenario.With("expect", Yaml.List(
-        [.. scenario.Find("expect")?.Each ?? [],
-            Yaml.Mapping(("metric", DivergenceMetrics.DivergedNodes.Name), ("max", 0))]));
 
     /// <summary>
     /// Candidate scenarios that replace random restores and restarts with scripted operator actions. Each scripts the

@@ -2,6 +2,9 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -42,8 +45,12 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         Laboratory laboratory = new(files, Seams, cancel);
         long begun = Stopwatch.GetTimestamp();
         Attempt first = laboratory.Make(beginning, long.MaxValue)!;
-        if (first.Symptom is null && DivergenceCause.CasesOf(first).Any())
-            first = laboratory.Make(DivergenceCause.Forbidden(beginning), long.MaxValue)!;
+        if (first.Symptom is null)
+        {
+            first = Tolerated(first).Select(metric => laboratory.Make(Forbidden(beginning, metric), long.MaxValue))
+                .FirstOrDefault(attempt => attempt?.Symptom is Symptom.Missed { How: Symptom.Miss.Above }) ?? first;
+        }
+
         if (first.Symptom is null)
             throw new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "
                 + (first.Run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
@@ -70,6 +77,22 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
                     + FormattableString.Invariant($"{smaller.Ending.Messages:N0} messages"));
         }
     }
+
+    /// <summary>The metrics of a run's harms and divergence, which fail no command. A divergence comes after the harms
+    /// that it can cause, and before the others.</summary>
+    private static IEnumerable<MetricDefinition> Tolerated(Attempt attempt)
+    {
+        ILookup<bool, Harm> isGraver = Harm.Of(attempt.Ending.Record!.Measurement)
+            .Where(harm => harm != Harm.Halt || !attempt.Run.Scenario.MayHalt)
+            .ToLookup(harm => harm != Harm.CollectionOutage && harm != Harm.OffSchedule);
+        return isGraver[true].SelectMany(harm => harm.Metrics)
+            .Concat(DivergenceCause.CasesOf(attempt).Any() ? [DivergenceMetrics.DivergedNodes] : [])
+            .Concat(isGraver[false].SelectMany(harm => harm.Metrics));
+    }
+
+    /// <summary>Adds the expectation that a metric is 0, so that <c>run</c> fails otherwise.</summary>
+    private static YamlMapping Forbidden(YamlMapping scenario, MetricDefinition metric) => scenario.With("expect",
+        Yaml.List([.. scenario.Find("expect")?.Each ?? [], Yaml.Mapping(("metric", metric.Name), ("max", 0))]));
 
     private static bool Finishes(Shrinker shrinker)
     {

@@ -1,4 +1,5 @@
 using System.Threading;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
@@ -118,9 +119,9 @@ public sealed partial class TrialRuns
         {
             Measurement? measured = made(run.Set.Name, run.Scenario);
             Measurement? home = made(run.Scenario.Sets[0].Name, run.Scenario);
-            bool isBroken = measured is null or { Halted: not null } or { UnsealedSince: not null }
-                or { ForkedSince: not null };
-            isOut |= isBroken || run.Scenario.Limits.Any(limit => IsBroken(limit, run, measured!, made));
+            bool isBroken = measured is null or { ForkedSince: not null } || Harm.EndsHalted(measured);
+            isOut |= isBroken || Harm.Of(measured!).Any(harm => home is not null && !harm.IsIn(home))
+                || run.Scenario.Limits.Any(limit => IsBroken(limit, run, measured!, made));
             all.AddRange(aims.Select(aim => isBroken ? Broken : InMargins(aim, measured!, home)));
         }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Threading;
 using System.Threading.Tasks;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
@@ -128,7 +129,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
         if (record is null && failure is null) return false;
         if (finished.TryAdd(run.Key, (OnRecord.ShowsViews(run.Scenario) ? record : record?.Compact(), failure))
-            && record?.Measurement is not { Halted: null, UnsealedSince: null, ForkedSince: null })
+            && (record?.Measurement is not { ForkedSince: null } measured || Harm.Halt.IsIn(measured)))
             haltedSeeds.Add(run.Spec.Seed);
         return true;
     }

@@ -20,6 +20,9 @@ public sealed partial class EveryFindingTests
         ["halt"] = () => Upgrade(Run([], haltedAt: 200)),
         ["incorrect-seal"] = () => Upgrade(Logged(log => log with { WrongSealAt = At(200) })),
         ["outage"] = () => Plain(run => run with { Outages = new(SimDuration.FromSeconds(60), SimDuration.Zero) }),
+        ["collection-outage"] = () => Plain(run => run with { Values = [.. run.Values, new("collection-outage", 90)] }),
+        ["off-schedule"] = () =>
+            Plain(run => run with { Values = [.. run.Values, new("off-schedule", 1), new("schedule-drift", 0.1)] }),
         ["missed-expectation"] = () => Plain() with
         {
             Problems = [new ResultProblem(ProblemKind.ExpectationMissed, 1, 10) { Metric = P50, Max = 1, Value = 3 }],

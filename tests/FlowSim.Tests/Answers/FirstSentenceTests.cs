@@ -168,7 +168,7 @@ public sealed class FirstSentenceTests
     {
         JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
         Assert.That(OfArms(judged).Answer, Does.StartWith("safe is best").And.EndWith(
-            $"but halts in 2/20 runs {(isInBaseCase ? "in the base case" : "under condition 'slow'")}."));
+            $"but halts in 2 of 20 runs {(isInBaseCase ? "in the base case" : "under condition 'slow'")}."));
 
         static JudgedStudy Study(bool halts) => JudgedStudy.Of(
         [

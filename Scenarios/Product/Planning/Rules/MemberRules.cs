@@ -205,6 +205,25 @@ internal static class MemberRules
         return [];
     }
 
+    /// <summary>Warns if permanent faults take a third of the collection nodes' weight, and so some cluster's quorum.
+    /// </summary>
+    internal static IEnumerable<Note> NoCollections(PlannedRun run)
+    {
+        NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => run.Spec.Pipeline is not null
+            && fault.Effect.KeepsAway && fault.During.From < run.End && fault.During.Until == SimTime.Never)];
+        return (from since in lasting.Select(fault => fault.During.From).Order()
+                let members = MembersAt(run, Role.Collection, since)
+                let away = members.Where(node =>
+                    lasting.Any(fault => fault.During.From <= since && fault.Nodes.Contains(node))).ToArray()
+                where away.Length > 0 && 3 * Weight(away) >= Weight(members)
+                select new Note("too few to collect", $"from {PlannedLength.Format(since)} to the end of the run "
+                    + FormattableString.Invariant($"{away.Length} of {members.Length} collection nodes are offline: ")
+                    + "a cluster has no quorum, and collects no transactions; write an end for the fault, or fewer "
+                    + "nodes")).Take(1);
+
+        decimal Weight(int[] nodes) => nodes.Sum(node => (decimal)run.Spec.Nodes[node].Weight);
+    }
+
     /// <summary>The probability that all randomly assigned verifiers of a chunk are offline.</summary>
     private static double AllAway(int drawn, int away, int of) =>
         Enumerable.Range(0, drawn).Aggregate(1.0, (chance, i) => chance * Math.Max(0, away - i) / (of - i));

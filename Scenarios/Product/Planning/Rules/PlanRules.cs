@@ -74,6 +74,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(ParameterRules.OfImages),
         new Noted<PlannedRun>(MemberRules.NoQuorum),
         new Noted<PlannedRun>(MemberRules.NoSeals),
+        new Noted<PlannedRun>(MemberRules.NoCollections),
         new Noted<PlannedRun>(NetworkRules.Oversized),
         new Noted<PlannedRun>(FaultRules.Late),
         new Noted<PlannedRun>(UsualWarmup.EarlyEvents),

@@ -1,0 +1,52 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>An outcome of a run that no recommendation may omit. Every kind of study uses these definitions.</summary>
+/// <param name="Code">The code of its finding.</param>
+/// <param name="Verb">What a set does that has it.</param>
+/// <param name="Noun">Its name in table cells and lists.</param>
+/// <param name="Metrics">The metrics with which <c>expect</c> can forbid it. An unrepaired halt needs none.</param>
+/// <param name="IsIn">Whether a run has it, at any time.</param>
+internal sealed record Harm(
+    string Code, string Verb, string Noun, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
+{
+    /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
+    /// <remarks>The metric <c>halted</c> also counts a planned pause that outlasts the observation window.</remarks>
+    public static readonly Harm Halt = new("halt", "halts", "halts",
+        [RecoveryMetrics.Outages, ScriptedRecoveries.Count], run =>
+        EndsHalted(run) || Has(run, RecoveryMetrics.Outages) || Has(run, ScriptedRecoveries.Count)
+        || (run.Upgrade is not null && RunHalt.AtEnd(run) is not null)
+        || (Has(run, WindowMetrics.Halted) && run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is not Bound.None));
+
+    public static readonly Harm IncorrectSeal = new("incorrect-seal", "seals an incorrect result", "incorrect seals",
+        [WindowMetrics.IncorrectSeal], run => run.Divergence?.WrongSealAt is not null
+            || Has(run, WindowMetrics.IncorrectSeal) || run[ConsistentButWrong.Kind.Name] > 0);
+
+    public static readonly Harm CalledOff =
+        Counted(RecoveryMetrics.CalledOff, "calls the upgrade off", "called-off upgrades");
+
+    public static readonly Harm CollectionOutage =
+        Counted(CollectionWatch.Longest, "has a collection outage", "collection outages");
+
+    public static readonly Harm OffSchedule = Counted(ScheduleDrift.OffSchedule, "is off schedule", "off schedule");
+
+    /// <summary>Every harm, the gravest first.</summary>
+    public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
+
+    /// <summary>The harms that any of the runs has, the gravest first.</summary>
+    public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => runs.Any(harm.IsIn));
+
+    /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
+    public static bool EndsHalted(Measurement run) => run.Halted is not null || run.UnsealedSince is not null;
+
+    public double ShareOf(IReadOnlyList<Measurement> runs) => runs.Count(IsIn) / (double)runs.Count;
+
+    private static Harm Counted(MetricDefinition metric, string verb, string noun) =>
+        new(metric.Name, verb, noun, [metric], run => Has(run, metric));
+
+    private static bool Has(Measurement run, MetricDefinition metric) => run[metric.Name] > 0;
+}

@@ -1,0 +1,92 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Clusters;
+using static FlowSim.Analysis.Measures.Criterion;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Detects collection outages: transactions wait, and their cluster finalizes no collection.</summary>
+/// <remarks>Empty blocks are still finalized and sealed meanwhile, so no measure of blocks shows such an outage.
+/// </remarks>
+/// <param name="clusters">Clusters per epoch.</param>
+/// <param name="life">The age in blocks at which clusters reject a transaction's reference block.</param>
+internal sealed class CollectionWatch(int clusters, ulong life)
+{
+    public static readonly MetricDefinition Longest = new("collection-outage", "s",
+        "Longest period of a minute or more in which transactions waited, and their cluster finalized no collection; 0 "
+        + "without one. Outages of finalization are left out.",
+        Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
+    { IsOccasional = true, IsTrouble = true, Label = "longest collection outage" };
+
+    public static readonly MetricDefinition Start = new("collection-outage-start", "s",
+        "When the first collection outage began. Not measured without one.",
+        Absolute(Good.Neither, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
+    { IsOccasional = true, Label = "start of collection outage" };
+
+    /// <summary>A healthy cluster collects a transaction well within this time.</summary>
+    private static readonly SimDuration Patience = SimDuration.FromSeconds(10);
+
+    /// <summary>
+    /// Per cluster, when the oldest waiting transaction was submitted, and a clearly later one. One transaction shows
+    /// no outage: its access node may have lost it, at a load so low that no other follows for a minute.
+    /// </summary>
+    private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters];
+
+    private readonly Dictionary<ClusterId, Height> newest = [];
+    private Height finalized;
+    private SimTime finalizedAt;
+    private Bounded longest = 0;
+    private SimTime? first;
+
+    /// <summary>Handles a new transaction. After a long stall of sealing, it has expired already and waits for nothing.
+    /// </summary>
+    public void Submitted(Transaction transaction, SimTime at)
+    {
+        if (clusters == 0 || transaction.ReferenceHeight.Value + life <= finalized.Value) return;
+        ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[ClusterPlan.PlaceOf(transaction.Id, clusters)];
+        wait.Oldest ??= at;
+        if (at - wait.Oldest.Value >= Patience) wait.Later ??= at;
+    }
+
+    /// <summary>Handles a guarantee. Every member sends it, and one that catches up repeats old ones.</summary>
+    public void Guaranteed(Guarantee guarantee, SimTime at)
+    {
+        if (guarantee.ClusterHeight <= newest.GetValueOrDefault(guarantee.Cluster)) return;
+        newest[guarantee.Cluster] = guarantee.ClusterHeight;
+        Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, Bound.None);
+    }
+
+    /// <summary>Handles a newly finalized block of the main chain.</summary>
+    public void Finalized(Height height, SimTime at)
+    {
+        if (IsUnfinalized(at)) CloseAll(at, Bound.None);
+        (finalized, finalizedAt) = (height, at);
+    }
+
+    public void Report(MetricSheet sheet, SimTime end)
+    {
+        CloseAll(end, Bound.AtLeast);
+        sheet.Put(Longest, longest);
+        sheet.Put(Start, first?.TotalSeconds);
+    }
+
+    private bool IsUnfinalized(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
+
+    private void CloseAll(SimTime at, Bound bound)
+    {
+        for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, bound);
+    }
+
+    private void Close(int cluster, SimTime at, Bound bound)
+    {
+        SimTime until = IsUnfinalized(at) ? finalizedAt : at;
+        if (waiting[cluster] is ({ } since, { } later) && since + EndedOutages.Shortest <= until
+            && later + Patience <= until)
+        {
+            longest = new Bounded(Math.Max(longest.Value, (until - since).TotalSeconds), bound);
+            if (!(first <= since)) first = since;
+        }
+
+        waiting[cluster] = default;
+    }
+}

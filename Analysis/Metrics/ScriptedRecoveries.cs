@@ -1,0 +1,34 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Counts the stalls that a scenario's own recovery steps repaired.</summary>
+/// <param name="alert">The shortest stall that raises an alert.</param>
+internal sealed class ScriptedRecoveries(SimDuration alert) : IMeter
+{
+    public static readonly MetricDefinition Count = new("scripted-recoveries", "outages",
+        "Sealing stalls that raised an alert, and in which a step listed under `recovery` repaired a node.",
+        Criterion.NoneIsBest, Unfinished.Nothing, 2)
+    { IsOccasional = true, Label = "scripted recoveries" };
+
+    public static readonly MeterKind Kind =
+        new([Count], (spec, _) => new ScriptedRecoveries(spec.Upgrade!.Recoveries.Min(plan => plan.For)))
+        {
+            Needs = new Requirement("steps under 'recovery'", spec => spec.Upgrade?.Recoveries.Count > 0),
+            Frequent = [typeof(Notice.Finalized)],
+        };
+
+    private readonly Layer sealing = new();
+    private readonly List<SimTime> repairs = [];
+
+    public void On(in TraceEvent entry)
+    {
+        if (entry.Notice is Notice.Mended) repairs.Add(entry.At);
+        if (entry.Notice is Notice.Finalized { Block.Payload: Payload.Main payload })
+            sealing.Reach(payload.LastSeal.Height, entry.At);
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, sealing.Standstills(end)
+        .Count(stall => repairs.Exists(at => stall.From + alert <= at && !(stall.Until <= at))));
+}

@@ -1,0 +1,58 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detects the harms of a network that keeps finalizing and sealing blocks.</summary>
+internal static class HarmFindings
+{
+    /// <summary>The length of mainnet's epochs.</summary>
+    private const double WeekSeconds = 7 * 24 * 3600;
+
+    public static IEnumerable<Occurrence> CollectionOutages(ScenarioResult result) =>
+        from sample in result.Samples
+        let runs = sample.Runs.Where(Harm.CollectionOutage.IsIn).ToArray()
+        where runs.Length > 0
+        let longest = runs.Select(run => run.Find(CollectionWatch.Longest.Name)!.Value).MaxBy(one => one.Value)
+        let isOpen = longest.Bound is not Bound.None
+        select new Occurrence(sample.Scope, new FindingEvidence(runs.Length, sample.Runs.Count)
+        {
+            Cause = isOpen ? "to-the-end" : "resumed",
+            Metric = CollectionWatch.Longest.Name,
+            Value = longest.Value,
+            FirstSeconds = runs.Min(run => run[CollectionWatch.Start.Name]),
+            LastSeconds = runs.Max(run => run[CollectionWatch.Start.Name]),
+        })
+        {
+            Detail = $"for {(runs.Length > 1 ? "up to " : "")}{HaltFindings.Length(longest.Value)}"
+                + (result.TimeCompression is null ? "" : " of compressed time")
+                + (isOpen ? ", until the run ended" : ""),
+        };
+
+    /// <summary>Finds the sets that cannot hold the target view time.</summary>
+    /// <remarks>A long epoch sums good and bad periods, so its drift is the mean over runs. Near a set's limit only
+    /// unlucky runs drift, and short runs give no estimate.</remarks>
+    public static IEnumerable<Occurrence> OffSchedule(ScenarioResult result) =>
+        from sample in result.Samples
+        let runs = sample.Runs.Where(Harm.OffSchedule.IsIn).ToArray()
+        where runs.Length > 0
+        let mean = sample.Runs.Average(DriftOf)
+        let isTypical = 2 * runs.Count(run => DriftOf(run) * mean > 0) > sample.Runs.Count
+        let side = mean < 0 ? "early" : "late"
+        select new Occurrence(sample.Scope, new FindingEvidence(runs.Length, sample.Runs.Count)
+        {
+            Cause = side,
+            Metric = ScheduleDrift.Drift.Name,
+            Value = isTypical ? mean : null,
+        })
+        {
+            Detail = !isTypical ? $"epochs may end {side}; longer runs would tell"
+                : $"epochs end about {Digits.Percent(Math.Abs(mean))} {side}: "
+                    + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
+        };
+
+    private static double DriftOf(Measurement run) => run[ScheduleDrift.Drift.Name] ?? 0;
+}

@@ -1,0 +1,71 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>Compares the harms of parameter sets, over all conditions.</summary>
+internal sealed class HarmComparison
+{
+    /// <summary>The harms that can spare a set downtime.</summary>
+    private static readonly Harm[] Failures = [Harm.CalledOff, Harm.IncorrectSeal];
+
+    private readonly IReadOnlyList<JudgedThere> worlds;
+    private readonly ILookup<string, Measurement> runs;
+    private readonly Dictionary<(string Set, Harm Kind), double> failures = [];
+
+    public HarmComparison(IReadOnlyList<JudgedThere> worlds)
+    {
+        this.worlds = worlds;
+        runs = worlds.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set, StringComparer.Ordinal);
+        JudgedStudy first = worlds[0].Judged;
+        if (first.Metrics.Take(first.Decisive).All(one => one.Metric != WindowMetrics.Downtime)) return;
+        foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
+        {
+            // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
+            // their base-case run.
+            Measurement[] own = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
+            foreach (Harm kind in own.Length == 0 ? [] : Failures)
+            {
+                failures[(set.Name, kind)] = failures.GetValueOrDefault((set.Name, kind)) + own.Average(
+                    run => WeightedDowntime.TermsOf(run).Where(term => kind.IsIn(term.Run)).Sum(term => term.Chance));
+            }
+        }
+    }
+
+    /// <summary>The harms that a set has in any run, the gravest first.</summary>
+    public IEnumerable<Harm> Of(string set) => Harm.Of(runs[set]);
+
+    public int RunsWith(Harm harm, string set) => runs[set].Count(harm.IsIn);
+
+    /// <summary>The failures that keep a set from beating another; none unless downtime is a primary metric.</summary>
+    /// <remarks>Shares are weighted by the conditions' probabilities. Those within the equivalence margin count as
+    /// equal: otherwise one run under a rare condition would overrule any difference in downtime.</remarks>
+    public IEnumerable<Harm> FailsMore(string set, string other) => Failures.Where(kind =>
+        failures.TryGetValue((set, kind), out double own) && failures.TryGetValue((other, kind), out double theirs)
+        && own - theirs > WindowMetrics.ShareMargin);
+
+    /// <summary>Whether a set has significantly more runs with an incorrect seal than one of its rivals.</summary>
+    /// <remarks>This is an anytime-valid sign test with Bonferroni's correction for the rivals. It counts seeds, as a
+    /// seed's runs under several conditions are not independent.</remarks>
+    public bool SealsMoreIncorrectly(string set, IReadOnlyList<string> rivals) =>
+        RunsWith(Harm.IncorrectSeal, set) > 0 && rivals.Any(rival =>
+        {
+            int[] excess = [.. ExcessBySeed(set, rival)];
+            int more = excess.Count(one => one > 0), fewer = excess.Count(one => one < 0);
+            return more > fewer && SequentialTest.OfSigns(more + fewer, more) * Judgement.Alpha >= rivals.Count;
+        });
+
+    private IEnumerable<int> ExcessBySeed(string set, string rival) =>
+        from there in worlds
+        from pair in RunsOf(there, set).Join(RunsOf(there, rival), run => run.Key.Seed, run => run.Key.Seed,
+            (own, other) => (own.Key.Seed, Excess: Seals(own) - Seals(other)))
+        group pair.Excess by pair.Seed into seed
+        select seed.Sum();
+
+    private static int Seals(Measurement run) => Harm.IncorrectSeal.IsIn(run) ? 1 : 0;
+
+    private static IReadOnlyList<Measurement> RunsOf(JudgedThere there, string set) =>
+        there.Judged.IndexOf(set) is >= 0 and var at ? there.Judged.Groups[at].Runs : [];
+}

@@ -1,0 +1,167 @@
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Simulated runs with each harm, and similar runs without it.</summary>
+public sealed class HarmCaseTests
+{
+    private const string Committee = "nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }";
+    private const string Roles = "nodes: { consensus: 4, collection: 2, execution: 2, verification: 3, access: 1 }";
+    private const string Epoch = "epoch: { views: 300, target-view-time: 800ms }", Whole = "duration: { epochs: 1 }";
+    private const string Early = "parameters: { cruise-ctl-max-view-duration: 500ms }";
+
+    /// <summary>A saturated controller has no effect, so the whole epoch drifts as its views do.</summary>
+    [TestCase(Early, "early")]
+    [TestCase("parameters: { cruise-ctl-min-view-duration: 900ms }", "late")]
+    [TestCase("parameters: { cruise-ctl-enabled: false }", "early")]
+    [TestCase("parameters: { constants: { KP: 0, KI: 0, KD: 0 } }", "late")]
+    public void The_drift_predicts_the_end_of_a_longer_epoch(string parameters, string side)
+    {
+        ScenarioResult result = Result(Text(Committee, Epoch, Whole, parameters));
+        ScenarioResult longer =
+            Result(Text(Committee, "epoch: { views: 1500, target-view-time: 800ms }", Whole, parameters));
+        FindingEvidence found = Finding(result, "off-schedule")!;
+        Assert.That((found.Cause, result.Status), Is.EqualTo((side, ResultStatus.Ok)));
+        Assert.That(found.Value, Is.EqualTo(longer.Samples[0].Runs[0]["epoch-end-error"] / 1200).Within(0.015));
+    }
+
+    [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 3 }, during: 150s..240s } ]")]
+    [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 3 }, during: 80s..170s } ]")]
+    [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 2 }, during: 120s..1h } ]")]
+    [TestCase("epoch: { views: 300, target-view-time: 800ms, behind-schedule: 220s }", "")]
+    public void A_disturbance_that_the_epoch_cannot_make_up_is_no_drift(string epoch, string faults)
+    {
+        ScenarioResult result = Result(Text(Committee, epoch, Whole, faults));
+        Assert.That(Math.Abs(result.Samples[0].Runs[0]["epoch-end-error"]!.Value), Is.GreaterThan(5));
+        Assert.That(Finding(result, "off-schedule"), Is.Null);
+    }
+
+    [TestCase("{ crash: { role: consensus, count: 3 }, during: 60s..150s }")]
+    [TestCase("{ crash: { role: consensus, count: 1 }, during: 0s..1h }")]
+    public void A_temporary_fault_hides_no_drift(string fault) => Assert.That(Finding(Result(Text(Committee, Epoch,
+        Whole, "parameters: { cruise-ctl-min-view-duration: 900ms }", $"faults: [ {fault} ]")), "off-schedule")?.Cause,
+        Is.EqualTo("late"));
+
+    [Test, Long]
+    public void Half_second_views_are_faster_but_off_schedule()
+    {
+        ScenarioResult result = Result(Case("off-schedule"));
+        Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
+            Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
+        Assert.That(result.Answer, Does.Contain("but is off schedule"));
+        Assert.That(Finding(result, "off-schedule")!.Value, Is.InRange(16 / 250.0, 70 / 250.0));
+    }
+
+    [TestCase(1, "60s..105s", null)]
+    [TestCase(1, "60s..150s", "resumed")]
+    [TestCase(2, "60s..", "to-the-end")]
+    public void A_cluster_without_a_quorum_for_a_minute_is_an_outage(int clusters, string during, string? cause)
+    {
+        FindingEvidence? found = Finding(Result(Text(Roles, "duration: 200s",
+            FormattableString.Invariant($"pipeline: {{ clusters: {clusters}, workload: {{ rate: 2 }} }}"),
+            $"faults: [ {{ crash: {{ role: collection, count: 1 }}, during: {during} }} ]")), "collection-outage");
+        Assert.That(found?.Cause, Is.EqualTo(cause));
+        Assert.That(found?.FirstSeconds, cause is null ? Is.Null : Is.EqualTo(60).Within(5));
+    }
+
+    [TestCase("pipeline: { workload: { rate: 0.01 } }")]
+    [TestCase("faults: [ { crash: { role: access }, during: 60s..200s } ]")]
+    [TestCase("faults: [ { crash: { role: consensus }, during: 60s..200s } ]")]
+    [TestCase("faults: [ { crash: { role: verification }, during: 20s.. } ]")]
+    [Long]
+    public void A_healthy_cluster_has_no_outage(string trouble) =>
+        Assert.That(Result(Text(Roles, "duration: 10m", trouble)).Samples[0].Runs[0]["collection-outage"], Is.Zero);
+
+    [TestCase("collection-stops", 200)]
+    [TestCase("dead-cluster", 250)]
+    [Long]
+    public void A_network_that_collects_nothing_is_not_healthy(string file, int since)
+    {
+        foreach (ScenarioResult result in Simulate.Yaml(Case(file)).Scenarios)
+        {
+            FindingEvidence found = Finding(result, "collection-outage")!;
+            Assert.That((found.Runs, result.Status), Is.EqualTo((found.OfRuns, ResultStatus.Ok)));
+            Assert.That(found.FirstSeconds, Is.EqualTo(since).Within(5));
+            Assert.That(result.Answer, Does.Contain("collection outage"));
+        }
+    }
+
+    [TestCase("off-schedule", Early, "runs off schedule rose")]
+    [TestCase("collection-outage", "faults: [ { crash: { role: collection, count: 1 }, during: 20s.. } ]",
+        "outage rose")]
+    [Long]
+    public void Expect_check_and_shrink_see_the_harm(string metric, string cause, string change)
+    {
+        string expect = $"expect: [ {{ metric: {metric}, max: 0 }} ]";
+        using Tiny tiny = new(Text(Roles, "duration: 100s", expect));
+        Assert.That(tiny.Call("check", "--workers", "1", "--accept", "first").Code, Is.Zero);
+        File.WriteAllText(tiny.Scenario, Text(Roles, "duration: 100s", expect, cause));
+        Assert.That(tiny.Run().Code, Is.EqualTo(1));
+        File.WriteAllText(tiny.Scenario, Text(Roles, "duration: 100s", cause));
+        Assert.That(tiny.Run().Code, Is.Zero);
+        (int code, _, string error) = tiny.Call("check", "--workers", "1");
+        Assert.That(code, Is.EqualTo(1));
+        Assert.That(error, Does.Contain(change));
+        Assert.That(FirstShrunk(tiny, _ => true), Does.Contain($"metric: {metric}"));
+    }
+
+    [Test, Long]
+    public void A_set_that_always_seals_incorrectly_is_ruled_out()
+    {
+        ScenarioResult result = Result(Case("wrong-seals-best"));
+        Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
+        Assert.That(result.Answer, Does.Contain("halts in").And.Not.Contain("four is best"));
+    }
+
+    [Test, Long]
+    public void A_repaired_halt_counts_in_a_rollout_and_in_shrink()
+    {
+        using Tiny tiny = new(Case("repaired-halt-can-ship"));
+        ScenarioResult result = Result(Case("repaired-halt-can-ship"));
+        Assert.That(result.RuleRollouts!.Single(one => one.IsNodeByNode).RunsWithHalt, Is.EqualTo(3));
+        Assert.That(result.Answer, Does.Contain("not shown to be safe"));
+        RunKey halted = result.Samples.SelectMany(sample => sample.Runs).First(Harm.Halt.IsIn).Key;
+        Assert.That(FirstShrunk(tiny, run => run.Key == halted), Does.Contain("metric: recovered-outages"));
+    }
+
+    [TestCase("operators: { swap-delay: 4m }, recovery: runbook", "")]
+    [TestCase("recovery: { for: 1m, diagnosis: 3m }",
+        "faults: [ { partition: [{ role: execution }, rest], during: 200s..600s } ]")]
+    [Long]
+    public void A_stall_that_needs_no_repair_is_no_halt(string study, string faults)
+    {
+        ScenarioResult result = Result(Text(Roles, faults,
+            $"upgrade-study: {{ strategies: [hcu], change: {{ chunks-affected: 0% }}, {study} }}"));
+        Assert.That(Finding(result, "outage")?.Value, Is.GreaterThan(200));
+        Assert.That(Harm.Of(result.Samples[0].Runs), Is.Empty);
+    }
+
+    /// <summary>The scenario that <c>shrink</c> writes before its first reduction.</summary>
+    private static string FirstShrunk(Tiny tiny, Func<PlannedRun, bool> isMeant)
+    {
+        using CancellingWriter output = new();
+        new ShrinkCommand(tiny.Scenario, Plan.Of(ScenarioFile.Load(tiny.Scenario)).First(isMeant),
+            tiny.PathOf("small.yaml"), output, isTerminal: false).Run(output.Source.Token);
+        return File.ReadAllText(tiny.PathOf("small.yaml"));
+    }
+
+    private static string Text(params string[] keys) =>
+        "format: 2\nscenarios:\n  - name: tiny\n    question: Is there harm?\n    profile: mainnet-2026\n"
+        + string.Concat(keys.Append("seeds: [1]").Select(key => $"    {key}\n"));
+
+    private static string Case(string name) =>
+        Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
+
+    private static ScenarioResult Result(string text) => Simulate.Yaml(text).Scenarios.Single();
+
+    private static FindingEvidence? Finding(ScenarioResult result, string code) =>
+        result.Findings.SingleOrDefault(one => one.Code.Equals(code, StringComparison.Ordinal))?.Evidence;
+
+    private sealed class CancellingWriter() : StringWriter(CultureInfo.InvariantCulture)
+    {
+        public System.Threading.CancellationTokenSource Source { get; } = new();
+
+        public override void Write(string? value) => Source.Cancel();
+    }
+}

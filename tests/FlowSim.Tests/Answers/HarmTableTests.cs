@@ -1,0 +1,177 @@
+using System.Collections.Concurrent;
+using System.Threading;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Every harm in every kind of study. The set <c>fast</c> has the lowest latency and downtime, and the harm.
+/// </summary>
+public sealed class HarmTableTests
+{
+    private const string Head = """
+        format: 2
+        scenarios:
+          - name: s
+            question: Which set is best?
+            profile: mainnet-2026
+            nodes: { consensus: 10, collection: 1, execution: 2, verification: 3, access: 1 }
+            seeds: 1..12
+
+        """;
+
+    private const string Decides = "decides: [wait-to-finality-p50]", Length = "duration: 60s";
+    private const string Sets = "sets: [ { name: slow }, { name: fast, hotstuff-min-timeout: 2s } ]";
+    private const string Limits = "limits: [ { metric: wait-to-finality-p50, max: 2.5 } ]";
+    private const string Hcu = "upgrade-study: { strategies: [hcu], rollout: { over: 1m }, verifiers: by-operator, "
+        + "verifier-restarts: { before: 0s, after: 10s }, change: { chunks-affected: 0% }, "
+        + "recovery: { for: 1m, diagnosis: 10s } }";
+
+    private const string Arms =
+        "sets: [ { name: slow }, { name: fast, upgrade-study: { operators: { downtime: 5s } } }";
+
+    private static readonly Dictionary<string, Func<Planted, string>> Kinds = new(StringComparer.Ordinal)
+    {
+        ["comparison"] = runs => Answer(Evaluation.Of(runs.Of(Length, Decides, Sets))),
+        ["best baseline"] = runs => Answer(Evaluation.Of(
+            runs.Of(Length, Decides, "sets: [ { name: fast }, { name: slow, hotstuff-min-timeout: 2s } ]"))),
+        ["condition"] = runs => Answer(Evaluation.Of((runs with { Condition = "behind" }).Of(Length, Decides, Sets,
+            "conditions: [ { name: behind, epoch: { behind-schedule: 5s } } ]"))),
+        ["limits"] = runs => Answer(Evaluation.Of(runs.Of(Length, Limits, Sets))),
+        ["committees"] = runs => Answer(Evaluation.Of(
+            runs.Of(Length, Limits, "sets: [ { name: slow }, { name: fast, consensus-nodes: 11 } ]"))),
+        ["map"] = runs => Answer(Evaluation.Of(runs.Of(Length, Sets, "map: { x: { name: offline, share: [0%, 25%], "
+            + "fault: { crash: { role: consensus }, during: 0s.. } }, y: { name: set, sets: [fast, slow] }, "
+            + "outcome: { metric: wait-to-finality-p50, max: 2.5 } }"))),
+        ["sensitivity"] = runs => Varied(runs, VariantEvaluation.Sensitivity),
+        ["robustness"] = runs => Varied(runs, VariantEvaluation.Robustness),
+        ["tune"] = Tuned,
+        ["upgrade study"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, Decides, $"{Arms} ]"))),
+        ["downtime"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, $"{Arms} ]"))),
+        ["best in flow-go"] = runs => Answer(Evaluation.Of(runs.Of(Hcu,
+            Arms + ", { name: other, upgrade-study: { verifiers: like-execution, max-version: exact } } ]"))),
+        ["rule rollout"] = runs => Answer(Evaluation.Of(runs.Of("upgrade-study: { "
+            + "strategies: [rolling], rollout: { over: 1m }, change: { rules: { broadcast-qc: true } }, "
+            + "recovery: runbook }"))),
+        ["report and watch"] = Badge,
+        ["brief"] = runs => new Outcome(new Rehearsal("as-planned", "") { Length = SimDuration.Zero },
+            runs.Of(Length, "sets: [ { name: fast } ]").Measured).OtherHarms,
+    };
+
+    private static readonly Dictionary<string, string> Words = new(StringComparer.Ordinal)
+    {
+        ["halt"] = "halts|a halt in",
+        ["incorrect-seal"] = "incorrect",
+        ["called-off"] = "calls the upgrade off|called-off",
+        ["collection-outage"] = "collection outage",
+        ["off-schedule"] = "off schedule",
+    };
+
+    private static IEnumerable<string> KindNames => Kinds.Keys;
+
+    private static IEnumerable<string> Codes => Harm.All.Select(harm => harm.Code);
+
+    [Test, Long]
+    public void No_first_sentence_favours_a_set_without_naming_its_harm(
+        [ValueSource(nameof(KindNames))] string kind, [ValueSource(nameof(Codes))] string harm)
+    {
+        string sentence = Kinds[kind](new Planted(harm)).Split(". ")[0];
+        Assert.That(sentence, Does.Match(Words[harm]).And.Not.Contain("can ship"));
+    }
+
+    [Test, Long]
+    public void Without_a_harm_none_is_named([ValueSource(nameof(KindNames))] string kind) =>
+        Assert.That(Kinds[kind](new Planted(null)), Does.Not.Match(string.Join('|', Words.Values)));
+
+    [Test]
+    public void Sets_that_share_a_harm_are_still_ranked([ValueSource(nameof(Codes))] string harm)
+    {
+        ScenarioOutcome outcome = Evaluation.Of(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
+        Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
+        Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
+        Assert.That(Answer(outcome), Does.Match($"but every set .*({Words[harm]})"));
+    }
+
+    /// <summary>The e-value of n equal signs is 2^n / (n + 1), which first exceeds 20 at n = 8.</summary>
+    [TestCase(7UL, SetPlace.Winner)]
+    [TestCase(8UL, SetPlace.SealsIncorrectly)]
+    public void Significantly_more_incorrect_seals_disqualify(ulong seeds, SetPlace place) => Assert.That(
+        Evaluation.Of(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides, Sets)).Result.Decision!
+            .PlaceOf("fast").Place, Is.EqualTo(place));
+
+    private static string Answer(ScenarioOutcome outcome) => ResultText.Of(outcome.Result).Answer;
+
+    private static ScenarioFile FileOf(params string[] keys) =>
+        ScenarioFile.Of("s.yaml", Head + string.Concat(keys.Select(key => $"    {key}\n")));
+
+    private static string Varied(Planted runs, Func<OnRecord, VariedWorlds, ScenarioOutcome> evaluate)
+    {
+        ScenarioFile file = FileOf(Length, Decides, Sets);
+        VariedWorlds varied = new(file, file.Scenarios[0]);
+        return Answer(evaluate(runs.Of(file.With(file.Scenarios[0], varied.Names)), varied));
+    }
+
+    private static string Tuned(Planted runs)
+    {
+        JudgedStudy judged = runs.Of(Length, Decides, Sets).Judged;
+        ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
+        return ResultText.Of(TuneEvaluation.With(
+            SetEvaluation.Of(judged), judged, TuneEvaluation.Of(judged, [set], searchedFlags: true))).Answer;
+    }
+
+    private static string Badge(Planted runs) =>
+        SetBadge.Of(Evaluation.Of(runs.Of(Length, Decides, Sets)).Result, "fast").Text;
+
+    /// <summary>Copies of one healthy run, with planted values.</summary>
+    private sealed record Planted(string? Code)
+    {
+        private static readonly ConcurrentDictionary<string, Lazy<RunRecord>> Healthy = new(StringComparer.Ordinal);
+
+        public ulong Seeds { get; init; } = 4;
+
+        public bool IsShared { get; init; }
+
+        public string? Condition { get; init; }
+
+        public OnRecord Of(params string[] keys) => Of(FileOf(keys));
+
+        public OnRecord Of(ScenarioFile file)
+        {
+            IReadOnlyList<PlannedRun> plan = Plan.Of(file);
+            RunRecord healthy = Healthy.GetOrAdd(plan[0].Id, _ => new Lazy<RunRecord>(
+                () => RunWork.Simulate(plan[0], [], Seams.Default, CancellationToken.None))).Value;
+            return OnRecord.Of(plan[0].Scenario, plan.Select(run => run.Scenario).Distinct().Skip(1), plan,
+                run => healthy with { Measurement = Changed(healthy.Measurement, run) }, [], null);
+        }
+
+        private Measurement Changed(Measurement run, PlannedRun planned)
+        {
+            bool isFast = planned.Scenario.Sets.Count == 1
+                || planned.Set.Name.Contains("fast", StringComparison.Ordinal);
+            double noise = 0.002 * planned.Spec.Seed;
+            run = With(run with { Key = planned.Key, Digest = planned.Id },
+                "wait-to-finality-p50", (isFast ? 2 : 3) + noise);
+            if (run.Upgrade is not null) run = With(run, "sealing-lost", (isFast ? 10 : 5000) + noise);
+            if (Code is null || !(isFast || IsShared) || planned.Spec.Seed > Seeds
+                || !string.Equals(planned.Scenario.World, Condition, StringComparison.Ordinal)) return run;
+            Outage[] stall = [new(SimTime.FromSeconds(100), SimTime.FromSeconds(130))];
+            return Code switch
+            {
+                "halt" => With(With(run, "recovered-outages", 1), "outage-time", 30) with
+                {
+                    Upgrade = run.Upgrade is not { } course ? null : course with
+                    {
+                        Layers = [.. course.Layers.Select(layer => layer with { Standstills = stall })],
+                    },
+                },
+                "incorrect-seal" => With(run, "unnoticed-wrong-seals", 1),
+                "collection-outage" => With(run, Code, 90),
+                _ => With(run, Code, 1),
+            };
+        }
+
+        private static Measurement With(Measurement run, string metric, double value) => run with
+        {
+            Values =
+                [.. run.Values.Where(one => !one.Name.Equals(metric, StringComparison.Ordinal)), new(metric, value)],
+        };
+    }
+}
