@@ -152,8 +152,8 @@ public static class WatchVerb
         Command verb = new("watch", """
             Serve the HTML report locally, with sliders for parameters.
             Results update seed by seed when you move a control or save the file. You can pin a candidate, copy its
-            flags, confirm it on fresh seeds, or download a scenario that reproduces the screen. An upgrade study
-            has controls for safeguards, waves and rates. FILE is never changed. Ctrl-C stops the server.
+            flags, confirm it on fresh seeds, or download a scenario that reproduces the screen. Each input that
+            the file contains has a control. FILE is never changed. Ctrl-C stops the server.
             """)
         {
             file, which.Scenario, port, making.Results, making.Workers,

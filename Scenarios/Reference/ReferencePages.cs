@@ -190,6 +190,9 @@ internal sealed class KeysPage
             usual = "*profile*";
         }
 
+        if (InputPath.All.FirstOrDefault(input => input.Field == field && input.Refusal is null) is
+            { IsOfStudy: true, Names: [.. { Length: > 0 } names, _] })
+            meaning += $" Short name in a study's sweep: {string.Join(" or ", names)}.";
         bool isRequired = field.IsRequired && usual.Length == 0;
         return [isRequired ? $"**`{field.Key}`**" : $"`{field.Key}`", Value(field.Shape), usual, meaning];
     }

@@ -79,7 +79,7 @@ internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
     public static Slider Of(FactorLevel[] levels)
     {
         bool isNumeric = levels.All(level => level.Value is not null);
-        return new Slider(FactorLabels.Of(levels[0].Factor), [.. levels.OrderBy(level => isNumeric ? level.Value : 0)
+        return new Slider(levels[0].Label, [.. levels.OrderBy(level => isNumeric ? level.Value : 0)
             .Select(level => level.Text).Distinct(StringComparer.Ordinal)]);
     }
 }

@@ -67,7 +67,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             foreach ((FactorLevel stop, double place) in Stops.Zip(Axis.Places))
                 xs.AddMajor(X(panel, place), stop.Text);
             string title = string.Join(", ",
-                line[0].Factors.Skip(1).Select(level => $"{FactorLabels.Of(level.Factor)} {level.Text}"));
+                line[0].Factors.Skip(1).Select(level => $"{level.Label} {level.Text}"));
             AddText(plot, title, X(panel, (Levels - 1) / 2.0), 1.04, Alignment.LowerCenter);
         }
 
@@ -87,7 +87,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         string statistic = MetricCatalogue.Named(metrics[0]).IsOfWindow ? "means with 95%" : "medians with 90%";
         PlotFrame.Apply(plot, Result.Scenario,
             FormattableString.Invariant($"{statistic} confidence intervals, {Result.Seeds} seeds"),
-            FactorLabels.Of(Stops[0].Factor) + Axis.Scale,
+            Stops[0].Label + Axis.Scale,
             string.Join("      ", Enumerable.Reverse(metrics).Select(metric => new Digits(metric, []).Axis)));
         (plot.Axes.Bottom.TickGenerator, plot.Axes.Left.TickGenerator) = (xs, ys);
         plot.Axes.Bottom.TickLabelStyle.FontSize = Panels.Length * Levels > 16 ? 16 : PlotFrame.TickSize;

@@ -21,7 +21,7 @@ internal static class CanaryFormat
 
     private static readonly ScalarShape<long> Whole = Scalars.Whole(0, 1_000);
 
-    private static readonly Field<long> Count = new("count", Whole, "This many nodes of each role. Default 1.")
+    private static readonly Field<long> Count = new("count", Whole, "This many nodes of each role.", "1")
     {
         Synonyms = ["nodes", "canaries"],
     };
@@ -33,6 +33,7 @@ internal static class CanaryFormat
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
         "Soak time: the pause between the canaries' wave and the first other one. Default the time for one wave.")
     {
+        CompressedAs = "the soak time",
         Synonyms = ["soak-time"],
     };
 
@@ -44,8 +45,11 @@ internal static class CanaryFormat
         }), null, new Section<StudyCanary?>("the canaries of a study", [Count, Share, Soak], Build)),
         "Nodes of each role that get the new image in an extra wave before the others. The rollout then has a health "
             + "gate: after a failure in any role, no further wave starts. Staging and activation still take place. "
-            + "A count or share alone has the default soak time, also in a set. Default none.")
+            + "A count or share alone has the default soak time, also in a set.", "none")
     {
+        Alias = "canary",
+        Label = "Canaries",
+        Stops = "none 1 2 3 4 5",
         Synonyms = ["canaries"],
     };
 

@@ -25,6 +25,7 @@ internal static class CompressionFormat
             + "that keeps downtime and detection short against the compressed intervals, and 1 for a rollout of less "
             + "than an hour.")
     {
+        SharedBecause = "a difference in their rates could then come from the factor",
         Synonyms = ["compression", "compress", "factor", "speedup", "time-scale"],
     };
 

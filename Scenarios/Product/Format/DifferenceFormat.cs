@@ -12,7 +12,7 @@ public static class DifferenceFormat
     internal static readonly Field<Difference> Key = new("difference", Choices.Of("a kind of difference", Kinds),
         "How an affected chunk differs. state: another end state. events: other events and the same end state, which "
         + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "
-        + "the chunk data lacks, so it approves. Default state.")
+        + "the chunk data lacks, so it approves.", "state")
     {
         Synonyms = ["differs", "differs-in", "divergence"],
     };

@@ -62,10 +62,10 @@ public static class FaultFormat
     };
 
     private static readonly Field<WrittenChoice> From = new("from", ChoiceFormat.Section,
-        "For network faults: the senders whose messages are affected. Default all nodes.");
+        "For network faults: the senders whose messages are affected.", "all nodes");
 
     private static readonly Field<WrittenChoice> To = new("to", ChoiceFormat.Section,
-        "For network faults: the receivers whose messages are affected. Default all nodes.");
+        "For network faults: the receivers whose messages are affected.", "all nodes");
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
         "For slow-node and clock-skew: the affected nodes.");

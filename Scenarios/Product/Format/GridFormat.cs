@@ -99,10 +99,10 @@ public static class GridFormat
         "Overrides the 'chance' of every bug in the images; 0 disables them. Default the values in the images.");
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "Count only starts of these nodes, for example to leave out planned restarts. Default all nodes.");
+        "Count only starts of these nodes, for example to leave out planned restarts.", "all nodes");
 
     private static readonly Field<Chain.Role> Role = new("role", Choices.Of("a role", NodesFormat.Roles),
-        "Count only starts of nodes with this role. Default all roles.");
+        "Count only starts of nodes with this role.", "all roles");
 
     private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies",
         new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a grid strategy",

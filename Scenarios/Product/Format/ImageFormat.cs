@@ -64,13 +64,13 @@ public static class ImageFormat
     };
 
     internal static readonly Field<long> ForVersion = new("protocol-version", Scalars.Version(LastVersion),
-        "Applies only to blocks with this protocol state version. Default all blocks.");
+        "Applies only to blocks with this protocol state version.", "all blocks");
 
     internal static readonly Field<long> ForExecution = new("execution-version", Scalars.Version(LastVersion),
-        "Applies only to blocks with this execution version. Default all blocks.");
+        "Applies only to blocks with this execution version.", "all blocks");
 
     internal static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
-        "Applies from this compiled-in height on. Default all blocks.");
+        "Applies from this compiled-in height on.", "all blocks");
 
     private static readonly ScalarShape<SimDuration> SinceStart =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400));
@@ -81,15 +81,14 @@ public static class ImageFormat
                     + "time since its start, such as 10m")
                 : SinceStart.Parse(text),
             () => SinceStart.Schema(isPartial: false), SinceStart.Allowed, GoDuration.Format),
-        "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run. Default "
-        + "all blocks.")
+        "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run.",
+        "all blocks")
     {
         Synonyms = ["from-timestamp", "timestamp"],
     };
 
     internal static readonly Field<SemanticVersion> FromVersion = new("from-version", SoftwareVersion,
-        "Applies to blocks for which the version beacon requires this software version or a newer one. Default all "
-        + "blocks.");
+        "Applies to blocks for which the version beacon requires this software version or a newer one.", "all blocks");
 
     /// <summary>The keys that restrict a behaviour to some blocks; each upgrade strategy reads at most one.</summary>
     private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromTime, FromVersion];
@@ -126,7 +125,7 @@ public static class ImageFormat
 
     internal static readonly Field<Quantiles> StartUp = new("start-up", Distributions.OfLongDurations,
         "Time that a node with this image stays offline at every restart, in addition to the operator's downtime. "
-        + "Drawn once per node. Default 0s.")
+        + "Drawn once per node.", "0s")
     {
         Synonyms = ["startup", "start-up-time", "startup-time"],
     };
@@ -264,13 +263,13 @@ public static class BugFormat
         + "with the image. Default wrong-result.");
 
     private static readonly Field<long> Version = new("protocol-version", Scalars.Version(1_000_000),
-        "Affects only blocks with this protocol state version. Default all blocks.");
+        "Affects only blocks with this protocol state version.", "all blocks");
 
     private static readonly Field<long> From = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
         "The first affected height. Default the first block.");
 
     private static readonly Field<long> Below = new("below-height", Scalars.Whole(1, 1_000_000_000_000),
-        "The first height that is no longer affected. Default none.");
+        "The first height that is no longer affected.", "none");
 
     public static readonly Section<WrittenBug> Section = new("an image bug",
         [Name, Chance, Effect, DifferenceFormat.Key, Version, From, Below], Build);

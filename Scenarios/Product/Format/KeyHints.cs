@@ -23,22 +23,25 @@ internal static class KeyHints
             : wrong;
     }
 
-    /// <summary>
-    /// The error hint for a key that may differ between sets or scenarios, but not in a <c>sweep</c>.
-    /// </summary>
-    /// <param name="key">The key under <c>sweep</c>.</param>
-    /// <param name="factors">What a sweep can vary.</param>
-    public static string? InSweep(string key, IEnumerable<string> factors)
+    /// <summary>Why a <c>sweep</c> cannot vary a key, or the paths that it may mean; null to list near names.</summary>
+    public static string? InSweep(string key)
     {
-        const string Cannot = "a sweep cannot vary it, so";
-        if (key is "strategy" or "strategies") return "list them under 'strategies' in 'upgrade-study'";
-        if (factors.Any(factor => factor.EndsWith($"-{key}", StringComparison.Ordinal))) return null;
-        if (Nearest.IsSame(key, CompressionFormat.InStudy.Key) || Nearest.IsSame(key, RareCauseFormat.Key.Key)
-            || Nearest.IsSame(key, OrderingFormat.Key.Key)) return $"{Cannot} write a scenario for each value";
-        return Home.Of(SetFormat.Section, key, (above, inner) => above.Length > 0 ? inner is not "rare-cause"
-            : inner is "upgrade-study" or "processing" && !Nearest.IsSame(inner, key)) is { } home
-            ? $"{Cannot} write one of 'sets' for each value, with the key {home}"
-            : null;
+        if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
+        if (key is "execution-nodes" || key.Split('.')[0] is "nodes" or "network")
+            return "all sets share the nodes and the network, apart from 'consensus-nodes'; write a scenario for each";
+        InputPath[] meant = [.. InputPath.All.Where(input =>
+            $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
+            || input.Field.Synonyms.Contains(key, StringComparer.Ordinal)).OrderBy(input => input.Path.Length)];
+        if (meant is [{ Refusal: { } why }, ..]) return why;
+        if (meant.Length == 0 && key.Length < 200 && key.Contains('.', StringComparison.Ordinal))
+        {
+            meant = [InputPath.All.Where(input => input.Refusal is null).MinBy(input =>
+                Nearest.Distance(key.Split('.')[^1], input.Field.Key) + int.Min(Nearest.Distance(key, input.Path),
+                    Nearest.Distance($"{input.Root.Key}.{key}", input.Path)))!];
+        }
+
+        return meant.Length == 0 ? null : "did you mean " + string.Join(" or ",
+            meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Names[^1]}'")) + "?";
     }
 
     /// <summary>The hint for an empty section whose keys all have defaults.</summary>

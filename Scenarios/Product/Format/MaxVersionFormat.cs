@@ -42,7 +42,7 @@ internal static class MaxVersionFormat
         "For 'hcu': the highest major and minor version that may execute or verify blocks from this height on, such as "
         + "0.42; true is that of 'version'. Neither excludes patch releases. exact is the whole 'version' without a "
         + $"build suffix such as -arm, so {Price}. It also caps the blocks below the first boundary, at the "
-        + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}. Default none.");
+        + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}.", "none");
 
     public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key,
         new ScalarShape<VersionCap>($"true, false or {Exact}", CapOf, () => new JsonObject
@@ -51,8 +51,8 @@ internal static class MaxVersionFormat
         }),
         "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
         + "operator runs the old image up to the boundary. true compares the major and minor number; exact also "
-        + $"covers patch releases, but {Price}. Other strategies ignore it. Not implemented in flow-go. Default "
-        + "false.");
+        + $"covers patch releases, but {Price}. Other strategies ignore it. Not implemented in flow-go.", "false")
+    { Alias = "max-version", Label = "Maximum version (not in flow-go)", Stops = "false true" };
 
     public static readonly Field<string> Initial = new("initial-max-version",
         new ScalarShape<string>($"{Expected}, or {Exact}", Version, () => Schema("string", "number")),

@@ -61,7 +61,7 @@ public static class NetworkFormat
         new TableShape<SimDuration>("a mapping of regions to durations",
             Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), mergesKeys: true),
         "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
-        + "half of it; latency within the region is unchanged. Default none.");
+        + "half of it; latency within the region is unchanged.", "none");
 
     private static readonly Field<Quantiles> Jitter = new("jitter", Distributions.OfRatios,
         "Random extra delay per message, as a fraction of the link's base latency.", true);

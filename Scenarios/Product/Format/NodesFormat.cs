@@ -182,7 +182,7 @@ public static class MembershipFormat
         "The first epoch in which they participate; epochs count from 0. Default 0.");
 
     private static readonly Field<long> Leaves = new("leaves-after", Scalars.Whole(0, MostEpochs),
-        "The last epoch in which they participate. Default none.");
+        "The last epoch in which they participate.", "none");
 
     public static readonly Shape<WrittenMembership> Shape = new MappedShape<WrittenMembership, WrittenMembership>(
         new Section<WrittenMembership>("members", [Of, Joins, Leaves], Build),

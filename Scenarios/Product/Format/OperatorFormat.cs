@@ -47,7 +47,7 @@ public static class OperatorFormat
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
 
     private static readonly Field<SimDuration> Crash = new("crash-every", Interval,
-        "Mean time between two random crashes of a node of any role. Default never.");
+        "Mean time between two random crashes of a node of any role.", "never");
 
     private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every", Interval,
         "Mean time between two random crashes of a node of this role. Default the value of 'crash-every'.");
@@ -58,7 +58,7 @@ public static class OperatorFormat
 
     private static readonly Field<WrittenRestores> Restores = new("restores", RestoreFormat.Section,
         "Restores from backups at random times: a Poisson process per node. The node keeps its image. Nodes that are "
-        + "offline or have not joined are skipped. Default none.");
+        + "offline or have not joined are skipped.", "none");
 
     public static readonly Section<WrittenOperator> Section = new("operators",
         [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,
@@ -148,10 +148,16 @@ public static class RecoveryFormat
         + "After node-failure the steps apply only to that node.", true);
 
     internal static readonly Field<SimDuration> For = new("for", Scalars.Duration(SimDuration.FromSeconds(10), Month),
-        "How long the stall must last before the alert fires. Default 5m. ASSUMPTION.");
+        "How long the stall must last before the alert fires. ASSUMPTION.", "5m")
+    { Label = "Alert after" };
 
     internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Distributions.OfLongDurations,
-        "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.");
+        "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.")
+    {
+        Default = "{ lognormal: { median: 30m, sigma: 0.8 } }",
+        Label = "Diagnosis time",
+        Range = new("diagnosis", "the diagnosis time", 3, Order: 11),
+    };
 
     private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Choices.Of(
         "an operator action",

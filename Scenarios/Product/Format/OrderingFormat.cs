@@ -31,5 +31,6 @@ internal static class OrderingFormat
                     at.Has(Verifiers) ? at.Get(Verifiers) : null))),
         "Instead of sampling, simulates every ordering of one node's upgrade, restart, restore, copy or join on a "
             + "small fixed network, with all chunks affected. Each set and strategy is a column of the limitations "
-            + "table. Default none.");
+            + "table.", "none")
+    { OnlyInSets = "write one of 'sets' for each value" };
 }

@@ -13,6 +13,11 @@ internal static class Overrides
     public static YamlMapping Merged(params IEnumerable<YamlMapping> layers) =>
         layers.Aggregate((lower, upper) => (YamlMapping)SetFormat.Section.Merge(lower, upper));
 
+    /// <summary>The inputs that a profile, scenario or variant writes, as the keys of a set.</summary>
+    public static YamlMapping AsSet(YamlMapping keys) => new Values(keys).Only([WorldFormat.Epoch, WorldFormat.Protocol,
+        WorldFormat.Processing, WorldFormat.Pipeline, StudyFormat.Key])
+        .With(Flags.Expand(keys.Find(WorldFormat.Parameters.Key) as YamlMapping ?? Yaml.Mapping()));
+
     /// <summary>A set with the values of the variants that take precedence over it.</summary>
     public static WrittenSet Under(WrittenSet set, params IEnumerable<OtherWorld> variants) => variants
         .Where(variant => variant.OverridesSets)

@@ -31,7 +31,7 @@ public static class ParameterFormat
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
         OfPacemaker("hotstuff-min-timeout", Relative, "View timeout on the happy path.",
-            p => p.MinTimeout, (p, value) => p with { MinTimeout = value }),
+            p => p.MinTimeout, (p, value) => p with { MinTimeout = value }, "Min timeout"),
         OfPacemaker("hotstuff-timeout-adjustment-factor", Scalars.Real(0, 1_000),
             "Factor by which each further failed view increases the timeout, once the happy-path limit is exceeded.",
             p => p.AdjustmentFactor, (p, value) => p with { AdjustmentFactor = value }),
@@ -40,9 +40,9 @@ public static class ParameterFormat
             p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
         Switch,
         OfCruise("cruise-ctl-min-view-duration", Relative, "Lower limit on the view duration that cruise control sets.",
-            c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }),
+            c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration"),
         OfCruise("cruise-ctl-max-view-duration", Relative, "Upper limit on the view duration that cruise control sets.",
-            c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }),
+            c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }, "Max view duration"),
         Fallback,
     ];
 
@@ -154,14 +154,15 @@ public static class ParameterFormat
     }
 
     private static Setting<Parameters, T> OfPacemaker<T>(string key, Shape<T> shape, string description,
-        Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set) =>
+        Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set, string? label = null) =>
         Settings.Of(key, shape, description, parameters => get(parameters.Pacemaker),
-            (parameters, value) => parameters with { Pacemaker = set(parameters.Pacemaker, value) });
+            (parameters, value) => parameters with { Pacemaker = set(parameters.Pacemaker, value) }, label);
 
     private static Setting<Parameters, T> OfCruise<T>(string key, Shape<T> shape, string description,
-        Func<CruiseControlConfig, T> get, Func<CruiseControlConfig, T, CruiseControlConfig> set) =>
+        Func<CruiseControlConfig, T> get, Func<CruiseControlConfig, T, CruiseControlConfig> set,
+        string? label = null) =>
         Settings.Of(key, shape, description, parameters => get(parameters.CruiseControl),
-            (parameters, value) => parameters with { CruiseControl = set(parameters.CruiseControl, value) });
+            (parameters, value) => parameters with { CruiseControl = set(parameters.CruiseControl, value) }, label);
 }
 
 /// <summary>A duration that may be written relative to another parameter: <c>target-view-time + 110ms</c>.</summary>

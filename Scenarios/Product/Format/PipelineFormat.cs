@@ -100,7 +100,7 @@ public static class PipelineSwitches
             new MappedShape<WrittenChoice, (bool All, WrittenChoice? Some)>(
                 ChoiceFormat.Section, (some, _) => (false, some))),
         "The consensus nodes that seal old results without approvals when sealing lags by 100 blocks: all, none, or a "
-        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag. Default false.");
+        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag.", "false");
 
     private static readonly IReadOnlyList<Setting<PipelineSpec>> OfSealing =
     [

@@ -42,45 +42,49 @@ internal static class ProcedureFormat
 
     public static readonly Field<bool> Verifiers = new("verifiers", Ways,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
-            + "around the height. like-execution: they stop at the height, which needs a change to flow-go. Default "
-            + "like-execution.");
+            + "around the height. like-execution: they stop at the height, which needs a change to flow-go.",
+        "like-execution");
 
     private static readonly SimDuration Usual = SimDuration.FromSeconds(300);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly Field<SimDuration> Before = new("before", Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height the period begins. Default 5m. ASSUMPTION.");
+        "How long before the upgrade height the period begins. ASSUMPTION.", "5m");
 
     private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Month),
-        "How long after the upgrade height it ends. Default 5m. ASSUMPTION.");
+        "How long after the upgrade height it ends. ASSUMPTION.", "5m");
 
     private static readonly Field<(SimDuration, SimDuration)> Restarts = new("verifier-restarts",
         new Section<(SimDuration, SimDuration)>("the restarts of verification nodes", [Before, After],
             at => (at.Or(Before, Usual), at.Or(After, Usual)))
         { Advice = KeyHints.Empty },
         "With 'verifiers: by-operator', each verification node restarts with the new image at a random time in this "
-            + "period. It is real time, and never compressed.");
+            + "period. It is real time, and never compressed.")
+    {
+        Range = new("verifier-restarts", "the period of the verifiers' restarts", 3, Order: 10,
+            RangeKind.VerifierPeriod),
+    };
 
     private static readonly Field<long> Execution = new("execution", Scalars.Whole(0, 10_000),
-        "This many execution nodes. Default 0.");
+        "This many execution nodes.", "0");
 
     private static readonly Field<long> Verification = new("verification", Scalars.Whole(0, 10_000),
-        "This many verification nodes. Default 0.");
+        "This many verification nodes.", "0");
 
     private static readonly Field<SimDuration> EarlyBy = new("before",
         Scalars.Duration(SimDuration.FromSeconds(1), Month),
-        "How long before the upgrade height they are up with the new image. Default 5m.");
+        "How long before the upgrade height they are up with the new image.", "5m");
 
     private static readonly Field<(NodeCounts?, SimDuration)> Early = new("early",
         StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
             [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, Usual)))),
-        "Under hcu, nodes that run the new image before the upgrade height. Default none.");
+        "Under hcu, nodes that run the new image before the upgrade height.", "none");
 
     private static readonly Field<NodeCounts?> Outdated = new("outdated",
         StudyFormat.OrNone("{ verification: 1 }",
             new Section<NodeCounts?>("the outdated nodes", [Execution, Verification], CountsOf)),
         "Nodes that run an older release, and get the new image only if they stop. That release differs from the "
-            + "current one as the new one does, so it approves the results of early nodes. Default none.");
+            + "current one as the new one does, so it approves the results of early nodes.", "none");
 
     public static readonly IReadOnlyList<Field> Keys = [Verifiers, Restarts, Early, Outdated];
 

@@ -92,7 +92,8 @@ internal static class RareCauseFormat
                 [Event, RoleName, SeedsWithout, Allocation, MinSeeds], Build)),
         $"Estimates small risks per upgrade from screened seeds. With {Orderings}, each of 'seeds' is replaced by one "
             + "seed per stratum, by the number of execution nodes that are predicted to diverge or get stuck. With an "
-            + "event, each is replaced by a seed under which the event occurs. Default none.");
+            + "event, each is replaced by a seed under which the event occurs.", "none")
+    { SharedBecause = "it chooses the seeds, which all sets share" };
 
     private static WrittenRareCause Build(Values at)
     {

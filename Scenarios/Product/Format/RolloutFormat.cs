@@ -17,13 +17,13 @@ public static class RolloutFormat
     private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "The image to roll out.", true);
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "The nodes to upgrade. Default all nodes.");
+        "The nodes to upgrade.", "all nodes");
 
     private static readonly Field<SimDuration> From = new("from", Scalars.Duration(SimDuration.Zero, Year),
         "When the first wave begins.", true);
 
     private static readonly Field<long> NotBefore = new("not-before-height", Scalars.Whole(1, 1_000_000_000),
-        "The first wave also waits until this height is finalized. Default none.");
+        "The first wave also waits until this height is finalized.", "none");
 
     private static readonly Field<bool> ByOperator = new("by", Choices.Of("a restart unit",
         [("node", false), ("operator", true)]),
@@ -42,7 +42,7 @@ public static class RolloutFormat
         + "shared: a failure also ends the image's other rollouts with a shared gate. Default false.");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Scalars.Percent,
-        "Share of a role's weight that the rollout may take offline at a time. Default no limit.");
+        "Share of a role's weight that the rollout may take offline at a time.", "no limit");
 
     private static readonly Field<SimDuration> WaveTime = new("wave-time", Scalars.Duration(SimDuration.Zero, Year),
         "Minimum duration of each wave before its soak time, so that waves start at fixed times. Default 0s: a wave "

@@ -16,22 +16,24 @@ internal static class RulesFormat
         "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
         (Reputation, new LeaderRule(null, UsualPenalty)));
 
-    private static readonly Field<LeaderRule> Name = new("name", LeaderName, $"The rule. Default {Reputation}.");
+    private static readonly Field<LeaderRule> Name = new("name", LeaderName, "The rule.", Reputation);
 
     private static readonly Field<long> PenaltyKey = new("penalty", Scalars.Whole(0, 1_000_000),
         "For how many views 'reputation' skips a failed leader, unless it signs a QC before; 0 gives flow-go's "
-        + FormattableString.Invariant($"leaders. Default {UsualPenalty}."));
+        + "leaders.", FormattableString.Invariant($"{UsualPenalty}"));
 
     private static readonly Setting<Parameters> Penalty = new Setting<Parameters, long>(PenaltyKey,
         parameters => (long)Of(parameters).LeaderPenalty,
         (parameters, views) => With(parameters, Of(parameters) with { LeaderPenalty = (ulong)views }));
 
-    private static readonly Setting<Parameters> Leaders = Setting("leaders",
+    private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(new("leaders",
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
             LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey], LeaderRuleOf)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
-        rules => new LeaderRule(rules.Leaders, rules.LeaderPenalty),
-        (rules, chosen) => rules with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty });
+        FlowGo)
+    { OnWord = Reputation },
+        all => new LeaderRule(Of(all).Leaders, Of(all).LeaderPenalty),
+        (all, chosen) => With(all, Of(all) with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty }));
 
     private static readonly Setting<Parameters>[] Direct =
     [
@@ -69,8 +71,6 @@ internal static class RulesFormat
         }),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
-    public static bool Has(string key) => All.Any(setting => Is(setting, key));
-
     /// <summary>
     /// Writes a rule setting into a parameter set's YAML. A penalty is ignored unless the leader rule is reputation.
     /// </summary>
@@ -83,13 +83,6 @@ internal static class RulesFormat
         return set.With(Key.Key, Is(Penalty, key) ? rules.With(Leaders.Field.Key, leaders.With(key, value))
             : Is(Leaders, key) && value.Text is Reputation ? rules.With(key, leaders.With(Name.Key, value))
             : rules.With(key, value));
-    }
-
-    /// <summary>A parameter set's value for a rule setting; null if unset.</summary>
-    public static YamlNode? Find(YamlMapping set, string key)
-    {
-        var rules = set.Find(Key.Key) as YamlMapping;
-        return (Is(Penalty, key) ? rules?.Find(Leaders.Field.Key) as YamlMapping : rules)?.Find(key);
     }
 
     /// <summary>The rules that differ from flow-go's, as in <c>leaders reputation, penalty 500</c>.</summary>

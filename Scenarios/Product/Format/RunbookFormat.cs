@@ -17,11 +17,11 @@ internal static class RunbookFormat
     private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
 
     private static readonly Field<SimDuration> FixAfter = new("fix-after", Scalars.Duration(SimDuration.Zero, Longest),
-        "Time from the diagnosis of a bug to the fixed release. Default 2h. ASSUMPTION.");
+        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", "2h");
 
     private static readonly Field<SimDuration> SporkAfter = new("spork-after",
         Scalars.Duration(SimDuration.Zero, Longest),
-        "Time from the decision to spork until operators have the new root. Default 150m. ASSUMPTION.");
+        "Time from the decision to spork until operators have the new root. ASSUMPTION.", "150m");
 
     private static readonly Section<WrittenRunbook?> Times = new("the runbook's times",
         [RecoveryFormat.For, RecoveryFormat.Diagnosis, FixAfter, SporkAfter], Build)
@@ -39,7 +39,8 @@ internal static class RunbookFormat
         new EitherShape<WrittenRunbook?>("'runbook', 'none' or the runbook's times", Words, null, Times),
         "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run goes on "
             + "until the network is back, for up to a day longer. A mapping does the same with other times. Default "
-            + "none: a halt never ends.");
+            + "none: a halt never ends.")
+    { Default = Field.None, OnWord = Word };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
     public static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(

@@ -28,6 +28,9 @@ public sealed record Scenario
     /// <summary>The scenario's overrides of the profile's network and processing settings, as text.</summary>
     public IReadOnlyList<string> Written { get; init; } = [];
 
+    /// <summary>The values that a set inherits, as the keys of a set, without the <c>upgrade-study</c>.</summary>
+    internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
+
     /// <summary>Notes on assumed values and ignored input.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 

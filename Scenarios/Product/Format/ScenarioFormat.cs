@@ -142,7 +142,7 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 10_000),
-        "Faults to inject, with their times; they apply to all sets. Default none.");
+        "Faults to inject, with their times; they apply to all sets.", "none");
 
     private static readonly Field<Func<Profile, WrittenOutage>> Outages = new("outages", OutageFormat.Shape,
         "Random node outages: 'ordinary' for the rate of a typical week on the profile's network, or your own.");
@@ -153,7 +153,7 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars",
         new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
-        "Byzantine consensus nodes; they apply to all sets. Default none.");
+        "Byzantine consensus nodes; they apply to all sets.", "none");
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
         "Node images, the upgrade strategy and operator actions. A set can override them.");

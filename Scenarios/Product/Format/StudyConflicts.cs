@@ -131,9 +131,8 @@ internal static class StudyConflicts
     public static void RefuseOverrides(IEnumerable<WrittenSet> sets)
     {
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
-        string? factor = first.Levels.Select(level => level.Key.Text).Intersect(StudyFactors.Names,
-            StringComparer.Ordinal).FirstOrDefault();
-        throw at.Error((factor is null ? "a set overrides keys" : $"'{factor}' is a factor")
+        YamlScalar? factor = first.Levels.FirstOrDefault(level => InputPath.Called(level.Key.Text)!.IsOfStudy)?.Key;
+        throw (factor?.At ?? at).Error((factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor")
             + " of an 'upgrade-study', and this scenario has none; add 'upgrade-study: {}' to the scenario, or "
             + "remove this");
     }
@@ -146,7 +145,7 @@ internal static class StudyConflicts
             if (scenario.Study is null)
                 throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
                     + "scenario has none; add 'upgrade-study: {}' to the scenario, or remove this");
-            Refuse(other.Study, key => key is "strategies" or "time-compression" or "rare-cause" or "orderings",
+            Refuse(other.Study, key => OfStudy(key) is { SharedBecause: not null } or { OnlyInSets: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");
         }
@@ -168,12 +167,12 @@ internal static class StudyConflicts
         RefuseCommittee(set);
         RefuseBehaviours(set);
         RefuseDerivedProtocol(set.Find("protocol"));
-        YamlNode? study = set.Find(StudyFormat.InSet.Key);
-        Refuse(study, CompressionFormat.InStudy.Key.Equals, key => $"'{key}' cannot differ between sets, as a "
-            + "difference in their rates could then come from the factor; write it in the scenario's 'upgrade-study'");
-        Refuse(study, RareCauseFormat.Key.Key.Equals, key => $"'{key}' cannot differ between sets, as it chooses the "
-            + "seeds, which all sets share; write it in the scenario's 'upgrade-study'");
+        Refuse(set.Find(StudyFormat.InSet.Key), key => OfStudy(key)?.SharedBecause is not null,
+            key => $"'{key}' cannot differ between sets, as {OfStudy(key)!.SharedBecause}; write it in the scenario's "
+                + "'upgrade-study'");
     }
+
+    private static Field? OfStudy(string key) => InputPath.Called($"{StudyFormat.Key.Key}.{key}")?.Field;
 
     private static void RefuseBehaviours(YamlMapping keys) => Refuse(keys.Find("pipeline"), key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "

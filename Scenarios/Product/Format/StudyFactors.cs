@@ -3,38 +3,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>
-/// The <c>sweep</c> of an upgrade study: maps factors to study keys, and crosses sweep cells with sets.
-/// </summary>
+/// <summary>Crosses the cells of an upgrade study's <c>sweep</c> with its sets.</summary>
 internal static class StudyFactors
 {
-    /// <summary>Each sweep factor with the <c>upgrade-study</c> key that it sets.</summary>
-    private static readonly (string Name, string Section, string Key)[] All =
-    [
-        ("backup-age", "restores", "backup-age"), ("chunks-affected", "change", "chunks-affected"),
-        ("staged", "rollout", "staged"), ("over", "rollout", "over"), ("restarts-every", "restarts", "every"),
-        ("restores-every", "restores", "every"),
-    ];
-
-    public static IEnumerable<string> Names => All.Select(factor => factor.Name);
-
-    /// <summary>Converts sweep values to <c>upgrade-study</c> overrides; null if none sets a study key.</summary>
-    public static YamlMapping? Override(IEnumerable<YamlEntry> levels)
-    {
-        YamlMapping? study = null;
-        foreach ((YamlScalar name, YamlNode value) in levels)
-        {
-            if (PathOf(name.Text) is not ({ } section, { } key)) continue;
-            study ??= new YamlMapping(name.At, []);
-            if (key is "every" && Nearest.Same(FlowText.Of(value), ["none"]) is not null)
-                study = study.With(section, value);
-            else if ((study.Find(section) ?? new YamlMapping(value.At, [])) is YamlMapping keys)
-                study = study.With(section, keys.With(key, value));
-        }
-
-        return study;
-    }
-
     /// <summary>
     /// Combines every parameter set with every sweep cell. Cells are sorted by their first factor if it is numeric.
     /// </summary>
@@ -49,7 +20,7 @@ internal static class StudyFactors
 
     public static FactorLevel LevelOf(YamlEntry level) =>
         new(level.Key.Text, FlowText.Of(level.Value), NumberOf(level.Value))
-        { Label = Analysis.Report.FactorLabels.Of(level.Key.Text) };
+        { Label = InputPath.Called(level.Key.Text)!.Label };
 
     /// <inheritdoc cref="FactorLevel.Value"/>
     public static double? NumberOf(YamlNode value) =>
@@ -58,42 +29,24 @@ internal static class StudyFactors
             ? from.TotalSeconds
         : null;
 
-    private static (string? Section, string? Key) PathOf(string factor) =>
-        Array.Find(All, one => one.Name.Equals(factor, StringComparison.Ordinal)) is var (_, section, key)
-            ? (section, key)
-            : default;
-
     private static WrittenSet At(WrittenSet set, WrittenSet cell)
     {
         foreach (string factor in cell.Levels.Select(level => level.Key.Text))
         {
-            if (Written(set, factor) is { } own)
+            // A penalty does not conflict with another leader rule, which ignores it.
+            InputPath input = InputPath.Called(factor)!;
+            if ((input.IsRule ? input.WrittenIn(set.Parameters) : input.FixedIn(set.Parameters.With(set.Sections)))
+                is { } own)
                 throw own.At.Error($"set '{set.Name}' fixes '{factor}', which 'sweep' varies in every set; remove it "
                     + "from one of them");
         }
 
-        YamlNode? Both(Shape shape, YamlNode? lower, YamlNode? upper) =>
-            (lower ?? upper) is null ? null : Layers.Merged(shape, set.NameAt.At, lower, upper);
-        return set with
+        return set.With(Overrides.Merged(set.Sections, cell.Sections)) with
         {
             Name = $"{set.Name}+{cell.Name}",
             NameAt = cell.NameAt with { Text = $"{set.Name}+{cell.Name}" },
-            Protocol = Both(ProtocolFormat.Section, set.Protocol, cell.Protocol),
-            Parameters = (YamlMapping)Both(ParameterFormat.Section, set.Parameters, cell.Parameters)!,
-            Study = Both(StudyFormat.Key.Shape, set.Study, cell.Study),
+            Parameters = Overrides.Merged(set.Parameters, cell.Parameters),
             Levels = cell.Levels,
         };
-    }
-
-    /// <summary>
-    /// The value that a parameter set itself gives to a swept key. If the set turns off the key's whole section with
-    /// <c>none</c>, returns that <c>none</c>.
-    /// </summary>
-    private static YamlNode? Written(WrittenSet set, string factor)
-    {
-        static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;
-        return PathOf(factor) is ({ } section, { } key) ? Under(Under(set.Study, section), key)
-            : set.Parameters.Find(factor) ?? Under(set.Parameters.Find(ParameterFormat.Constants.Key), factor)
-                ?? RulesFormat.Find(set.Parameters, factor) ?? Under(set.Protocol, factor);
     }
 }

@@ -3,103 +3,6 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An <c>upgrade-study</c> as written, with its defaults. Shares are in millionths.</summary>
-/// <param name="Strategies">The strategies to compare.</param>
-/// <param name="Change">What the release changes.</param>
-/// <param name="Rollout">How nodes receive the release.</param>
-/// <param name="RestartsEvery">Mean time between two restarts of a node; null for none.</param>
-/// <param name="Restores">The low-level <c>restores</c> section; null for none.</param>
-/// <param name="Joiners">The new nodes; null for none.</param>
-/// <param name="Operators">The low-level <c>operators</c> section with the downtime and the swap delay.</param>
-internal sealed record WrittenStudy(
-    Place At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
-    SimDuration? RestartsEvery, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
-{
-    /// <summary>The rare event by which seeds are stratified; null for unstratified seeds.</summary>
-    public WrittenRareCause? RareCause { get; init; }
-
-    /// <summary>The settings for enumerating event orderings; null to sample upgrades at random.</summary>
-    public WrittenOrderings? Orderings { get; init; }
-
-    /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
-    public (int Factor, Place At)? Compression { get; init; }
-
-    /// <summary>
-    /// Whether the old image stops one block late: it still executes the first block of a new protocol version, under
-    /// the old rules.
-    /// </summary>
-    public bool StopsLate { get; init; }
-
-    /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
-    public VersionCap Cap { get; init; }
-
-    /// <summary>Whether the study includes <c>hcu</c> with a maximum version.</summary>
-    public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
-
-    public required StudyProcedure Procedure { get; init; }
-
-    /// <summary>How operators recover; null if they do not.</summary>
-    public WrittenRunbook? Runbook { get; init; }
-
-    /// <summary>
-    /// Whether the study includes <c>hcu</c> with verification nodes that operators restart, as in flow-go.
-    /// </summary>
-    public bool SwapsVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
-        && Strategies.Contains(StrategySetup.Hcu);
-
-    /// <summary>
-    /// Whether the study includes <c>hcu</c> with nodes that run the new image before the upgrade height.
-    /// </summary>
-    public bool HasEarlyNodes => Procedure.Early is not null && Strategies.Contains(StrategySetup.Hcu);
-
-    public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
-}
-
-/// <summary>What a study's release changes.</summary>
-/// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
-/// <param name="Bug">The bug in the release; null for none.</param>
-internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
-{
-    /// <summary>The new image's processing costs and start-up time.</summary>
-    public ReleaseCosts Costs { get; init; } = ReleaseCosts.None;
-
-    /// <summary>The new image's consensus rules, as written; null for none.</summary>
-    public YamlMapping? Rules { get; init; }
-
-    /// <summary>What differs in an affected chunk: state, events or registers.</summary>
-    public Difference Difference { get; init; }
-
-    /// <summary>Whether the release raises only the patch number.</summary>
-    public bool IsPatch { get; init; }
-}
-
-/// <summary>A bug in a study's release.</summary>
-/// <param name="ChunksAffected">The share of chunks that trigger the bug.</param>
-/// <param name="Effect">A value of <c>effect</c> in an image's <c>bugs</c>.</param>
-/// <param name="Difference">How an affected chunk differs.</param>
-internal sealed record StudyBug(long ChunksAffected, string Effect, Difference Difference);
-
-/// <summary>How a study's release reaches the nodes.</summary>
-/// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
-/// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
-/// <param name="CrossesSwitchover">Whether an epoch ends halfway through the rollout.</param>
-/// <param name="MaxOffline">The share of a role that the rollout may take offline; null for the default.</param>
-/// <param name="Never">The probability that a node misses its wave.</param>
-internal sealed record StudyRollout(
-    IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
-{
-    /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
-    public SimDuration? Staged { get; init; }
-
-    /// <summary>The nodes upgraded before the first wave; null for none.</summary>
-    public StudyCanary? Canary { get; init; }
-}
-
-/// <summary>The nodes that join during a study.</summary>
-/// <param name="Share">The share of each role that joins.</param>
-/// <param name="OnOldImage">The probability that a joiner has the old image.</param>
-internal sealed record StudyJoiners(long Share, long OnOldImage);
-
 /// <summary>The <c>upgrade-study</c> section.</summary>
 internal static class StudyFormat
 {
@@ -108,6 +11,10 @@ internal static class StudyFormat
     public static readonly IReadOnlyList<StrategySetup> UsualStrategies =
         [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling];
 
+    private const string Shares = "0.01% 0.03% 0.1% 0.3% 0.5% 1% 2% 3% 5% 10% 20% 30% 50% 100%";
+    private const string Intervals = "1m 2m 3m 5m 10m 15m 20m 30m 1h 2h 4h 8h 24h 168h 720h none";
+    private const string Times = "1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 15m 20m 30m 1h 2h 4h 8h 24h";
+    private const string UpToHalf = "5% 10% 15% 20% 25% 30% 35% 40% 45% 50%";
     private const long Percent = Everything / 100;
     private const string Switchover = "epoch-switchover";
 
@@ -136,38 +43,45 @@ internal static class StudyFormat
             new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
                 [.. StrategyFormat.Kinds.Select(kind => kind.Name)])), 1, 100), (names, _) => SetupsOf(names)),
         "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan "
-            + "spork. Default [hcu, protocol-version, rolling].")
+            + "spork.", "[hcu, protocol-version, rolling]")
     {
+        Alias = "strategies",
+        OnlyInSets = "list them under 'strategies' in 'upgrade-study'",
         Synonyms = ["strategy"],
     };
 
     private static readonly Field<long> Changed = new("chunks-affected", ChunkShare,
-        "Share of chunks whose result the new rules change. Default 1%.")
+        "Share of chunks whose result the new rules change.", "1%")
     {
+        Label = "Chunks affected",
+        Stops = Shares,
+        Range = new("chunks-affected", "the share of affected chunks", 10, Order: 1),
         Synonyms = ["sensitivity", "sensitivities", "chance"],
     };
 
     private static readonly Field<long> Triggered = new("chunks-affected", ChunkShare,
         "Share of chunks that trigger the bug, before and after activation.", true)
     {
+        Alias = "bug",
+        Label = "Buggy chunks",
+        Stops = $"none {Shares}",
         Synonyms = ["chance", "sensitivity"],
         Example = "0.3%",
     };
 
     private static readonly Field<string> Effect = new("effect", Scalars.OneOf("an effect", BugFormat.EffectNames),
         "wrong-result: the same incorrect result at all nodes with the new image. random-result: a different one at "
-            + "each node. crash: the process exits. Default wrong-result.");
+            + "each node. crash: the process exits.", "wrong-result");
 
     private static readonly Field<StudyBug?> Bug = new("bug", OrNone("{ chunks-affected: 0.3% }",
         new Section<StudyBug?>("a bug in the release", [Triggered, Effect, DifferenceFormat.Key],
             at => new StudyBug(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]),
                 DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash")))),
-        "A bug in the new image. Default none.");
+        "A bug in the new image.", "none");
 
     internal static readonly Field<bool> Release = new("release",
         Choices.Of("a kind of release", [("minor", false), ("patch", true)]),
-        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks. Default "
-            + "minor.");
+        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.", "minor");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
         [Changed, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys, ReleaseRules.Key],
@@ -182,24 +96,33 @@ internal static class StudyFormat
         "What the release changes.");
 
     private static readonly Field<IReadOnlyList<long>> Waves = new("waves", StudyWaveFormat.Shape,
-        "The share of each role that each wave adds, or a number of equal waves. Default [25%, 40%, rest].");
+        "The share of each role that each wave adds, or a number of equal waves.", "[25%, 40%, rest]")
+    { Alias = "waves", Label = "Waves", Stops = "" };
 
     private static readonly Field<SimDuration> Over = new("over", Scalars.Duration(Second, Month),
-        "The time for all waves; each gets an equal part. Default 3m, or as long as the waves need.");
+        "The time for all waves; each gets an equal part. Default 3m, or as long as the waves need.")
+    { Alias = "over", Label = "Rollout time", Stops = $"{Times} 48h" };
 
     private static readonly Field<string> Across = new("across", Scalars.OneOf("an event", [Switchover, "none"]),
-        "epoch-switchover: an epoch ends halfway through the rollout. Default none.");
+        "epoch-switchover: an epoch ends halfway through the rollout.", "none");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Share,
-        "Share of a role's weight that the rollout takes offline at a time; at least one node. Default 25%.");
+        "Share of a role's weight that the rollout takes offline at a time; at least one node.", "25%");
 
     private static readonly Field<long> Never = new("never", Share,
-        "Probability that a node misses its wave and still runs the old image at activation. Default 0%.");
+        "Probability that a node misses its wave and still runs the old image at activation.", "0%")
+    { Alias = "never", Label = "Miss their wave", Stops = $"0% 1% 2% 3% 4% {UpToHalf}" };
 
     private static readonly Field<SimDuration> Staged = new("staged", Scalars.Duration(SimDuration.Zero, Month),
         "How long before activation the new image is put on the disk of every node, so that a restart or a restore "
             + "starts it early. Default 0s: not staged, so a node gets the image only when it is upgraded.")
     {
+        Default = "0s",
+        Alias = "staged",
+        Label = "Staged for",
+        Stops = $"0s 10s 30s {Times}",
+        Range = new("staging", "the staging time", 10, Order: 4, RangeKind.Staging),
+        CompressedAs = "the staging time",
         Synonyms = ["lead", "stage", "staging"],
     };
 
@@ -212,42 +135,70 @@ internal static class StudyFormat
         "How nodes get the new image before activation.");
 
     private static readonly Field<SimDuration> RestartEvery = new("every", RestoreFormat.Interval,
-        "Mean time between two restarts of one node. Default 30m.");
+        "Mean time between two restarts of one node.", "30m")
+    {
+        Alias = "restarts-every",
+        Label = "Restart every",
+        Stops = Intervals,
+        Range = new("restart-rate", "the restart rate", 10, Order: 5, RangeKind.Rate),
+        CompressedAs = "the time between restarts",
+    };
 
     private static readonly Field<SimDuration?> Restarts = new("restarts", OrNone("{ every: 30m }",
         new Section<SimDuration?>("the restarts of a study", [RestartEvery],
             at => at.Or(RestartEvery, SimDuration.FromSeconds(1_800)))),
-        "Nodes of all roles crash at random times and restart with the image on disk. Default none.");
+        "Nodes of all roles crash at random times and restart with the image on disk.", "none");
 
     private static readonly Field[] RestoreKeys =
     [
         new Field<SimDuration>("every", RestoreFormat.Interval,
-            "Mean time between two restores of one node. Default 1h."),
+            "Mean time between two restores of one node.", "1h")
+        {
+            Alias = "restores-every",
+            Label = "Restore every",
+            Stops = Intervals,
+            Range = new("restore-rate", "the restore rate", 10, Order: 2, RangeKind.Rate),
+            CompressedAs = "the time between restores",
+        },
         new Field<(SimDuration, SimDuration)>("backup-age", RestoreFormat.Ages,
-            "Age of the backup, uniformly distributed over the range. Default 1m..6m."),
+            "Age of the backup, uniformly distributed over the range.", "1m..6m")
+        {
+            Label = "Backup age",
+            Stops = $"10s 30s {Times}",
+            Range = new("backup-age", "the backup age", 10, Order: 3, RangeKind.BackupAge),
+            CompressedAs = "the oldest backup's age",
+        },
     ];
 
     private static readonly Field<YamlMapping?> Restores = new("restores", OrNone("{ every: 1h, backup-age: 1m..6m }",
         new Section<YamlMapping?>("the restores of a study", RestoreKeys, RestoresOf)),
-        "Execution, verification and access nodes are restored from backups at random times, and keep their image. "
-            + "Default none.");
+        "Execution, verification and access nodes are restored from backups at random times, and keep their image.",
+        "none");
 
     private static readonly Field<long> JoinerShare = new("share", Share,
-        "Share of each role's nodes that join during the run, at most 50%; at least one node per role. Default 10%.");
+        "Share of each role's nodes that join during the run, at most 50%; at least one node per role.", "10%")
+    {
+        Label = "Joining nodes",
+        Stops = $"none {UpToHalf}",
+        Range = new("joiners", "the number of joiners", 2, Order: 6, RangeKind.Joiners),
+    };
 
     private static readonly Field<long> OnOldImage = new("on-old-image", Share,
-        "Probability that a joiner arrives with the old image. Default 50%.");
+        "Probability that a joiner arrives with the old image.", "50%")
+    { Range = new("joiner-image", "the joiners' image", 1, Order: 7, RangeKind.Images) };
 
     private static readonly Field<StudyJoiners?> Joiners = new("joiners", OrNone("{ share: 10%, on-old-image: 50% }",
         new Section<StudyJoiners?>("the joiners of a study", [JoinerShare, OnOldImage], JoinersOf)),
-        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation. Default none.");
+        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation.", "none");
 
     private static readonly Field[] OperatorKeys =
     [
         new Field<Quantiles>("downtime", Distributions.OfLongDurations,
-            "How long a node is offline for an upgrade, restart or restore. Default 10s."),
+            "How long a node is offline for an upgrade, restart or restore.", "10s")
+        { Label = "Node downtime", Range = new("downtime", "the downtime", 3, Order: 8) },
         new Field<Quantiles>("swap-delay", Distributions.OfLongDurations,
-            "From the exit of a node that is too old to its start with the new image. Default 20s."),
+            "From the exit of a node that is too old to its start with the new image.", "20s")
+        { Label = "Swap delay", Range = new("swap-delay", "the swap delay", 3, Order: 9) },
     ];
 
     private static readonly Field<YamlMapping> Operators = new("operators",
@@ -262,7 +213,7 @@ internal static class StudyFormat
         Choices.Of("a stop", [("at-activation", false), ("one-block-later", true)]),
         "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
             + "version. one-block-later: it can still execute that block, under the old rules, like a flow-go build "
-            + "that can create the version but not decode it. Default at-activation.");
+            + "that can create the version but not decode it.", "at-activation");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
@@ -288,7 +239,7 @@ internal static class StudyFormat
     private static WrittenStudy Build(Values at)
     {
         YamlMapping nothing = new(at.At, []);
-        YamlMapping operators = Completed(at.Or(Operators, nothing), ("downtime", "10s"), ("swap-delay", "20s"));
+        YamlMapping operators = Completed(at.Or(Operators, nothing), OperatorKeys);
         OperatorFormat.Section.Read(operators);
         StudyChange change = at.Or(Change, Change.Read(nothing));
         return ReleaseRules.Checked(new WrittenStudy(at.At,
@@ -296,6 +247,8 @@ internal static class StudyFormat
             change, at.Or(Rollout, Rollout.Read(nothing)),
             at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
+            Keys = Yaml.Mapping((Key.Key, change.ChunksAffected > 0 ? at.Only(Key.Shape.Fields)
+                : at.Only(Key.Shape.Fields).Put(Yaml.At(at.At, "0%"), Change.Key, Changed.Key))),
             RareCause = at.Or(RareCauseFormat.Key, null!),
             Orderings = at.Or(OrderingFormat.Key, null!),
             Procedure = ProcedureFormat.Of(at),
@@ -346,7 +299,7 @@ internal static class StudyFormat
 
     private static YamlMapping RestoresOf(Values at)
     {
-        YamlMapping restores = Completed(at.Only(RestoreKeys), ("every", "1h"), ("backup-age", "1m..6m"));
+        YamlMapping restores = Completed(at.Only(RestoreKeys), RestoreKeys);
         RestoreFormat.Section.Read(restores);
         return restores;
     }
@@ -360,9 +313,9 @@ internal static class StudyFormat
             : joiners.Share > 0 ? joiners : null;
     }
 
-    private static YamlMapping Completed(YamlMapping written, params (string Key, string Value)[] defaults) =>
-        defaults.Aggregate(written, (all, one) =>
-            all.With(one.Key, all.Find(one.Key) ?? new YamlScalar(written.At, one.Value, false)));
+    private static YamlMapping Completed(YamlMapping written, Field[] keys) =>
+        keys.Aggregate(written, (all, one) =>
+            all.With(one.Key, all.Find(one.Key) ?? new YamlScalar(written.At, one.Default!, false)));
 
     private static long ParseShare(string text)
     {

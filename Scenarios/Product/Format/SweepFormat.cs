@@ -18,20 +18,11 @@ public static class SweepFormat
                 .Select(JsonNode? (type) => new JsonObject { ["type"] = type }).ToArray()),
         });
 
-    private static readonly Field[] EpochFields =
-        [EpochFormat.Views, EpochFormat.TargetViewTime, EpochFormat.BehindSchedule];
-
-    private static readonly Field[] Constants = [.. ParameterFormat.ConstantSettings.Select(setting => setting.Field)];
-
-    private static readonly string[] Factors =
-    [
-        .. EpochFields.Concat(ProtocolFormat.Single).Concat(ParameterFormat.FlagFields).Concat(Constants)
-            .Concat(RulesFormat.All.Fields()).Select(field => field.Key),
-        SetFormat.ConsensusNodes.Key, .. StudyFactors.Names,
-    ];
+    private static readonly Lazy<ScalarShape<string>> Factors = new(() => Scalars.OneOf("a parameter",
+        [.. InputPath.All.Where(one => one.Refusal is null).SelectMany(one => one.Names)], meant: KeyHints.InSweep));
 
     private static readonly ScalarShape<string> Parameter =
-        Scalars.OneOf("a parameter", Factors, meant: key => KeyHints.InSweep(key, Factors));
+        new("a parameter", text => Factors.Value.Parse(text), () => Factors.Value.Schema(isPartial: false));
 
     public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep",
         new MappedShape<IReadOnlyList<(YamlScalar, IReadOnlyList<YamlScalar>)>, IReadOnlyList<WrittenSet>>(
@@ -43,14 +34,14 @@ public static class SweepFormat
                 [.. rows.Select(row => (row.Item1 with { Text = Parameter.Read(row.Item1) }, row.Item2))], node.At)),
         "One or two parameters with their values: { target-view-time: [600ms, 800ms] }. Every combination becomes a "
         + "set that is named after its values and follows those under 'sets'. 'consensus-nodes' varies the committee "
-        + "size. In an 'upgrade-study', every set and "
-        + $"strategy runs at every combination, and these are factors too: {string.Join(", ", StudyFactors.Names)}.");
+        + "size. A key under 'upgrade-study', 'pipeline', 'processing' or 'rules' goes by its path, such as "
+        + "upgrade-study.recovery.diagnosis. In an 'upgrade-study', every set and strategy runs at every combination.");
 
     /// <summary>The set name for a combination of sweep values.</summary>
     internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(level =>
         FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] text && char.IsAsciiLetter(last)
             ? text
-            : $"{level.Key.Text}={FlowText.Of(level.Value)}"));
+            : $"{level.Key.Text.Split('.')[^1]}={FlowText.Of(level.Value)}"));
 
     private static IReadOnlyList<WrittenSet> SetsOf(
         IReadOnlyList<(YamlScalar Key, IReadOnlyList<YamlScalar> Values)> rows, Place at)
@@ -58,6 +49,9 @@ public static class SweepFormat
         if (rows.Count > MostParameters)
             throw rows[MostParameters].Key.At.Error("a sweep has one or two parameters; write the others into 'sets'");
         new YamlMapping(at, [.. rows.Select(row => new YamlEntry(row.Key, row.Key))]).RefuseDuplicates();
+        if (rows.Select(row => InputPath.Called(row.Key.Text)!).OrderBy(one => one.Path.Length).ToArray()
+            is [var outer, var inner] && outer.Contains(inner) && (outer == inner || !inner.IsRule))
+            throw rows[1].Key.At.Error($"both parameters set '{outer.Path}'; keep one, or write 'sets'");
         IEnumerable<(YamlScalar Key, YamlScalar Value)[]> combinations = [[]];
         foreach ((YamlScalar key, IReadOnlyList<YamlScalar> values) in rows)
         {
@@ -77,32 +71,16 @@ public static class SweepFormat
     {
         YamlEntry[] levels = [.. chosen.Select(one => new YamlEntry(one.Key, one.Value))];
         string name = NameOf(levels);
-        List<YamlEntry> entries = [new(new YamlScalar(at, "name", false), new YamlScalar(at, "swept", false))];
-        entries.AddRange(Under(WorldFormat.Epoch, EpochFields));
-        entries.AddRange(Under(WorldFormat.Protocol, ProtocolFormat.Single));
-        entries.AddRange(Under(ParameterFormat.Constants, Constants));
-        entries.AddRange(chosen.Where(one => IsOf(one.Key, [.. ParameterFormat.FlagFields, SetFormat.ConsensusNodes]))
-            .Select(one => new YamlEntry(one.Key, one.Value)));
-        YamlMapping written = chosen.Where(one => RulesFormat.Has(one.Key.Text))
-            .Aggregate(new YamlMapping(at, entries), (set, one) => RulesFormat.Put(set, one.Key.Text, one.Value));
-        return SetFormat.Section.Read(written.With(StudyFormat.InSet.Key, StudyFactors.Override(levels))) with
+        YamlMapping written = chosen.Select(one => (Input: InputPath.Called(one.Key.Text)!, one.Value))
+            .OrderBy(one => one.Input.TurnsOff(one.Value))
+            .Aggregate(SetFormat.Default(at), (set, one) => one.Input.Put(set, one.Value));
+        return SetFormat.Section.Read(written) with
         {
             Levels = levels,
             Name = name,
             NameAt = new YamlScalar(chosen[^1].Value.At, name, false),
         };
-
-        IEnumerable<YamlEntry> Under(Field section, IReadOnlyList<Field> fields)
-        {
-            YamlEntry[] inside =
-                [.. chosen.Where(one => IsOf(one.Key, fields)).Select(one => new YamlEntry(one.Key, one.Value))];
-            return inside.Length == 0 ? []
-                : [new YamlEntry(new YamlScalar(at, section.Key, false), new YamlMapping(inside[0].Key.At, inside))];
-        }
     }
-
-    private static bool IsOf(YamlScalar key, IReadOnlyList<Field> fields) =>
-        fields.Any(field => string.Equals(field.Key, key.Text, StringComparison.Ordinal));
 }
 
 /// <summary>
@@ -165,7 +143,8 @@ public static class SetFormat
 
     internal static readonly Field<long> ConsensusNodes = new("consensus-nodes", Size,
         "Overrides the number of consensus nodes. Sets of different sizes are not paired, so the answer says which "
-        + "meet the 'limits', and names no winner.");
+        + "meet the 'limits', and names no winner.")
+    { Label = "Consensus nodes" };
 
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,

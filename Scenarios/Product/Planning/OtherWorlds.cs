@@ -14,6 +14,8 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     private const char Mark = '@';
     private const string NotAssumed = "there is no assumption or alternative";
 
+    private IReadOnlyList<Assumption>? inputs;
+
     /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
     [
@@ -66,9 +68,22 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         Place? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, world))?.At;
         if (part.Split('=', 2) is not [var name, var value])
             return Named(part, scenario.Conditions, one => one.Name, "there is no condition", at);
-        IReadOnlyList<Assumption> known = Files is null || Assumed.Any(one => IsCalled(one.Name, name))
-            ? Assumed
-            : [.. Assumed, .. StudyInputs.Of(scenario, profile, Files).Where(input => input.Instead.Count > 0)];
+        IReadOnlyList<Assumption> known = Assumed;
+        if (Files is not null && !Assumed.Any(one => IsCalled(one.Name, name)))
+        {
+            known = [.. Assumed, .. inputs ??= StudyInputs.Of(scenario, profile, Files)];
+            InputPath? input = InputPath.Called(name);
+            if (inputs.Where(one => IsCalled(one.Name, input?.Field.Range?.Name)).SelectMany(one => one.Instead)
+                .FirstOrDefault(one => IsCalled(one.Name, value)) is { } level) return level;
+            if (input is { Refusal: null } && (input.IsOfStudy ? scenario.Study is not null
+                : input.Root == WorldFormat.Pipeline || input.Root == WorldFormat.Processing))
+            {
+                YamlMapping keys = input.Put(Yaml.Mapping(), Yaml.At(at ?? scenario.At, value));
+                OtherWorldFormat.Section.Check(keys);
+                return StudyInputs.Variant(value, keys);
+            }
+        }
+
         Assumption assumption = Named(name, known, one => one.Name, NotAssumed, at);
         return Named(value, assumption.Instead, one => one.Name, NotAssumed, at);
     }

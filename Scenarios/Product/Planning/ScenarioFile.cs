@@ -233,6 +233,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = links,
             Written = world.Written,
+            Inherited = world.Inherited,
             Processing = world.Processing(),
             Pipeline = world.PipelineFor(nodes, isNeeded: protocol is not null || grid is not null),
             Protocol = protocol,

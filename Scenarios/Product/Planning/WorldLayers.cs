@@ -12,6 +12,11 @@ internal sealed class WorldLayers(WrittenScenario scenario, Profile profile, IRe
     public T Read<T>(Shape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
         shape, scenario.At, [profile.World.Find(field.Key), .. Own(field), .. top]);
 
+    /// <summary>The values that a set inherits, as the keys of a set.</summary>
+    public YamlMapping Inherited => Overrides.Merged(profile.Calibrations
+        .Select(one => Yaml.Mapping((WorldFormat.Processing.Key, one.Layer))).Prepend(profile.World).Concat(own)
+        .Select(Overrides.AsSet));
+
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
     public Place PlaceOf(Field field) =>
         Own(field).OfType<YamlNode>().LastOrDefault() is { At: var own } ? own : scenario.At;

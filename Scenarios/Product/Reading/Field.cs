@@ -6,7 +6,7 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>The usual word for a key that is not set.</summary>
     internal const string None = "none";
 
-    /// <summary>Words that mean "not set" if a key's description gives them as the default.</summary>
+    /// <summary>Words that mean "not set" if they are a key's default.</summary>
     private static readonly string[] Unset = [None, "never", "no limit", "all nodes", "all roles", "all blocks"];
 
     public string Key => key;
@@ -31,13 +31,39 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// </summary>
     internal IReadOnlyList<string> Synonyms { get; init; } = [];
 
+    /// <summary>The value of an omitted key, as a user writes it; null if none is declared.</summary>
+    internal string? Default { get; init; }
+
+    /// <summary>The word that turns this section on with its defaults, such as <c>runbook</c>.</summary>
+    internal string? OnWord { get; init; }
+
+    /// <summary>A short name that stands for the key's path wherever the key is varied.</summary>
+    internal string? Alias { get; init; }
+
+    /// <summary>The key's name on axes and sliders; null to derive it from the path.</summary>
+    internal string? Label { get; init; }
+
+    /// <summary>Slider positions, separated by spaces. With them, every study has the key's control.</summary>
+    internal string? Stops { get; init; }
+
+    /// <summary>How <c>sensitivity</c> varies this key of a study; null if it does not.</summary>
+    internal SensitivityRange? Range { get; init; }
+
+    /// <summary>Names an interval that time compression divides, and that limits its factor.</summary>
+    internal string? CompressedAs { get; init; }
+
+    /// <summary>Why all sets and conditions must share this key; null if they need not.</summary>
+    internal string? SharedBecause { get; init; }
+
+    /// <summary>The advice for sweeps if only sets can vary this key; otherwise null.</summary>
+    internal string? OnlyInSets { get; init; }
+
     /// <summary>
-    /// Whether a value means "not set": a word such as <c>none</c> that the key's description gives as its default. The
+    /// Whether a value means "not set": a word such as <c>none</c> that is the key's default. The
     /// key then counts as omitted, but still overrides a lower configuration layer.
     /// </summary>
     internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word }
-        && Unset.Contains(word, StringComparer.Ordinal)
-        && description.Contains($"Default {word}.", StringComparison.Ordinal)
+        && Unset.Contains(word, StringComparer.Ordinal) && word.Equals(Default, StringComparison.Ordinal)
         && (word is not None || !shape.Takes(value));
 
     /// <summary>Whether a section has this key, with a value that does not mean "not set".</summary>
@@ -50,11 +76,26 @@ public abstract class Field(string key, Shape shape, string description, bool is
 public sealed class Field<T>(string key, Shape<T> shape, string description, bool isRequired = false)
     : Field(key, shape, description, isRequired)
 {
+    /// <summary>An optional key, whose description ends with its default.</summary>
+    internal Field(string key, Shape<T> shape, string description, string usual)
+        : this(key, shape, $"{description} Default {usual}.") => Default = usual;
+
     public T Read(YamlNode node) => shape.Read(node);
 
     /// <summary>Formats a value for a scenario file.</summary>
     public string TextOf(T value) => shape.TextOf(value);
 }
+
+/// <summary>The lower and higher value that a sensitivity analysis gives an input.</summary>
+/// <param name="Name">The input's name in variants, which is also an alias.</param>
+/// <param name="Called">Its name in sentences.</param>
+/// <param name="Factor">By how much the value is divided and multiplied.</param>
+/// <param name="Order">Its position in reports.</param>
+internal sealed record SensitivityRange(
+    string Name, string Called, int Factor, int Order = int.MaxValue, RangeKind Kind = RangeKind.Plain);
+
+/// <summary>What limits a <see cref="SensitivityRange"/> besides its factor.</summary>
+internal enum RangeKind { Plain, Rate, BackupAge, Staging, Joiners, Images, VerifierPeriod }
 
 /// <summary>A section's values, accessed by field.</summary>
 public sealed class Values(YamlMapping mapping)

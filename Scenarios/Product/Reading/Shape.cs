@@ -18,6 +18,10 @@ public abstract class Shape
     /// <summary>The nested shapes, for traversing the whole format.</summary>
     public virtual IReadOnlyList<Shape> Inner => [];
 
+    /// <summary>The scalars and sections that a node may be, without lists and tables.</summary>
+    internal virtual IEnumerable<Shape> Forms =>
+        Fields.Count > 0 || Inner.Count == 0 ? [this] : Inner.SelectMany(shape => shape.Forms);
+
     /// <summary>Whether an empty value or list counts as an omitted key.</summary>
     public virtual bool TakesNothing => false;
 
@@ -172,6 +176,8 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
 
     public override IReadOnlyList<Shape> Inner => [item];
 
+    internal override IEnumerable<Shape> Forms => [];
+
     public override bool TakesNothing => least == 0;
 
     public override JsonObject Schema(bool isPartial)
@@ -263,6 +269,8 @@ public sealed class TableShape<T>(string expected, Shape<T> value, ScalarShape<s
     public override string Expected => expected;
 
     public override IReadOnlyList<Shape> Inner => [value];
+
+    internal override IEnumerable<Shape> Forms => [];
 
     public override JsonObject Schema(bool isPartial)
     {

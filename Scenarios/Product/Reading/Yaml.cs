@@ -43,10 +43,15 @@ internal static class Yaml
         return mapping with
         {
             Entries = NodeOf(value) is not { } node ? [.. mapping.Entries.Where(entry => !IsIt(entry))]
-                : mapping.Find(key) is null ? [.. mapping.Entries, new YamlEntry(Word(key), node)]
+                : mapping.Find(key) is null ? [.. mapping.Entries, new YamlEntry(new(node.At, key, false), node)]
                 : [.. mapping.Entries.Select(entry => IsIt(entry) ? entry with { Value = node } : entry)],
         };
     }
+
+    /// <summary>Copies a mapping with the value at a key path replaced; null removes the key.</summary>
+    public static YamlMapping Put(this YamlMapping mapping, YamlNode? value, params ReadOnlySpan<string> path) =>
+        mapping.With(path[0], path.Length == 1 ? value
+            : Put(mapping.Find(path[0]) as YamlMapping ?? new(value?.At ?? mapping.At, []), value, path[1..]));
 
     private static YamlNode? NodeOf(object? value) => value switch
     {

@@ -1,5 +1,4 @@
 using System.Text;
-using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -140,15 +139,7 @@ public sealed partial class TunedScenario
         YamlMapping made = BesideParameters(home, Yaml.Mapping(("name", Yaml.Word(name))));
         foreach (YamlEntry entry in home.Parameters.Entries) made = made.With(entry.Key.Text, entry.Value);
         for (int at = 0; at < parameters.Count; at++)
-        {
-            YamlScalar value = Yaml.Word(ValueOf(set, at));
-            Setting<Parameters> setting = parameters[at].Range.Setting;
-            made = parameters[at].Range.IsFlag ? made.With(setting.Field.Key, value)
-                : RulesFormat.Has(setting.Field.Key) ? RulesFormat.Put(made, setting.Field.Key, value)
-                : made.With("constants", ((YamlMapping?)made.Find("constants") ?? Yaml.Mapping())
-                    .With(setting.Field.Key, value));
-        }
-
+            made = InputPath.Called(NameOf(at))!.Put(made, Yaml.Word(ValueOf(set, at)));
         return made;
     }
 

@@ -51,8 +51,8 @@ internal sealed record LiveControl(
     {
         List<string> stops = [.. Stops(start)];
         string own = Read(start);
-        if (stops.Count == 0 || NumberOf(own) is not { } value || stops.Exists(stop => NumberOf(stop) == value))
-            return stops;
+        if (stops.Count == 0 || own.Split("..").Average(NumberOf) is not { } value
+            || (NumberOf(own) is not null && stops.Exists(stop => NumberOf(stop) == value))) return stops;
         int above = stops.FindIndex(stop => NumberOf(stop) > value);
         stops.Insert(above >= 0 ? above : stops.FindLastIndex(stop => NumberOf(stop) is not null) + 1, own);
         return stops;
@@ -71,11 +71,6 @@ internal sealed record LiveControl(
     public static IEnumerable<string> Steps(decimal first, decimal last, decimal step, string unit = "") =>
         Enumerable.Range(0, (int)((last - first) / step) + 1)
             .Select(i => string.Create(CultureInfo.InvariantCulture, $"{first + i * step:0.####}{unit}"));
-
-    /// <summary>Copies a mapping with the value at a key path replaced; null removes the key.</summary>
-    public static YamlMapping Put(YamlMapping mapping, YamlNode? value, params ReadOnlySpan<string> path) =>
-        mapping.With(path[0], path.Length == 1 ? value
-            : Put(mapping.Find(path[0]) as YamlMapping ?? Yaml.Mapping(), value, path[1..]));
 
     /// <summary>The entries of an optional list; a single value counts as one entry.</summary>
     public static IReadOnlyList<YamlNode> Entries(YamlNode? list) => list is { SaysNothing: false } ? list.Each : [];

@@ -21,6 +21,7 @@ internal sealed class LiveScenario
     private readonly IReadOnlyList<PlannedRun> plan;
     private readonly ILookup<ulong, PlannedRun> bySeed;
     private readonly NamedSet[] sets;
+    private readonly Lazy<LiveControl[]> controls;
 
     /// <param name="file">The user's file.</param>
     /// <param name="scenario">One of its scenarios.</param>
@@ -38,6 +39,7 @@ internal sealed class LiveScenario
         AddsSets = text.Study is { } study ? study.RareCause is null && !HasOrderings
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
         sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections)))];
+        controls = new(() => HasOrderings ? [] : [.. new InputControls(written, scenario, sets, AddsSets).All]);
     }
 
     public string Name => scenario.Name;
@@ -54,8 +56,7 @@ internal sealed class LiveScenario
 
     public bool IsStudy => written.Find(StudyFormat.Key.Key) is not null;
 
-    public IReadOnlyList<LiveControl> Controls =>
-        HasOrderings ? [] : IsStudy ? StudyControls.All : ParameterControls.All;
+    public IReadOnlyList<LiveControl> Controls => controls.Value;
 
     private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
@@ -109,7 +110,8 @@ internal sealed class LiveScenario
     {
         LiveEdits adopted = new()
         {
-            Values = [.. edits.Values.Where(value => Controls.Contains(value.Control))],
+            Values = [.. edits.Values.Join(Controls, value => value.Control.Id, control => control.Id,
+                (value, control) => value with { Control = control }, StringComparer.Ordinal)],
             From = edits.From,
         };
         foreach (NamedSet pin in edits.Pins.Where(_ => AddsSets))
@@ -233,7 +235,7 @@ internal sealed class LiveScenario
         if (AxisOfSets is { } axis)
         {
             YamlNode? levels = ((YamlMapping)((YamlMapping)keys.Find("map")!).Find(axis)!).Find(Sets);
-            keys = LiveControl.Put(keys,
+            keys = keys.Put(
                 Yaml.List([.. LiveControl.Entries(levels), .. more.Select(set => Yaml.Word(set.Name))]),
                 "map", axis, Sets);
         }

@@ -152,8 +152,9 @@ internal sealed class LiveSession : IDisposable
         LiveControl[] moved = [.. now.Scenario!.Controls.Where(control => control.IsOfSet && draft.IsChanged(control)
             && now.Edits.Values.Any(value => ReferenceEquals(value.Control, control)))];
         string from = now.Scenario.StartOf(now.Edits).Name;
-        string wanted = string.Join('+', moved.Select(one => one.IsSwitch && one.Read(draft.Now) is "true" ? one.Id
-            : $"{(now.Scenario.IsStudy ? one.Id : one.Label.Replace(' ', '-'))}={one.Read(draft.Now)}"));
+        string wanted = string.Join('+', moved.Select(one => one.IsSwitch && one.Read(draft.Now) is "true"
+            ? one.Id.Split('.')[^1]
+            : $"{(now.Scenario.IsStudy ? one.Id.Split('.')[^1] : one.Label.Replace(' ', '-'))}={one.Read(draft.Now)}"));
         if (!Same(from, now.Scenario.SetsOf(now.Edits).First().Name)) wanted = $"{from}+{wanted}";
         string name = now.Scenario.FreeName(
             wanted.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(wanted)) ? Scalars.SetCalled(wanted) : "pinned",

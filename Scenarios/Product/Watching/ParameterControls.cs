@@ -1,5 +1,4 @@
 using System.Numerics;
-using FlowSim.Analysis.Report;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -23,9 +22,9 @@ internal static class ParameterControls
         Gain("KP", [.. Steps(0, 6, 0.1m)]),
         Gain("KI", [.. Steps(0, 0.19m, 0.01m), .. Steps(0.2m, 2, 0.05m)]),
         Gain("KD", [.. Steps(0, 8, 0.1m)]),
-        new(EpochFormat.TargetViewTime.Key, FactorLabels.Of(EpochFormat.TargetViewTime.Key),
+        new(EpochFormat.TargetViewTime.Key, EpochFormat.TargetViewTime.Label!,
             at => GoDuration.FormatFlag(at.Set.Epoch.TargetView),
-            (set, value) => Put(Put(set, null, "epoch", "target-duration"), Yaml.Word(value), "epoch",
+            (set, value) => set.Put(null, "epoch", "target-duration").Put(Yaml.Word(value), "epoch",
                 EpochFormat.TargetViewTime.Key))
         {
             IsOfSet = true,
@@ -70,7 +69,7 @@ internal static class ParameterControls
     }
 
     private static LiveControl Gain(string key, string[] stops) =>
-        new(key, key, ValueOf(key), (set, value) => Put(set, Yaml.Word(value), ParameterFormat.Constants.Key, key))
+        new(key, key, ValueOf(key), (set, value) => InputPath.Called(key)!.Put(set, Yaml.Word(value)))
         {
             IsOfSet = true,
             Stops = _ => stops,
@@ -79,7 +78,7 @@ internal static class ParameterControls
         };
 
     private static LiveControl Flag(string key, long milliseconds) =>
-        new(key, FactorLabels.Of(key), ValueOf(key), (set, value) => set.With(key, Yaml.Word(value)))
+        new(key, InputPath.Called(key)!.Label, ValueOf(key), (set, value) => set.With(key, Yaml.Word(value)))
         {
             IsOfSet = true,
             Most = LongestView,

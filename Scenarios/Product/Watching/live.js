@@ -54,7 +54,7 @@ const unsent = [];
 /** The generation of the last acknowledged change. */
 let awaited = 0;
 let isConnected = true;
-/** The scenario and mode for which the controls were built. */
+/** The scenario and the kinds of the controls that were built. */
 let layout = '';
 /** @type {Map<string, (control: Control) => void>} */
 const updaters = new Map();
@@ -140,7 +140,8 @@ const triedText = panel => {
 
 /** @param {Panel} panel @param {State} now */
 const showPanel = (panel, now) => {
-  const wanted = JSON.stringify([panel.scenario, panel.isStudy]);
+  const wanted = JSON.stringify([panel.scenario, panel.controls.map(one => [one.id, one.isSwitch, one.choices,
+    one.stops.length > 0])]);
   if (wanted !== layout) byId('controls').replaceChildren(...panel.controls.map(addControl));
   layout = wanted;
   for (const control of panel.controls) updaters.get(control.id)?.(control);

@@ -12,6 +12,7 @@ public sealed class AdditionsBuild
     public void Build()
     {
         Sources = new ChangedSources();
+        AddedInputTests.AddTo(Sources);
         AddedMetricTests.AddTo(Sources);
         AddedOutcomeTests.AddTo(Sources);
         AddedStrategyTests.AddTo(Sources);

@@ -67,6 +67,10 @@ public sealed class ChangedSources : IDisposable
     public (int Code, string Output) Run(params string[] arguments) =>
         Start(["exec", Path.Combine(PathOf("built"), "flowsim.dll"), .. arguments]);
 
+    /// <summary>Starts the program, for the caller to stop.</summary>
+    public Process Begin(params string[] arguments) =>
+        Launch(["exec", Path.Combine(PathOf("built"), "flowsim.dll"), .. arguments]);
+
     public string PathOf(string path) => Path.Combine(root, path);
 
     public void Dispose() => Directory.Delete(root, recursive: true);
@@ -77,15 +81,16 @@ public sealed class ChangedSources : IDisposable
         File.WriteAllBytes(PathOf(path), content);
     }
 
+    private Process Launch(string[] arguments) => Process.Start(new ProcessStartInfo("dotnet", arguments)
+    {
+        WorkingDirectory = root,
+        RedirectStandardOutput = true,
+        RedirectStandardError = true,
+    })!;
+
     private (int Code, string Output) Start(params string[] arguments)
     {
-        ProcessStartInfo start = new("dotnet", arguments)
-        {
-            WorkingDirectory = root,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using Process process = Process.Start(start)!;
+        using Process process = Launch(arguments);
         Task<string> error = process.StandardError.ReadToEndAsync();
         string output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();

@@ -77,9 +77,6 @@ public sealed class AdviceTests
         SomeStudy.Runs("strategies: [hcu]", "limits: [ { metric: halted, within: 5% } ]")[0].Scenario.Limits[0].Limit,
         Is.EqualTo(new Limit(MetricCatalogue.Named("halted"), -0.05, 0.05)));
 
-    [TestCase("", "sweep: { max-version: [false, true] }",
-        "write one of 'sets' for each value, with the key under 'upgrade-study'")]
-    [TestCase("", "sweep: { never: [1%, 5%] }", "with the key under 'rollout' in 'upgrade-study'")]
     [TestCase("", "sweep: { time-compression: [1, 2] }", "write a scenario for each value")]
     [TestCase("", "sweep: { strategy: [hcu, rolling] }", "list them under 'strategies' in 'upgrade-study'")]
     [TestCase("strategy: when-ready", "", "write 'strategies'")]

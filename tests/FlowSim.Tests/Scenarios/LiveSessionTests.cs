@@ -82,7 +82,7 @@ public sealed class LiveSessionTests
             LiveDraft original = scenario.Draft(new LiveEdits());
             Assert.That(scenario.Controls.Count == 0, Is.EqualTo(scenario.Name is "limitations"), scenario.Name);
             if (scenario.Controls.Count == 0) continue;
-            LiveControl control = scenario.Controls[6];
+            LiveControl control = scenario.Controls.First(one => one.Id is "never" or "hotstuff-min-timeout");
             LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "7%" : "2345ms"));
             Assert.That(edited.IsChanged(control), scenario.Name);
             Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
@@ -101,10 +101,10 @@ public sealed class LiveSessionTests
             + "|faults: [ { crash: { role: consensus, share: 30% }, during: 0s.. } ]"
             + "|sets: [ { name: a }, { <<: *slow, name: slow } ]"));
         session.StartAt("slow");
-        Assert.That(Values(session), Is.EqualTo("1.5|0.6|3|800ms|125ms|910ms|3000ms|2"));
+        Assert.That(Values(session), Does.StartWith("1.5|0.6|3|800ms|125ms|910ms|3000ms|2|"));
         session.Set("target-view-time", "0.6 s");
         session.Set("offline", "1");
-        Assert.That(Values(session), Is.EqualTo("1.5|0.6|3|600ms|125ms|710ms|3000ms|1"));
+        Assert.That(Values(session), Does.StartWith("1.5|0.6|3|600ms|125ms|710ms|3000ms|1|"));
         Assert.That(Valid(session).Scenario.Faults, Has.Count.EqualTo(1));
         Assert.That(Valid(session).Scenario.Question,
             Is.EqualTo("Changed scenario. Nodes offline: 1 (the file has 2)"));

@@ -43,8 +43,7 @@ public sealed class LiveUpgradeStudyTests
         const string Start = "false|2m|0s|none|2|2m|0%|10%|none|none|3m|none|hcu";
         Assert.That(Values(session), Is.EqualTo(Start));
         const string Moved = "true|1m..3m|4m|1|10%, 50%, rest|10m|5%|3%|0.3%|1h|20m|10%|hcu, rolling";
-        foreach ((LiveControl control, string value) in StudyControls.All.Zip(Moved.Split('|')))
-            session.Set(control.Id, value);
+        foreach ((string id, string value) in Usual.Zip(Moved.Split('|'))) session.Set(id, value);
         Assert.That(Values(session), Is.EqualTo(Moved));
         session.Pin();
         Assert.That((Values(session), Valid(session).Candidate), Is.EqualTo((Moved, (NamedSet?)null)));
@@ -85,6 +84,15 @@ public sealed class LiveUpgradeStudyTests
         FileResult expected = Simulate.Yaml(Valid(session).Text);
         Assert.That(ResultJson.Of(expected with { Scenarios = [screen.Result] }), Is.EqualTo(ResultJson.Of(expected)));
     }
+
+    private static string[] Usual =>
+    [
+        "max-version", "backup-age", "staged", "canary", "waves", "over", "never", "chunks-affected", "bug",
+        "restarts-every", "restores-every", "joiners", "strategies",
+    ];
+
+    private static string Values(LiveSession session) => string.Join('|', Usual.Join(session.State.Scenario!.Controls,
+        id => id, control => control.Id, (_, control) => control.Read(Valid(session).Now), StringComparer.Ordinal));
 
     private static string Study(string strategies, string keys) => $$"""
         format: 2

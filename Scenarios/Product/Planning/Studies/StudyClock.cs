@@ -27,8 +27,6 @@ internal sealed class StudyClock
     /// </summary>
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
-    private static readonly SimDuration Second = SimDuration.FromSeconds(1);
-
     /// <summary>Compression does not take the median downtime and image swap delay below these values.</summary>
     private readonly SimDuration leastDowntime = SimDuration.FromSeconds(10);
     private readonly SimDuration leastSwapDelay = SimDuration.FromSeconds(20);
@@ -174,21 +172,15 @@ internal sealed class StudyClock
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
-        return study with
+        WrittenStudy divided = StudyFormat.Key.Read(Intervals(study).Aggregate(study.Keys, (keys, one) =>
+            InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
+                ? one.Input.Put(keys, Yaml.At(study.At, value))
+                : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
+            .Find(StudyFormat.Key.Key)!);
+        return divided with
         {
-            Rollout = study.Rollout with
-            {
-                Over = (SimDuration.Max(over, least), study.At),
-                Staged = study.Rollout.Staged is { } staged ? Simulated(staged) : null,
-                Canary = study.Rollout.Canary is { Soak: { } soak } canary
-                    ? canary with { Soak = Simulated(soak) }
-                    : study.Rollout.Canary,
-            },
-            RestartsEvery = study.RestartsEvery is { } every ? Interval(every, "restarts") : null,
-            Restores = study.RestoreRate is not { } rate ? null : study.Restores!
-                .With("every", Yaml.At(study.At, Interval(rate.MeanBetween, "restores")))
-                .With("backup-age", Yaml.At(study.At,
-                    $"{StudyText.Of(Simulated(rate.YoungestBackup))}..{StudyText.Of(Simulated(rate.OldestBackup))}")),
+            Strategies = study.Strategies,
+            Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) },
             Operators = shortened,
             Procedure = study.Procedure with { EarlyBy = Simulated(study.Procedure.EarlyBy) },
         };
@@ -199,19 +191,6 @@ internal sealed class StudyClock
     /// </summary>
     public static SimDuration FollowedAge(SimDuration age, SimDuration rollout) =>
         SimDuration.Min(age, rollout >= ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail);
-
-    /// <summary>Applies a function to every duration in a YAML distribution.</summary>
-    public static YamlNode Scaled(YamlNode node, Func<SimDuration, SimDuration> scale) => node switch
-    {
-        YamlScalar scalar => Yaml.At(node.At, scale(TypedDuration.Parse(scalar.Text)))!,
-        YamlList list => list with { Items = [.. list.Items.Select(item => Scaled(item, scale))] },
-        YamlMapping mapping => mapping with
-        {
-            Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
-                : entry with { Value = Scaled(entry.Value, scale) })],
-        },
-        _ => node,
-    };
 
     public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
@@ -250,10 +229,8 @@ internal sealed class StudyClock
         ]).MaxBy(one => one.Item2);
         (string Name, SimDuration? Length)[] intervals =
         [
-            ("a wave", waves.Slot), ("the time between restarts", study.RestartsEvery),
-            ("the time between restores", study.RestoreRate?.MeanBetween),
-            ("the oldest backup's age", study.RestoreRate?.OldestBackup),
-            ("the staging time", study.Rollout.Staged), ("the soak time", study.Rollout.Canary?.Soak),
+            ("a wave", waves.Slot), .. Intervals(study).Select(one =>
+                (one.Input.Field.CompressedAs!, RestoreFormat.Ages.Read(one.Value).Oldest)),
         ];
         // No compression: each simulated chunk in the verifiers' restart period would stand for several real ones.
         if (study.SwapsVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
@@ -280,11 +257,15 @@ internal sealed class StudyClock
 
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
     private YamlNode Shortened(YamlNode node, Quantiles time, SimDuration least) => Median(time) <= least ? node
-        : Scaled(node, one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least))));
+        : InputPath.Scaled(node, one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least))));
 
-    private SimDuration Interval(SimDuration real, string between) => Simulated(real) >= Second
-        ? Simulated(real)
-        : throw TooLarge($"less than a second between two {between} of a node");
+    /// <summary>The study's values of the inputs that compression divides.</summary>
+    private static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(WrittenStudy study) =>
+        from input in InputPath.All
+        where input.Field.CompressedAs is not null
+        let value = input.ValueIn(study.Keys)
+        where value is YamlScalar { Text: not Field.None }
+        select (input, value);
 
     private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
         Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));

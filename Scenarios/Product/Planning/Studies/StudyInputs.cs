@@ -12,13 +12,8 @@ namespace FlowSim.Scenarios.Planning;
 /// </remarks>
 internal sealed class StudyInputs
 {
-    private const int Wide = 10, Narrow = 3;
-
     /// <summary>The longest time before activation at which a study may put the new image on disk.</summary>
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
-
-    private static readonly Func<SimDuration, SimDuration>[] Scales =
-        [time => Part(time, Narrow), time => time.Times(Narrow)];
 
     private readonly WrittenScenario text;
     private readonly WrittenStudy study;
@@ -40,7 +35,7 @@ internal sealed class StudyInputs
         if (text.Study is null) return [];
         StudyVariant variant = StudyVariant.AllOf(text, profile, files, [])
             .First(one => set is null || ReferenceEquals(one.Set, set));
-        return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All().OfType<Assumption>()
+        return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All()
             .ExceptBy(new OtherWorlds(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text,
                 StringComparer.Ordinal)];
     }
@@ -50,106 +45,85 @@ internal sealed class StudyInputs
     /// <param name="set">The set to change; null for all sets that do not override the input.</param>
     public static WrittenScenario Applied(WrittenScenario text, OtherWorld input, WrittenSet? set = null)
     {
-        (string nodes, string key) = (WorldFormat.Nodes.Key, StudyFormat.Key.Key);
-        if (input.World.Find(nodes) is { } count)
+        if (set is not null && input.Study is not null)
         {
-            YamlNode all = Layers.Merged(NodesFormat.Shape, text.At, text.World.Find(nodes), count);
-            return text with { Source = text.Source!.With(nodes, all), World = text.World.With(nodes, all) };
+            WrittenSet changed = set.With(Overrides.Merged(set.Sections, input.Keys));
+            return text with { Sets = [.. text.Sets.Select(one => ReferenceEquals(one, set) ? changed : one)] };
         }
 
-        return set is null
-            ? text with { Source = text.Source!.With(key, Over(text.Source!.Find(key))) }
-            : text with
-            {
-                Sets = [.. text.Sets.Select(one =>
-                    ReferenceEquals(one, set) ? one with { Study = Over(one.Study) } : one)],
-            };
+        return text with { Source = Over(text.Source!, input.Keys), World = Over(text.World, input.World) };
 
-        YamlNode Over(YamlNode? own) => Layers.Merged(StudyFormat.Key.Shape, text.At, own, input.Study);
+        static YamlMapping Over(YamlMapping own, YamlMapping keys) =>
+            own.With((YamlMapping)ScenarioFormat.Section.Merge(own, keys));
     }
 
-    private IEnumerable<Assumption?> All()
+    /// <summary>The variant that overrides these keys of a scenario.</summary>
+    public static OtherWorld Variant(string name, YamlMapping keys, string phrase = "") =>
+        new(Word(name), keys.With(StudyFormat.Key.Key, null), [], [])
+        { Study = keys.Find(StudyFormat.Key.Key), IsInput = true, Phrase = phrase };
+
+    /// <summary>The inputs with a declared range, unless <c>assumed</c> already varies their key.</summary>
+    private IEnumerable<Assumption> All()
     {
-        long chunks = study.Change.ChunksAffected;
-        yield return Input("chunks-affected", "the share of affected chunks", "change", "chunks-affected",
-            from share in (long[])[long.Max(1, chunks / Wide), long.Min(chunks * Wide, StudyFormat.Everything)]
-            where chunks > 0 && share != chunks
-            let percent = Scalars.Percent.TextOf(share)
-            select new Level(percent, $"at {percent}", percent));
-        yield return Input("restore-rate", "the restore rate", "restores", "every",
-            Intervals(study.RestoreRate?.MeanBetween));
-        yield return Input("backup-age", "the backup age", "restores", "backup-age", Ages());
-        yield return Input("staging", "the staging time", "rollout", "staged",
-            study.Rollout.Staged is not { } staged ? [Time(variant.Waves.Length)] :
-            [
-                new Level("none", "without staging", SimDuration.Zero),
-                .. staged < Month ? [Time(SimDuration.Min(staged.Times(Wide), Month))] : (Level[])[],
-            ]);
-        yield return Input("restart-rate", "the restart rate", "restarts", "every", Intervals(study.RestartsEvery));
-        yield return Input("joiners", "the number of joiners", "joiners", "share", Joiners());
-        yield return Input("joiner-image", "the joiners' image", "joiners", "on-old-image",
+        foreach (InputPath input in InputPath.All.Where(one => one.Field.Range is not null)
+            .OrderBy(one => one.Field.Range!.Order))
+        {
+            SensitivityRange range = input.Field.Range!;
+            if (text.Assumed.SelectMany(one => one.Instead).Any(other => input.WrittenIn(other.Keys) is not null)
+                || Levels(input, range.Kind, range.Factor) is not { } levels) continue;
+            yield return Varied(range.Name, range.Called, input.Path, levels) with
+            {
+                IsCapped = range.Kind is RangeKind.BackupAge && study.RestoreRate?.OldestBackup.Times(range.Factor)
+                    is { } oldest && StudyClock.FollowedAge(oldest, variant.Waves.Length) < oldest,
+            };
+        }
+
+        yield return Varied("execution-nodes", "the number of execution nodes", "nodes.execution", ExecutionNodes());
+    }
+
+    private Assumption Varied(string name, string called, string path, IEnumerable<Level> levels) =>
+        new(Word(name), "it is an input of the study", [.. levels.Select(level =>
+            Variant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase))])
+        { Called = called };
+
+    /// <summary>An input's alternative values; null if it belongs to a procedure that the study lacks.</summary>
+    private IEnumerable<Level>? Levels(InputPath input, RangeKind kind, int factor) => (kind, ValueOf(input)) switch
+    {
+        (RangeKind.BackupAge, _) => Ages(factor),
+        (RangeKind.Joiners, _) => Joiners(factor),
+        (RangeKind.VerifierPeriod, _) => study.SwapsVerifiers ? Periods(factor) : null,
+        (RangeKind.Staging, _) => study.Rollout.Staged is not { } staged ? [Time(variant.Waves.Length)] :
+        [
+            new Level("none", "without staging", SimDuration.Zero),
+            .. staged < Month ? [Time(SimDuration.Min(staged.Times(factor), Month))] : (Level[])[],
+        ],
+        (_, null or YamlScalar { Text: Field.None }) => kind is RangeKind.Plain ? null : [],
+        (RangeKind.Rate, var every) => Intervals(RestoreFormat.Interval.Read(every), factor),
+        (RangeKind.Images, _) =>
             from image in ((string Name, long Old)[])[("new", 0), ("old", StudyFormat.Everything)]
             where study.Joiners is { } joiners && joiners.OnOldImage != image.Old
-            select new Level(image.Name, $"if all are {image.Name}", Scalars.Percent.TextOf(image.Old)));
-        yield return Input("downtime", "the downtime", "operators", "downtime",
-            Times(study.Operators.Find("downtime")!));
-        yield return Input("swap-delay", "the swap delay", "operators", "swap-delay",
-            Times(study.Operators.Find("swap-delay")!));
-        if (study.SwapsVerifiers && study.Strategies.Contains(StrategySetup.Hcu))
-        {
-            yield return Input("verifier-restarts", "the period of the verifiers' restarts", "verifier-restarts", null,
-                Periods());
-        }
+            select new Level(image.Name, $"if all are {image.Name}", Scalars.Percent.TextOf(image.Old)),
+        (_, var value) when input.Field is Field<long> =>
+            from own in (long[])[StudyFormat.Share.Read(value)]
+            from share in (long[])[long.Max(1, own / factor), long.Min(own * factor, StudyFormat.Everything)]
+            where own > 0 && share != own
+            let percent = Scalars.Percent.TextOf(share)
+            select new Level(percent, $"at {percent}", percent),
+        (_, var time) => Times(input.WrittenIn(study.Keys) ?? At(study.At, Median(time))!, factor),
+    };
 
-        if (study.Runbook is { } runbook)
-        {
-            yield return Input("diagnosis", "the diagnosis time", RunbookFormat.Key, "diagnosis",
-                Times((runbook.Text as YamlMapping)?.Find("diagnosis")
-                    ?? At(study.At, Median(runbook.Spec.Alert.Diagnosis))!));
-        }
+    private YamlNode? ValueOf(InputPath input) => input.ValueIn(study.Keys);
 
-        yield return Input("execution-nodes", "the number of execution nodes", WorldFormat.Nodes.Key, "execution",
-            ExecutionNodes());
-    }
-
-    /// <summary>
-    /// One study input with its alternative values; null if <c>assumed</c> already varies the same key.
-    /// </summary>
-    /// <param name="key">Null if the levels replace the whole section.</param>
-    private Assumption? Input(string name, string called, string section, string? key, IEnumerable<Level> levels)
-    {
-        static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;
-        if (text.Assumed.SelectMany(one => one.Instead).Any(other =>
-            Under(other.Study, section) is YamlMapping keys && (key is null || keys.Find(key) is not null)))
-            return null;
-        return new Assumption(Word(name), "it is an input of the study", [.. levels.Select(Variant)])
-        {
-            Called = called,
-            IsCapped = key is "backup-age" && study.RestoreRate?.OldestBackup.Times(Wide) is { } oldest
-                && StudyClock.FollowedAge(oldest, variant.Waves.Length) < oldest,
-        };
-
-        OtherWorld Variant(Level level)
-        {
-            var keys = (YamlMapping)At(study.At,
-                Mapping((section, key is null ? level.Value : Mapping((key, level.Value)))))!;
-            bool isOfStudy = !section.Equals(WorldFormat.Nodes.Key, StringComparison.Ordinal);
-            return new OtherWorld(Word(level.Name), isOfStudy ? Mapping() : keys, [], [])
-            {
-                Study = isOfStudy ? keys : null,
-                IsInput = true,
-                Phrase = level.Phrase,
-            };
-        }
-    }
+    private static Func<SimDuration, SimDuration>[] Scales(int factor) =>
+        [time => Part(time, factor), time => time.Times(factor)];
 
     /// <summary>A longer and a shorter mean interval; the shorter is limited so that nodes stay mostly online.
     /// </summary>
-    private IEnumerable<Level> Intervals(SimDuration? written) => written is not { } every ? [] :
+    private IEnumerable<Level> Intervals(SimDuration every, int factor) =>
         from time in (SimDuration[])
         [
-            every.Times(Wide), SimDuration.Min(every, SimDuration.Max(
-                Part(every, Wide), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.World)))),
+            every.Times(factor), SimDuration.Min(every, SimDuration.Max(
+                Part(every, factor), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.World)))),
         ]
         where time != every
         select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
@@ -157,12 +131,12 @@ internal sealed class StudyInputs
     /// <summary>
     /// A younger and an older range of backup ages. The older is capped at what the observation window covers.
     /// </summary>
-    private IEnumerable<Level> Ages()
+    private IEnumerable<Level> Ages(int factor)
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
         (SimDuration youngest, SimDuration oldest) = (rate.YoungestBackup, rate.OldestBackup);
-        SimDuration most = StudyClock.FollowedAge(oldest.Times(Wide), variant.Waves.Length);
-        yield return Range(Part(youngest, Wide), Part(oldest, Wide));
+        SimDuration most = StudyClock.FollowedAge(oldest.Times(factor), variant.Waves.Length);
+        yield return Range(Part(youngest, factor), Part(oldest, factor));
         if (most > oldest)
             yield return Range(StudyClock.Milliseconds(youngest.Times(most.Nanoseconds, oldest.Nanoseconds)), most);
 
@@ -171,22 +145,22 @@ internal sealed class StudyInputs
     }
 
     /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>
-    private IEnumerable<Level> Periods() =>
-        from scale in Scales
+    private IEnumerable<Level> Periods(int factor) =>
+        from scale in Scales(factor)
         let before = SimDuration.Min(scale(study.Procedure.Restarts.Before), Month)
         let after = SimDuration.Min(scale(study.Procedure.Restarts.After), Month)
         where (before, after) != study.Procedure.Restarts
         select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
     /// <summary>
-    /// Two alternative shares of joining nodes: zero, and twice the share of execution nodes that join in the base
-    /// case, capped at 50%.
+    /// Two alternative shares of joining nodes: zero, and a multiple of the share of execution nodes that join in the
+    /// base case, capped at 50%.
     /// </summary>
-    private IEnumerable<Level> Joiners()
+    private IEnumerable<Level> Joiners(int factor)
     {
         if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;
         yield return new Level("none", "with none", "0%");
-        int percent = int.Min(50, (200 * joining + all / 2) / all);
+        int percent = int.Min(50, (100 * factor * joining + all / 2) / all);
         if (percent * all > 100 * joining)
             yield return new Level(Invariant($"{percent}%"), Invariant($"at {percent}%"), Invariant($"{percent}%"));
     }
@@ -196,22 +170,22 @@ internal sealed class StudyInputs
     {
         string key = WorldFormat.Nodes.Key;
         if ((text.World.Find(key) ?? variant.World.Profile.World.Find(key)) is not YamlMapping) return [];
-        int all = variant.World.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / Narrow);
+        int all = variant.World.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / 3);
         return ((int[])[all - step, all + step])
             .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));
     }
 
     /// <summary>A shorter and a longer version of a duration or distribution, each named after its median.</summary>
-    private static IEnumerable<Level> Times(YamlNode written)
+    private static IEnumerable<Level> Times(YamlNode written, int factor)
     {
-        SimDuration median = Median(Distributions.OfLongDurations.Read(written));
+        SimDuration median = Median(written);
         return median == SimDuration.Zero ? [] :
-            from scale in Scales
-            select Time(scale(median)) with { Value = StudyClock.Scaled(written, scale) };
+            from scale in Scales(factor)
+            select Time(scale(median)) with { Value = InputPath.Scaled(written, scale) };
     }
 
-    private static SimDuration Median(Quantiles time) =>
-        SimDuration.FromMilliseconds((long)Math.Round(time.Value(ulong.MaxValue / 2) / 1e6));
+    private static SimDuration Median(YamlNode time) => SimDuration.FromMilliseconds(
+        (long)Math.Round(Distributions.OfLongDurations.Read(time).Value(ulong.MaxValue / 2) / 1e6));
 
     /// <summary>Divides a duration, rounding to whole seconds unless the result is below one.</summary>
     private static SimDuration Part(SimDuration time, int parts) => time.Times(1, parts) is var part

@@ -148,7 +148,7 @@ public sealed class TimeCompressionTests
     }
 
     [TestCase("rollout: { over: 2d }, time-compression: 10000", "for the rollout, whose restarts take 1m")]
-    [TestCase("rollout: { over: 2d }, restarts: { every: 1m }, time-compression: 100", "less than a second")]
+    [TestCase("rollout: { over: 2d }, restarts: { every: 1m }, time-compression: 100", "only 600ms")]
     [TestCase("time-compression: off", "or 1 for none")]
     [TestCase("time-compression: 0", "")]
     [TestCase("time-compression: 2.5", "")]

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Slider and axis labels for the keys that a sweep can vary.</summary>
+/// <summary>The labels of release 0.4.0's sweep factors. Replaced by <see cref="Result.FactorLevel.Label"/>.</summary>
 public static class FactorLabels
 {
     /// <summary>The label of a key; the key itself if it has none.</summary>

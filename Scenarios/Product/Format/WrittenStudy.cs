@@ -1,0 +1,103 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>An <c>upgrade-study</c> as written, with its defaults. Shares are in millionths.</summary>
+/// <param name="Strategies">The strategies to compare.</param>
+/// <param name="Change">What the release changes.</param>
+/// <param name="Rollout">How nodes receive the release.</param>
+/// <param name="RestartsEvery">Mean time between two restarts of a node; null for none.</param>
+/// <param name="Restores">The low-level <c>restores</c> section; null for none.</param>
+/// <param name="Joiners">The new nodes; null for none.</param>
+/// <param name="Operators">The low-level <c>operators</c> section with the downtime and the swap delay.</param>
+internal sealed record WrittenStudy(
+    Place At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
+    SimDuration? RestartsEvery, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
+{
+    /// <summary>The keys of a scenario with this study, in which inputs find their values.</summary>
+    public required YamlMapping Keys { get; init; }
+
+    /// <summary>The rare event by which seeds are stratified; null for unstratified seeds.</summary>
+    public WrittenRareCause? RareCause { get; init; }
+
+    /// <summary>The settings for enumerating event orderings; null to sample upgrades at random.</summary>
+    public WrittenOrderings? Orderings { get; init; }
+
+    /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
+    public (int Factor, Place At)? Compression { get; init; }
+
+    /// <summary>
+    /// Whether the old image stops one block late: it still executes the first block of a new protocol version, under
+    /// the old rules.
+    /// </summary>
+    public bool StopsLate { get; init; }
+
+    /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
+    public VersionCap Cap { get; init; }
+
+    /// <summary>Whether the study includes <c>hcu</c> with a maximum version.</summary>
+    public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
+
+    public required StudyProcedure Procedure { get; init; }
+
+    /// <summary>How operators recover; null if they do not.</summary>
+    public WrittenRunbook? Runbook { get; init; }
+
+    /// <summary>
+    /// Whether the study includes <c>hcu</c> with verification nodes that operators restart, as in flow-go.
+    /// </summary>
+    public bool SwapsVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
+        && Strategies.Contains(StrategySetup.Hcu);
+
+    /// <summary>
+    /// Whether the study includes <c>hcu</c> with nodes that run the new image before the upgrade height.
+    /// </summary>
+    public bool HasEarlyNodes => Procedure.Early is not null && Strategies.Contains(StrategySetup.Hcu);
+
+    public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
+}
+
+/// <summary>What a study's release changes.</summary>
+/// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
+/// <param name="Bug">The bug in the release; null for none.</param>
+internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
+{
+    /// <summary>The new image's processing costs and start-up time.</summary>
+    public ReleaseCosts Costs { get; init; } = ReleaseCosts.None;
+
+    /// <summary>The new image's consensus rules, as written; null for none.</summary>
+    public YamlMapping? Rules { get; init; }
+
+    /// <summary>What differs in an affected chunk: state, events or registers.</summary>
+    public Difference Difference { get; init; }
+
+    /// <summary>Whether the release raises only the patch number.</summary>
+    public bool IsPatch { get; init; }
+}
+
+/// <summary>A bug in a study's release.</summary>
+/// <param name="ChunksAffected">The share of chunks that trigger the bug.</param>
+/// <param name="Effect">A value of <c>effect</c> in an image's <c>bugs</c>.</param>
+/// <param name="Difference">How an affected chunk differs.</param>
+internal sealed record StudyBug(long ChunksAffected, string Effect, Difference Difference);
+
+/// <summary>How a study's release reaches the nodes.</summary>
+/// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
+/// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
+/// <param name="CrossesSwitchover">Whether an epoch ends halfway through the rollout.</param>
+/// <param name="MaxOffline">The share of a role that the rollout may take offline; null for the default.</param>
+/// <param name="Never">The probability that a node misses its wave.</param>
+internal sealed record StudyRollout(
+    IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
+{
+    /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
+    public SimDuration? Staged { get; init; }
+
+    /// <summary>The nodes upgraded before the first wave; null for none.</summary>
+    public StudyCanary? Canary { get; init; }
+}
+
+/// <summary>The nodes that join during a study.</summary>
+/// <param name="Share">The share of each role that joins.</param>
+/// <param name="OnOldImage">The probability that a joiner has the old image.</param>
+internal sealed record StudyJoiners(long Share, long OnOldImage);

@@ -1,0 +1,169 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Watching.LiveControl;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>A scenario's controls: the usual ones, and one for every input that its file contains.</summary>
+/// <param name="addsSets">Whether edits add a set; otherwise those of a study change the scenario.</param>
+internal sealed class InputControls(YamlMapping written, Scenario scenario, NamedSet[] sets, bool addsSets)
+{
+    private const string Automatic = "auto", Conditions = "conditions";
+
+    private static readonly string Study = StudyFormat.Key.Key;
+    private static readonly decimal[] Factors = [0.1m, 0.2m, 0.5m, 1, 1.5m, 2, 3, 5, 10];
+
+    private readonly bool isStudy = written.Find(Study) is not null;
+    private readonly YamlMapping[] layers = [.. sets.Select(set => set.Keys), Overrides.AsSet(written)];
+
+    /// <summary>The controls in display order; a study begins with what its sets vary.</summary>
+    public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All).Concat(
+        from input in InputPath.All
+        where layers.Any(layer => IsIn(input, layer)) || (isStudy && input.Field.Stops is not null)
+        orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
+        select input.Field == CanaryFormat.Key ? Canaries(input) : OfSet(input)).Concat(
+        from condition in Entries(written.Find(Conditions)).OfType<YamlMapping>().Index()
+        from input in InputPath.All
+        where IsIn(input, condition.Item)
+        select OfCondition(input, condition.Index)).Concat(isStudy ? [Strategies()] : [])
+        .DistinctBy(control => control.Id, StringComparer.Ordinal);
+
+    /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
+    private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false }
+        && input.Refusal is null && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
+        && !input.Parts.Any(part => part.WrittenIn(layer) is not null)
+        && !(isStudy && (input.Root == WorldFormat.Epoch || input.Field == ParameterFormat.Enabled));
+
+    private LiveControl OfSet(InputPath input)
+    {
+        string parameters = WorldFormat.Parameters.Key;
+        bool isSwept = isStudy && scenario.Arms[0].Factors.Select(level => InputPath.Called(level.Factor)!)
+            .Any(factor => factor.Contains(input) || input.Contains(factor));
+        LiveControl control = Of(input, layers, at => at.Own.Keys);
+        return control with
+        {
+            IsOfSet = true,
+            Read = isSwept ? _ => "swept" : control.Read,
+            Write = addsSets || !isStudy || !ParameterFormat.Written.Contains(input.Root) ? control.Write
+                : (keys, value) => keys.With(parameters,
+                    control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)),
+            Disabled = _ => isSwept ? "The sweep varies this." : null,
+            Caveat = at => control.Read(at) is Field.None && !control.Stops(at).Any(stop => stop is Field.None)
+                && input.Path.Split('.') is [.., var section, _] ? $"A value turns '{section}' on." : null,
+        };
+    }
+
+    /// <summary>A control that edits a condition. In a set, the same key would cancel the condition.</summary>
+    private LiveControl OfCondition(InputPath input, int index)
+    {
+        YamlMapping Keys(YamlMapping all) => Overrides.AsSet((YamlMapping)all.Find(Conditions)!.Each[index]);
+        LiveControl control = Of(input, [Keys(written)], at => Keys(at.Written));
+        return control with
+        {
+            Id = $"{scenario.Conditions[index]}@{control.Id}",
+            Label = $"{control.Label}, if {scenario.Conditions[index]}",
+            Write = (all, value) => all.With(Conditions, all.Find(Conditions)!.Each
+                .Select((one, i) => i == index ? control.Write((YamlMapping)one, value) : one)),
+        };
+    }
+
+    private LiveControl Of(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> top)
+    {
+        string[] values = [.. writers.Where(one => IsIn(input, one)).Select(one => Text(input, input.WrittenIn(one)))];
+        string[] stops = input.Field.Stops?.Split(' ', StringSplitOptions.RemoveEmptyEntries) is { } declared
+            ? [.. declared.Union(Words(input).Intersect(values, StringComparer.Ordinal), StringComparer.Ordinal)]
+            : [.. Around(input, values).Where(stop => Fits(input, writers.First(one => IsIn(input, one)), stop))];
+        // A set cannot unset what the scenario writes.
+        if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
+        return new LiveControl(input.Names[0], input.Label,
+            at => Text(input, input.ValueIn(Effective(at.Scenario, at.Written, top(at)))),
+            (keys, value) => input.Put(keys, value is Automatic ? null : Yaml.Word(value.Trim('[', ']'))))
+        {
+            IsSwitch = stops is ["false", "true"],
+            Stops = _ => stops is ["false", "true"] or [_] ? [] : stops,
+            Most = input.Field.Range?.Kind is RangeKind.Rate ? null : "168h",
+        };
+    }
+
+    /// <summary>Stops for an input without declared ones: its words, or multiples of the file's values.</summary>
+    private IEnumerable<string> Around(InputPath input, string[] values)
+    {
+        if (NodesFormat.Roles.FirstOrDefault(one => Nearest.IsSame(one.Name, input.Field.Key)) is (not null, var role))
+            return Steps(0, scenario.Nodes.Count(node => node.Role == role) - 1, 1);
+        IEnumerable<string> multiples =
+            from value in values.Append(input.Field.Default ?? "")
+            from factor in IsBound(value) ? [1] : Factors
+            select Text(input, Yaml.Word(factor == 1 ? value : Regex.Replace(value, "[0-9]{1,9}([.][0-9]+)?",
+                number => FormattableString.Invariant($"{NumberOf(number.Value) * factor:0.####}"))));
+        return Words(input).Union(multiples, StringComparer.Ordinal).OrderBy(stop => NumberOf(stop.TrimEnd('x')));
+
+        // Names and counts must fit the network or the epoch, which no control can change.
+        bool IsBound(string value) => value is not [>= '0' and <= '9', ..]
+            || (input.Field is Field<long> && !input.IsRule && value.All(char.IsAsciiDigit));
+    }
+
+    /// <summary>Whether the input's whole section is valid with a value.</summary>
+    private bool Fits(InputPath input, YamlMapping layer, string value) => value.Length > 0
+        && input.Put(Effective(scenario, written, layer), Yaml.Word(value)).Find(input.Root.Key) is { } section
+        && !(input.Root.Shape is UnreadShape { Inner: [var shape] } ? shape : input.Root.Shape)
+            .Mistakes(section, isComplete: true).Any();
+
+    /// <summary>The canaries. A number goes under <c>count</c> or <c>share</c>, to keep the file's soak time.</summary>
+    private LiveControl Canaries(InputPath input) => OfSet(input) with
+    {
+        Read = at => StudyOf(Effective(at.Scenario, at.Written, at.Own.Keys)).Rollout.Canary is not { } canary
+            ? Field.None
+            : canary.Share > 0 ? Scalars.Percent.TextOf(canary.Share) : FormattableString.Invariant($"{canary.Count}"),
+        Write = (keys, value) => input.Put(keys, NumberOf(value) is null ? Yaml.Word(value)
+            : Yaml.Mapping((value.All(char.IsAsciiDigit) ? "count" : "share", value),
+                ("soak", (input.WrittenIn(keys) as YamlMapping)?.Find("soak")))),
+        Stops = at => StudyOf(Effective(at.Scenario, at.Written, at.Own.Keys)).Rollout.Canary is { Share: > 0 }
+            ? [Field.None, .. Steps(5, 50, 5, "%")]
+            : input.Field.Stops!.Split(' '),
+    };
+
+    private LiveControl Strategies()
+    {
+        InputPath input = InputPath.Called("strategies")!;
+        return new LiveControl(input.Names[0], "Strategies, in all sets",
+            at => string.Join(", ", StudyOf(at.Written).Strategies.Select(one => one.Name)),
+            (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
+                .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))))
+        {
+            Choices = [.. StrategySetup.All.Select(one => one.Name).Where(name => Fits(input, layers[^1], name))],
+            Caveat = _ => sets.Any(set => input.WrittenIn(set.Keys) is not null)
+                ? "A set that lists its own strategies keeps them."
+                : null,
+        };
+    }
+
+    private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top) =>
+        Overrides.Merged([now.Inherited.With(Study, keys.Find(Study)), .. top]) is var all && all.Find(Study) is null
+            ? all
+            : all.With(StudyOf(all).Keys);
+
+    private static WrittenStudy StudyOf(YamlMapping keys) => StudyFormat.Key.Read(keys.Find(Study)!);
+
+    private static string[] Words(InputPath input) => Words(input.Field.Shape.Schema(isPartial: true));
+
+    private static string[] Words(JsonNode? schema) => schema!["anyOf"] is JsonArray any ? [.. any.SelectMany(Words)]
+        : schema["enum"] is JsonArray words ? [.. words.Select(word => word!.ToString())]
+        : schema["type"]?.ToString() is "boolean" ? ["false", "true"]
+        : schema["const"]?.ToString() is { } only and not "0" ? [only] : [];
+
+    /// <summary>A value in one spelling, so that equal values compare equal.</summary>
+    private static string Text(InputPath input, YamlNode? value) => value switch
+    {
+        null => Automatic,
+        not YamlScalar => input.Field.OnWord ?? FlowText.Inner(value).Trim('[', ']'),
+        _ when Words(input) is ["false", "true", ..] && Scalars.Truth.Takes(value) =>
+            Scalars.Truth.TextOf(Scalars.Truth.Read(value)),
+        _ when input.Field is Field<long> share && share.Shape.Takes(Yaml.Word("1%")) && share.Shape.Takes(value) =>
+            Scalars.Percent.TextOf(share.Read(value)),
+        YamlScalar { Text: [.., >= 'a'] } when RestoreFormat.Ages.Takes(value) =>
+            FlowText.Of(InputPath.Scaled(value, time => time)),
+        _ => FlowText.Of(value),
+    };
+}

@@ -1,0 +1,185 @@
+using System.Text.Json.Nodes;
+using static FlowSim.Tests.Answers.OverrideTests;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>Every input is varied by its path, as a set would vary it.</summary>
+public sealed class InputTests
+{
+    private static readonly string[] Samples =
+        ["2", "20%", "4m", "3s", "1", "2kB", "true", "reputation", "flow-go", "consensus", "us-east-1", "600"];
+
+    /// <summary>What a scenario needs before a key whose path contains the word is valid.</summary>
+    private static readonly (string Word, string Path, string Value)[] Needs =
+    [
+        (".bug.", "upgrade-study.change.bug.chunks-affected", "1%"),
+        ("change.rules", "upgrade-study.strategies", "rolling"), (".burst", "pipeline.workload.arrivals", "bursts"),
+    ];
+
+    [Test]
+    [Long]
+    public void Every_path_of_the_schema_sweeps_like_a_set_or_says_why_not()
+    {
+        JsonNode set = SetFormat.Section.Schema(isPartial: true)["properties"]!;
+        (string Path, JsonNode Schema)[] all = [.. ((string[])["upgrade-study", "pipeline", "processing", "rules"])
+            .SelectMany(root => Below(root, set[root]!))];
+        List<string> swept = [];
+        using (Assert.EnterMultipleScope())
+        {
+            foreach ((string path, JsonNode schema) in all)
+            {
+                if (InputPath.Called(path)!.Refusal is { } why)
+                    Assert.That(() => Ids(path, $"sweep: {{ {path}: [1] }}"), Throws.Exception.Message.EndsWith(why));
+                // The profile's nodes have no operators to select.
+                else if (!path.EndsWith(".operator", StringComparison.Ordinal)) swept.Add(Swept(path, schema));
+            }
+        }
+
+        // A distribution counts as one key.
+        string[] study = [.. all.Select(one => one.Path).Where(path => path.Split('.') is ["upgrade-study", ..] keys
+            && !keys.Any(key => key is "uniform" or "exponential" or "lognormal"))];
+        string[] leaves =
+            [.. study.Where(path => !study.Any(other => other.StartsWith($"{path}.", StringComparison.Ordinal)))];
+        Assert.That(leaves.Intersect(swept, StringComparer.Ordinal).Count(), Is.EqualTo(leaves.Length - 9));
+        Assert.That(leaves, Has.Length.AtLeast(66));
+    }
+
+    [Test]
+    [Long]
+    public void A_declared_default_is_what_a_study_does_without_the_key()
+    {
+        const string Study = "upgrade-study: { strategies: [hcu], restarts: {}, restores: {}, joiners: {}, "
+            + "verifiers: by-operator, early: { execution: 1 }, recovery: runbook }";
+        string[] usual = Ids("", Study);
+        foreach (InputPath input in InputPath.All.Where(one => one is { IsOfStudy: true, Refusal: null }
+            && !one.Path.Contains(".rules.", StringComparison.Ordinal) && one.Field.Default is not null))
+        {
+            // A written start-up of 0s is part of the run ID.
+            if (input.Field == ImageFormat.StartUp) continue;
+            if (input.ValueIn(Parsed(Study)) is { } value and not YamlScalar { Text: Field.None })
+                Assert.That(Ids("", FlowText.Of(input.Put(Parsed(Study), value))), Is.EqualTo(usual), input.Path);
+        }
+    }
+
+    [Test]
+    public void Names_are_unique() => Assert.That(
+        InputPath.All.SelectMany(input => input.Names).Select(name => name.Replace('.', '-')), Is.Unique.IgnoreCase);
+
+    [TestCase("restores-every restore-rate", "restores.every", "20m")]
+    [TestCase("restarts-every restart-rate", "restarts.every", "20m")]
+    [TestCase("staged staging", "rollout.staged", "2m")]
+    [TestCase("joiner-image", "joiners.on-old-image", "20%")]
+    [TestCase("diagnosis", "recovery.diagnosis", "7m")]
+    [TestCase("downtime", "operators.downtime", "7s")]
+    [TestCase("never", "rollout.never", "20%")]
+    [TestCase("bug", "change.bug.chunks-affected", "2%")]
+    public void A_released_name_works_in_a_sweep_and_as_a_variant(string names, string path, string value)
+    {
+        string[] expected = Ids("", AsSet($"upgrade-study.{path}", value));
+        foreach (string name in names.Split(' ').Append($"upgrade-study.{path}"))
+        {
+            Assert.That(Ids("", $"sweep: {{ {name}: [{value}] }}"), Is.EqualTo(expected));
+            ScenarioFile file = FileOf("", "");
+            Assert.That(Plan.Of(file.With(file.Scenarios[0], [$"{name}={value}"]))[^1].Id, Is.EqualTo(expected[0]));
+        }
+    }
+
+    [Test]
+    public void A_swept_restart_period_gives_the_arms_of_three_sets()
+    {
+        string[] times = ["2s", "30s", "2m"];
+        Assert.That(Arms("sweep: { upgrade-study.verifier-restarts.after: [2s, 30s, 2m] }"),
+            Is.EqualTo(Arms(["sets:", .. times.Select(time =>
+                $"- {{ name: {time}, upgrade-study: {{ verifier-restarts: {{ after: {time} }} }} }}")])));
+
+        static IEnumerable<(string, string)> Arms(params string[] keys) =>
+            Runs(keys).Select(run => (run.Set.Name, run.Id));
+    }
+
+    [Test]
+    public void Sets_and_a_sweep_both_override_the_pipeline() => Assert.That(
+        Runs("sets: [ { name: today }, { name: emergency, pipeline: { switches: { emergency-sealing: true } } } ]",
+            "sweep: { pipeline.workload.rate: [2] }").Select(run => (run.Set.Name,
+            run.Spec.Pipeline!.Sealing.EmergencySealing, run.Spec.Pipeline.Workload.CallsPerThousandSeconds)),
+        Is.EqualTo([("today+rate=2", false, 2_000L), ("emergency+rate=2", true, 2_000L)]));
+
+    [Test]
+    public void The_shared_schedule_allows_for_the_pipeline_of_every_set()
+    {
+        const string Slow = "pipeline: { switches: { ledger: in-process } }";
+        Assert.That(Ids("", $"sets: [ {{ name: a }}, {{ name: b, {Slow} }} ]")[1], Is.EqualTo(Ids("", Slow)[0]));
+    }
+
+    [TestCase("upgrade-study.recovery.diagnoses", "did you mean 'upgrade-study.recovery.diagnosis'?")]
+    [TestCase("verifier-restarts.after", "did you mean 'upgrade-study.verifier-restarts.after'?")]
+    [TestCase("upgrade-study.swap-delay", "did you mean 'upgrade-study.operators.swap-delay'?")]
+    [TestCase("pipeline.emergency-sealing", "did you mean 'pipeline.switches.emergency-sealing'?")]
+    [TestCase("procesing.build", "did you mean 'processing.build'?")]
+    [TestCase("constants.KP", "did you mean 'KP'?")]
+    [TestCase("verifier-restarts", "such as upgrade-study.verifier-restarts.before")]
+    public void A_wrong_path_gets_its_position_and_the_nearest_one(string path, string advice) => Assert.That(
+        () => Runs($"sweep: {{ {path}: [1s] }}"),
+        Throws.TypeOf<ScenarioException>().With.Message.StartsWith("s.yaml:15:14: ").And.Message.EndsWith(advice));
+
+    [TestCase("", "recovery: [none], diagnosis: [1m]", "both parameters set 'upgrade-study.recovery'")]
+    [TestCase("", "recovery.diagnosis: [2m], diagnosis: [1m]", "both parameters set")]
+    [TestCase("recovery: none", "recovery.for: [1m]", "set 'a' fixes 'upgrade-study.recovery.for'")]
+    [TestCase("recovery: runbook", "recovery.for: [1m]", null)]
+    public void A_sweep_never_silently_replaces_a_value(string set, string sweep, string? error) => Assert.That(
+        () => Runs($"sets: [ {{ name: a, upgrade-study: {{ {set} }} }} ]", $"sweep: {{ upgrade-study.{sweep} }}"),
+        error is null ? Throws.Nothing : Throws.TypeOf<ScenarioException>().With.Message.Contains(error));
+
+    private static PlannedRun[] Runs(params string[] keys) =>
+        [.. Plan.Of(ScenarioFile.Of("s.yaml", Study(keys))).Where(run => run.Spec.Seed == 1)];
+
+    /// <summary>Sweeps the first sample value that a set accepts.</summary>
+    private static string Swept(string path, JsonNode schema)
+    {
+        foreach (string value in Forms(schema).SelectMany(form => form["enum"]?.AsArray().Reverse() ?? [])
+            .Select(word => word!.ToString()).Concat(Samples)
+            .Where(value => InputPath.Called(path)!.Field.Shape.Takes(Yaml.Word(value))))
+        {
+            string[] expected;
+            try
+            {
+                expected = Ids(path, AsSet(path, value));
+            }
+            catch (ScenarioException)
+            {
+                continue;
+            }
+
+            Assert.That(Ids(path, $"sweep: {{ {path}: [{value}] }}"), Is.EqualTo(expected), path);
+            return path;
+        }
+
+        Assert.Fail($"no sample value fits {path}");
+        return "";
+    }
+
+    private static IEnumerable<JsonNode> Forms(JsonNode schema) =>
+        (schema["anyOf"]?.AsArray().SelectMany(one => Forms(one!)) ?? []).Append(schema);
+
+    private static IEnumerable<(string, JsonNode)> Below(string path, JsonNode schema) =>
+        Forms(schema).SelectMany(form => form["properties"]?.AsObject() ?? [])
+            .SelectMany(key => Below($"{path}.{key.Key}", key.Value!).Prepend(($"{path}.{key.Key}", key.Value!)));
+
+    private static string AsSet(string path, string value) => "sets: [ { name: a, "
+        + $"{path.Replace(".", ": { ", StringComparison.Ordinal)}: {value} {new string('}', path.Split('.').Length)} ]";
+
+    private static string[] Ids(string path, string keys) => [.. Plan.Of(FileOf(path, keys)).Select(run => run.Id)];
+
+    private static ScenarioFile FileOf(string path, string keys)
+    {
+        YamlMapping scenario = Parsed("name: s, question: q, profile: mainnet-2026, seeds: [1], upgrade-study: { "
+            + "strategies: [hcu] }, nodes: { consensus: 5, collection: 2, execution: 4, verification: 4, access: 1 }");
+        foreach (var need in Needs.Where(need => path.Contains(need.Word, StringComparison.Ordinal)))
+            scenario = scenario.Put(Yaml.Word(need.Value), need.Path.Split('.'));
+        if (path.Split('.') is [.., "lognormal", _] inner)
+            scenario = scenario.Put(Parsed("median: 5ms, sigma: 0.1"), inner.AsSpan(..^1));
+        return ScenarioFile.Of("s.yaml", $"format: 2\nscenarios: [ {FlowText.Inner(scenario.With(Parsed(keys)))} ]");
+    }
+
+    private static YamlMapping Parsed(string keys) =>
+        (YamlMapping)YamlText.Parse(new InputFile("s.yaml", [], $"{{ {keys} }}"));
+}
