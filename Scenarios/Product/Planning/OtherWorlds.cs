@@ -73,7 +73,8 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         {
             known = [.. Assumed, .. inputs ??= StudyInputs.Of(scenario, profile, Files)];
             InputPath? input = InputPath.Called(name);
-            if (inputs.Where(one => IsCalled(one.Name, input?.Field.Range?.Name)).SelectMany(one => one.Instead)
+            if (inputs.Where(one => IsCalled(one.Name, input?.Field.Range?.Name))
+                .SelectMany(one => one.Instead.Concat(one.Unlisted))
                 .FirstOrDefault(one => IsCalled(one.Name, value)) is { } level) return level;
             if (input is { Refusal: null } && (input.IsOfStudy ? scenario.Study is not null
                 : input.Root == WorldFormat.Pipeline || input.Root == WorldFormat.Processing))

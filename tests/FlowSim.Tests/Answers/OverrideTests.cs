@@ -164,5 +164,35 @@ public sealed class OverrideTests
         Assert.That(output.ToString().ReplaceLineEndings(" "), Does.Contain(answer).And.Contain($"[{Code}]"));
     }
 
+    [TestCase("operators: { swap-delay: 40s }", "swap-delay", "x0.33 x3", "1m 2m")]
+    [TestCase("operators: { swap-delay: 20s }", "swap-delay", "x0.33 x3", "1m 1m")]
+    [TestCase("operators: { swap-delay: 40s }", "downtime", "3s 30s", "30s 30s")]
+    [TestCase("change: { chunks-affected: 25% }", "chunks-affected", "x0.1 x4", "12% 100%")]
+    [TestCase("restores: {}", "restore-rate", "x10 x0.1", "none 10h")]
+    [TestCase("restores: { backup-age: 1m..2m }", "backup-age", "x0.1 x5", "none 5m..10m")]
+    [TestCase("rollout: { staged: 1m }", "staging", "x0 x10", "0s 10m")]
+    [TestCase("verifier-restarts: { before: 2s }", "verifier-restarts", "x0.33 x3",
+        "before: 0s, after: 30s after: 30s, before: 6s")]
+    public void Sensitivity_scales_every_set_by_one_factor(string set, string name, string levels, string last)
+    {
+        var file = ScenarioFile.Of("s.yaml",
+            Study($"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
+        StudySource source = file.Scenarios[0].StudySource!;
+        IReadOnlyList<OtherWorld> variants = StudyInputs.Of(source.Text, source.Profile, file.Files)
+            .Single(one => name.Equals(one.Name.Text, StringComparison.Ordinal)).Instead;
+        Assert.That(string.Join(' ', variants.Select(one => one.Name.Text)), Is.EqualTo(levels));
+        WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);
+        Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Of(InputPath.Called(name)!
+            .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, one)).Keys)!))), Is.EqualTo(last));
+        Assert.That(varied.Sets[0].Study, Is.Null);
+    }
+
+    [TestCase("swap-delay=60s", 1)]
+    [TestCase("swap-delay=x3", 0)]
+    public void A_released_variant_name_still_plans_and_is_reported(string variant, int cancelled) => Assert.That(
+        ScenarioFile.Of("s.yaml", Study($"challenge: [{variant}]",
+                "sets: [ { name: a }, { name: b, upgrade-study: { operators: { swap-delay: 40s } } } ]"))
+            .Scenarios[1].Cancelled, Has.Count.EqualTo(cancelled));
+
     private static ScenarioResult Result(string yaml) => Simulate.Yaml(yaml).Scenarios.Single();
 }

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class StudyInputs
 {
     /// <summary>The longest time before activation at which a study may put the new image on disk.</summary>
-    private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+    public static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private readonly WrittenScenario text;
     private readonly WrittenStudy study;
@@ -33,9 +33,9 @@ internal sealed class StudyInputs
         WrittenScenario text, Profile profile, Closure files, WrittenSet? set = null)
     {
         if (text.Study is null) return [];
-        StudyVariant variant = StudyVariant.AllOf(text, profile, files, [])
-            .First(one => set is null || ReferenceEquals(one.Set, set));
-        return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All()
+        List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, [])[..text.Sets.Count];
+        StudyVariant variant = sets.First(one => set is null || ReferenceEquals(one.Set, set));
+        return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All(set is null ? sets : [])
             .ExceptBy(new OtherWorlds(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text,
                 StringComparer.Ordinal)];
     }
@@ -45,6 +45,7 @@ internal sealed class StudyInputs
     /// <param name="set">The set to change; null for all sets that do not override the input.</param>
     public static WrittenScenario Applied(WrittenScenario text, OtherWorld input, WrittenSet? set = null)
     {
+        if (input.Rewrite is { } rewrite) return rewrite(text);
         if (set is not null && input.Study is not null)
         {
             WrittenSet changed = set.With(Overrides.Merged(set.Sections, input.Keys));
@@ -63,16 +64,24 @@ internal sealed class StudyInputs
         { Study = keys.Find(StudyFormat.Key.Key), IsInput = true, Phrase = phrase };
 
     /// <summary>The inputs with a declared range, unless <c>assumed</c> already varies their key.</summary>
-    private IEnumerable<Assumption> All()
+    /// <param name="sets">The sets that the variants must reach.</param>
+    private IEnumerable<Assumption> All(IReadOnlyList<StudyVariant> sets)
     {
         foreach (InputPath input in InputPath.All.Where(one => one.Field.Range is not null)
             .OrderBy(one => one.Field.Range!.Order))
         {
             SensitivityRange range = input.Field.Range!;
-            if (text.Assumed.SelectMany(one => one.Instead).Any(other => input.WrittenIn(other.Keys) is not null)
-                || Levels(input, range.Kind, range.Factor) is not { } levels) continue;
-            yield return Varied(range.Name, range.Called, input.Path, levels) with
+            if (text.Assumed.SelectMany(one => one.Instead).Any(other => input.WrittenIn(other.Keys) is not null))
+                continue;
+            IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
+            ScaledInput each = new(input, sets);
+            OtherWorld[]? scaled = each.IsNeeded(study) ? [.. each.Variants()] : null;
+            if (levels is null && scaled is null or []) continue;
+            Assumption common = Varied(range.Name, range.Called, input.Path, levels ?? []);
+            yield return common with
             {
+                Instead = scaled ?? common.Instead,
+                Unlisted = scaled is null ? [] : common.Instead,
                 IsCapped = range.Kind is RangeKind.BackupAge && study.RestoreRate?.OldestBackup.Times(range.Factor)
                     is { } oldest && StudyClock.FollowedAge(oldest, variant.Waves.Length) < oldest,
             };

@@ -71,8 +71,8 @@ public sealed class StudyInputTests
         Does.Contain("restore-rate=rare"));
 
     [TestCase(Direct, ExitCode.Ok), Long]
-    [TestCase("assumed: [ { name: swap-delay, because: no operator publishes it, instead: "
-        + "[ { name: 60s, upgrade-study: { operators: { swap-delay: 60s } } } ] } ]", ExitCode.ExpectationMissed)]
+    [TestCase("assumed: [ { name: staging, because: no operator publishes it, instead: "
+        + "[ { name: 40s, upgrade-study: { rollout: { staged: 40s } } } ] } ]", ExitCode.ExpectationMissed)]
     public void A_reversal_by_an_input_sets_the_exit_code_only_if_it_is_listed(string key, int expected)
     {
         using Tiny tiny = new(SomeStudy.Text(
@@ -82,7 +82,8 @@ public sealed class StudyInputTests
             "sets: [ { name: ours }, { name: fixed, upgrade-study: { operators: { swap-delay: 40s } } } ]")
             .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
         (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
-        Assert.That(output, Does.Match(@"but\s+better\s+with\s+swap-delay=60s"));
+        Assert.That(output, Does.Match(@"but\s+identical\s+with\s+staging=40s"));
+        Assert.That(output, Does.Match(@"\nswap-delay=x3 +\+60.0 s .* worse\n"), "3 x (40 s - 20 s)");
         Assert.That(code, Is.EqualTo(expected), error);
     }
 

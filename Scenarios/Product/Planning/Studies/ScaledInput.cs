@@ -1,0 +1,85 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>
+/// Varies an input in which a study's sets differ. One value for all would erase their difference, or not reach them,
+/// so each set's value is multiplied by the same factor.
+/// </summary>
+/// <param name="sets">The study in each set.</param>
+internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> sets)
+{
+    private readonly SensitivityRange range = input.Field.Range!;
+    private readonly InputPath[] parts = input.Refusal is null ? [input] : [.. input.Parts];
+
+    /// <summary>Whether a set writes the input, or uses it although the scenario does not.</summary>
+    public bool IsNeeded(WrittenStudy scenario) => sets.Any(set =>
+        parts.Any(part => part.FixedIn(set.Set.Sections) is not null)
+        || (SizeIn(set.Study) > 0 && SizeIn(scenario) == 0));
+
+    /// <summary>A lower and a higher variant, as far as every set allows, named like <c>x0.33</c>.</summary>
+    public IEnumerable<OtherWorld> Variants()
+    {
+        (double Least, double Most)[] limits = [.. sets.Where(set => SizeIn(set.Study) > 0).Select(LimitsIn)];
+        return limits.Length == 0 ? [] :
+            from factor in (double[])[limits.Max(one => one.Least), limits.Min(one => one.Most)]
+            let name = FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}")
+            where name is not "x1"
+            select StudyInputs.Variant(name, Yaml.Mapping()) with { Rewrite = text => Scaled(text, factor) };
+    }
+
+    /// <summary>The input's share in millionths, or its longest time in nanoseconds; 0 if it is unused.</summary>
+    private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.SwapsVerifiers ? 0
+        : parts.Max(part => part.ValueIn(study.Keys) switch
+        {
+            null or YamlScalar { Text: Field.None } => 0,
+            var value when part.Field is Field<long> share => share.Read(value),
+            var value when part.Field is Field<Quantiles> time => StudyWorld.Long(time.Read(value)).Nanoseconds,
+            var value => RestoreFormat.Ages.Read(value).Oldest.Nanoseconds,
+        });
+
+    private (double, double) LimitsIn(StudyVariant set)
+    {
+        (double size, double lower) = (SizeIn(set.Study), 1.0 / range.Factor);
+        double UpTo(double most) => Math.Clamp(most / size, 1, range.Factor);
+        return range.Kind switch
+        {
+            RangeKind.Rate =>
+                (Math.Clamp(ScheduleEstimator.ShortestInterval(set.World).Nanoseconds / size, lower, 1), range.Factor),
+            RangeKind.BackupAge =>
+                (lower, UpTo(StudyClock.FollowedAge(new(long.MaxValue), set.Waves.Length).Nanoseconds)),
+            RangeKind.Staging => (0, UpTo(StudyInputs.Month.Nanoseconds)),
+            RangeKind.Joiners => (0, UpTo(StudyFormat.Everything / 2.0)),
+            RangeKind.Images => (0, StudyFormat.Everything / size),
+            RangeKind.Plain or RangeKind.VerifierPeriod =>
+                (lower, UpTo(input.Field is Field<long> ? StudyFormat.Everything : StudyInputs.Month.Nanoseconds)),
+            _ => throw new InvalidOperationException($"{range.Kind} has no limits"),
+        };
+    }
+
+    /// <summary>Scales each value where it is written, so that a set that inherits it cancels no condition.</summary>
+    private WrittenScenario Scaled(WrittenScenario text, double factor)
+    {
+        string key = StudyFormat.Key.Key;
+        WrittenScenario scaled = text with { Source = Put(text.Source!, text.Study!.Keys, text.Source!) };
+        return scaled with
+        {
+            Sets = [.. text.Sets.Select(set => set.With(Put(set.Sections,
+                StudyFormat.Key.Read(Overrides.Study(text, set)).Keys,
+                Yaml.Mapping((key, Overrides.Study(scaled, set))))))],
+        };
+
+        YamlMapping Put(YamlMapping own, YamlMapping before, YamlMapping now) => parts.Aggregate(own, (keys, part) =>
+            Times(part.ValueIn(before), factor) is { } value
+                && !FlowText.Of(value).Equals(FlowText.Of(part.ValueIn(now)!), StringComparison.Ordinal)
+                ? part.Put(keys, Yaml.At(text.Study!.At, value))
+                : keys);
+    }
+
+    private YamlNode? Times(YamlNode? value, double factor) => value is null or YamlScalar { Text: Field.None } ? null
+        : input.Field is Field<long> share
+            ? Yaml.Word(Scalars.Percent.TextOf((long)Math.Round(share.Read(value) * factor)))
+        : InputPath.Scaled(value,
+            time => SimDuration.FromMilliseconds((long)Math.Round(time.Nanoseconds / 1e6 * factor)));
+}
