@@ -173,7 +173,7 @@ public static class PlotFrame
 }
 
 /// <summary>A set's colour, line pattern and marker, each of which alone distinguishes up to five sets.</summary>
-/// <remarks>Uses the colour-blind-safe Okabe-Ito palette.</remarks>
+/// <remarks>The colours are those of the HTML report's light theme, in which only the baseline is grey.</remarks>
 public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Marker)
 {
     /// <summary>Width of a line in pixels.</summary>
@@ -181,8 +181,8 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
 
     private static readonly Color[] Colors =
     [
-        new(0, 0, 0), new(213, 94, 0), new(0, 114, 178), new(0, 158, 115),
-        new(204, 121, 167), new(230, 159, 0), new(86, 180, 233),
+        .. ((string[])["#545f70", "#0b63c5", "#b25100", "#7b42bd", "#00757a", "#b12b7c", "#6b6a00", "#7a4b35"])
+            .Select(hex => Color.FromHex(hex)),
     ];
 
     private static readonly LinePattern[] Patterns =
@@ -199,8 +199,8 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
     ];
 
     /// <summary>The style of the i-th set; combinations repeat only after 280 sets.</summary>
-    public static SetStyle Of(int index) => new(
-        Colors[index % Colors.Length], Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
+    public static SetStyle Of(int index) => new(Colors[index == 0 ? 0 : 1 + (index - 1) % (Colors.Length - 1)],
+        Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
 }
 
 /// <summary>A set's label in plots: its name, and whether its chain halted.</summary>

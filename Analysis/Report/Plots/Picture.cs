@@ -62,6 +62,7 @@ public sealed class EmbeddedFont : IFontResolver
 
     private static readonly Lock Gate = new();
     private static readonly SKData File = Load();
+    private static readonly SKTypeface Measured = SKTypeface.FromData(File);
     private static bool isRegistered;
 
     private EmbeddedFont()
@@ -84,6 +85,13 @@ public sealed class EmbeddedFont : IFontResolver
         string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing) => Resolve(fontName);
 
     public SKTypeface? CreateTypeface(string fontName, bool bold, bool italic) => Resolve(fontName);
+
+    /// <summary>The width of a line of text, in pixels.</summary>
+    internal static double WidthOf(string text, float size)
+    {
+        using SKFont font = new(Measured, size);
+        return font.MeasureText(text);
+    }
 
     private static SKTypeface? Resolve(string name) =>
         string.Equals(name, Family, StringComparison.Ordinal) ? SKTypeface.FromData(File) : null;

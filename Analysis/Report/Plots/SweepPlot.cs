@@ -1,154 +1,217 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using ScottPlot;
-using ScottPlot.Plottables;
-using ScottPlot.TickGenerators;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>A sweep of an upgrade study: the rate against the first factor, with a line for each strategy and a panel
-/// for each value of the second factor. Halts get a second row of panels.</summary>
+/// <summary>A sweep's metrics against its first factor, with a panel for each metric and condition.</summary>
+/// <remarks>An upgrade study has a line for each set and strategy, and panels for each level of the second factor.
+/// Other sweeps have a line for each level of the second factor.</remarks>
 public sealed record SweepPlot(ScenarioResult Result) : Picture
 {
-    /// <summary>The distance between panel rows, in row heights.</summary>
-    private const double RowStep = 1.3;
+    private const int MostPanels = 24;
+    private const double Edge = 24, Gap = 30, Across = Width - 2 * Edge;
 
-    private const float MarkerSize = 16;
-
-    /// <summary>Roughly how many tick label characters fit across all panels.</summary>
-    private const double LettersAcross = 100;
-
-    private readonly StudyArm[][] lines = [.. StudyArm.Lines(Result.Arms)];
-    private readonly string[] metrics = SweepText.Metrics(Result);
-
-    public override int Height => 400 + 550 * metrics.Length;
-
-    private string[] Series => [.. lines.Select(line => line[0].Series).Distinct(StringComparer.Ordinal)];
-
-    private string[] Panels => [.. lines.Select(line => line[0].Panel).Distinct(StringComparer.Ordinal)];
-
-    private FactorLevel[] Stops => [.. lines.MaxBy(line => line.Length)!.Select(arm => arm.Factors[0])];
-
-    private int Levels => Stops.Length;
-
-    /// <summary>
-    /// The x position of each sweep level, from 0 to the level count minus one, and the scale's name.
-    /// </summary>
-    /// <remarks>Levels are evenly spaced only if they are non-numeric, or their labels would overlap otherwise.
-    /// </remarks>
-    internal (double[] Places, string Scale) Axis
+    public override int Height
     {
         get
         {
-            double[] even = [.. Enumerable.Range(0, Levels).Select(level => (double)level)];
-            if (Levels < 3 || Stops.Any(stop => stop.Value is null)) return (even, "");
-            double[] values = [.. Stops.Select(stop => stop.Value!.Value)];
-            double least = Panels.Length * (Levels + 0.5) * (Stops.Max(stop => stop.Text.Length) + 0.5) / LettersAcross;
-            return Spread(values) is var linear && Gap(linear) >= least ? (linear, "")
-                : values[0] > 0 && Spread([.. values.Select(Math.Log10)]) is var log && Gap(log) >= least
-                    ? (log, " (log scale)")
-                : (even, " (not to scale)");
-
-            double[] Spread(double[] all) => [.. all.Select(one => (Levels - 1) * (one - all[0]) / (all[^1] - all[0]))];
-
-            static double Gap(double[] all) => all.Zip(all.Skip(1), (one, next) => next - one).Min();
+            EmbeddedFont.Register();
+            using Plot trial = new();
+            return Draw(new PlotCanvas(trial));
         }
+    }
+
+    internal LevelAxis Axis => new(Arms.Select(arm => arm.Factors[0]), Columns);
+
+    private StudyArm[] Arms { get; init; } =
+        [.. Result.Arms.Where(arm => Result.Sets.Contains(arm.Set, StringComparer.Ordinal))];
+
+    private StudyArm[] Series => [.. Arms.DistinctBy(arm => arm.Series, StringComparer.Ordinal)];
+
+    private StudyArm[][] Facets =>
+        [.. Arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal).Select(facet => facet.ToArray())];
+
+    private string[] Metrics =>
+    [
+        .. (Result.Arms.Count > 0 ? SweepText.Metrics(Result) : []).Union(
+            Result.PrimaryMetrics.Concat(Result.Limits.Select(limit => limit.Metric))
+                .Where(metric => Result.Arms.Count == 0 || MetricCatalogue.Named(metric) != WindowMetrics.Halted),
+            StringComparer.Ordinal).DefaultIfEmpty(ArrivalObserver.FinalP50.Name),
+    ];
+
+    /// <summary>The metrics and conditions that have estimates.</summary>
+    private (string Metric, string Condition)[] Rows =>
+    [
+        .. from condition in Result.Conditions
+           from metric in Metrics
+           where Arms.Any(arm => Result.Find(metric, arm.Set, condition)?.Estimate is not null)
+           select (metric, condition),
+    ];
+
+    private int Columns => Facets.Length switch
+    {
+        1 => Math.Clamp(Rows.Length, 1, 2),
+        2 or 4 => 2,
+        _ => 3,
+    };
+
+    /// <summary>The plot of a sweep that is no upgrade study; null if fewer than two swept sets have results.</summary>
+    internal static SweepPlot? Of(
+        ScenarioResult result, IEnumerable<(string Set, IReadOnlyList<FactorLevel> Levels)> sets)
+    {
+        StudyArm[] arms =
+        [
+            .. from set in sets
+               where set.Levels.Count > 0 && result.Sets.Contains(set.Set, StringComparer.Ordinal)
+               select new StudyArm(set.Set, Named(set.Levels.Skip(1)), "")
+               {
+                   Factors = [set.Levels[0]],
+                   IsInFlowGo = !result.SetsWithRules.Contains(set.Set, StringComparer.Ordinal),
+               },
+        ];
+        return arms.Length < 2 ? null : new SweepPlot(result) { Arms = arms };
+    }
+
+    /// <summary>The panels, row by row.</summary>
+    internal SweepPanel[] Panels()
+    {
+        LevelAxis levels = Axis;
+        string[] series = [.. Series.Select(arm => arm.Series)];
+        bool plotsHalts = Metrics.Contains(WindowMetrics.Halted.Name, StringComparer.Ordinal);
+        var shown = (from row in Rows
+                     from facet in Facets
+                     select (row.Metric, row.Condition, Levels: Named(facet[0].Factors.Skip(1)),
+                         Marks: MarksOf(facet, row.Metric, row.Condition))).Take(MostPanels).ToArray();
+        return
+        [
+            .. from panel in shown
+               let digits = new Digits(panel.Metric, [])
+               let all = shown.Where(other => other.Metric.Equals(panel.Metric, StringComparison.Ordinal))
+                   .SelectMany(other => other.Marks).Select(mark => mark.Estimate)
+               select new SweepPanel((panel.Levels + Digits.Under(panel.Condition, Result, panel.Metric)).Trim(),
+                   Digits.Capitalized(digits.Axis) + CompressionText.ClockOf(Result, panel.Metric),
+                   new MetricAxis(digits, all), panel.Marks),
+        ];
+
+        SweepMark[] MarksOf(StudyArm[] arms, string metric, string condition) =>
+        [
+            .. from arm in arms
+               let estimate = Result.Find(metric, arm.Set, condition)?.Estimate
+               where estimate is not null
+               select new SweepMark(1 + Array.IndexOf(series, arm.Series), levels.IndexOf(arm.Factors[0]), estimate,
+                   !plotsHalts && HasHalts(arm.Set, condition)),
+        ];
+    }
+
+    /// <summary>The caption's sentences: the statistics, and each kind of mark that the panels have.</summary>
+    internal IEnumerable<string> Caption(SweepPanel[] panels)
+    {
+        var kinds = panels.Index().Where(one => one.Item.Marks.Count > 0)
+            .GroupBy(one => StatisticOf(one.Item), one => Letter(one.Index), StringComparer.Ordinal).ToArray();
+        if (kinds.Length == 0) yield return "Nothing was measured.";
+        foreach (var kind in kinds) yield return (kinds.Length > 1 ? string.Join(", ", kind) + " " : "") + kind.Key;
+        SweepMark[] marks = [.. panels.SelectMany(panel => panel.Marks)];
+        foreach (Bound bound in marks.Select(mark => mark.Estimate.Censoring).Except([Bound.None]).Order())
+        {
+            yield return bound is Bound.InPart ? "Hollow mark: measured only until a halt."
+                : $"Hollow mark with {Bounded.Sign(bound).Trim()}: {(bound is Bound.AtLeast ? "a lower" : "an upper")} "
+                    + "bound, as runs halted or ended first.";
+        }
+
+        if (marks.Any(mark => mark.Estimate is { Level: not null } and ({ Low: null } or { High: null })))
+            yield return "A bar without a cap is open-ended.";
+        if (marks.Any(mark => mark.Estimate is { Statistic: Statistic.Share, High: 0 }))
+            yield return "A rate of 0 without a bar is 0 by construction.";
+        if (marks.Any(mark => mark.HasHalts))
+            yield return $"{SweepMark.HaltSign} Finalization or sealing had stopped at the end of one or more runs.";
+        string[] proposed = [.. Arms.Where(arm => !arm.IsInFlowGo && IsInFlowGo(arm.Series))
+            .Select(arm => Named(arm.Factors)).Distinct(StringComparer.Ordinal)];
+        if (proposed.Length > 0) yield return $"Not in flow-go: {string.Join("; ", proposed)}.";
+        if (Result.TimeCompression is not null) yield return "The study's durations were compressed.";
+        if (Rows.Length * Facets.Length > panels.Length)
+            yield return Invariant($"These are the first {panels.Length} of {Rows.Length * Facets.Length} panels.");
     }
 
     protected override Plot Draw(bool isSvg)
     {
         EmbeddedFont.Register();
         Plot plot = new();
-        NumericManual xs = new(), ys = new();
-        for (int row = 0; row < metrics.Length; row++) DrawRow(plot, metrics[row], -row * RowStep, ys);
-        foreach ((int panel, StudyArm[] line) in lines.DistinctBy(one => one[0].Panel, StringComparer.Ordinal).Index())
-        {
-            foreach ((FactorLevel stop, double place) in Stops.Zip(Axis.Places))
-                xs.AddMajor(X(panel, place), stop.Text);
-            string title = string.Join(", ",
-                line[0].Factors.Skip(1).Select(level => $"{level.Label} {level.Text}"));
-            AddText(plot, title, X(panel, (Levels - 1) / 2.0), 1.04, Alignment.LowerCenter);
-        }
-
-        foreach ((int i, string series) in Series.Index())
-        {
-            var style = SetStyle.Of(i + 1);
-            plot.Legend.ManualItems.Add(new LegendItem
-            {
-                LabelText = series + (Result.Arms.Any(arm => !arm.IsInFlowGo
-                    && arm.Series.Equals(series, StringComparison.Ordinal)) ? " (not in flow-go)" : ""),
-                LineColor = style.Color,
-                LineWidth = style.LineWidth,
-                MarkerStyle = new MarkerStyle(style.Marker, MarkerSize, style.Color),
-            });
-        }
-
-        string statistic = MetricCatalogue.Named(metrics[0]).IsOfWindow ? "means with 95%" : "medians with 90%";
-        PlotFrame.Apply(plot, Result.Scenario,
-            FormattableString.Invariant($"{statistic} confidence intervals, {Result.Seeds} seeds"),
-            Stops[0].Label + Axis.Scale,
-            string.Join("      ", Enumerable.Reverse(metrics).Select(metric => new Digits(metric, []).Axis)));
-        (plot.Axes.Bottom.TickGenerator, plot.Axes.Left.TickGenerator) = (xs, ys);
-        plot.Axes.Bottom.TickLabelStyle.FontSize = Panels.Length * Levels > 16 ? 16 : PlotFrame.TickSize;
-        plot.HideGrid();
-        plot.Axes.SetLimits(-0.6, X(Panels.Length - 1, Levels - 0.4), -(metrics.Length - 1) * RowStep - 0.08, 1.16);
-        PlotFrame.AddLegend(plot);
+        PlotCanvas canvas = new(plot);
+        canvas.Finish(Draw(canvas));
         return plot;
     }
 
-    private double X(int panel, double level) => panel * (Levels + 0.5) + level;
+    private static string Named(IEnumerable<FactorLevel> levels) =>
+        string.Join(", ", levels.Select(level => $"{level.Label} {level.Text}"));
 
-    private void DrawRow(Plot plot, string metric, double bottom, NumericManual ticks)
+    private static string Letter(int panel) => $"({(char)('a' + panel)})";
+
+    private bool IsInFlowGo(string series) =>
+        Arms.Any(arm => arm.IsInFlowGo && arm.Series.Equals(series, StringComparison.Ordinal));
+
+    private bool HasHalts(string set, string condition) => Result.Problems.Any(problem =>
+        problem.Kind is ProblemKind.Halt or ProblemKind.Stall or ProblemKind.SealingStall
+        && (problem.Set ?? set, problem.Condition ?? JudgedThere.Calm) == (set, condition));
+
+    private string StatisticOf(SweepPanel panel) =>
+        (panel.Marks[0].Estimate.Statistic is Statistic.Median ? "Medians" : "Means")
+        + $" over {DivergenceText.Count(Result.Seeds, "seed")}"
+        + (panel.Marks.Max(mark => mark.Estimate.Level) is { } level
+            ? Invariant($"; bars are {100 * level:0}% confidence intervals.")
+            : ", without confidence intervals.");
+
+    /// <summary>Draws from top to bottom, and returns the height.</summary>
+    private int Draw(PlotCanvas canvas)
     {
-        double scale = new Digits(metric, []).Scale;
-        double most = Result.Estimates.Where(one => one.Metric.Equals(metric, StringComparison.Ordinal))
-            .Max(one => scale * (one.Estimate?.High ?? one.Estimate?.Value)) is > 0 and var high ? high : 1;
-        double power = Math.Pow(10, Math.Floor(Math.Log10(most / 5)));
-        double step = power * ((double[])[1, 2, 5, 10]).First(factor => 5 * factor * power >= most * 0.999999);
-        int steps = (int)Math.Ceiling(most / step - 1e-9);
-        for (int i = 0; i <= steps; i++)
+        (SweepPanel[] panels, LevelAxis levels, int columns) = (Panels(), Axis, Columns);
+        canvas.Write(Result.Scenario, Edge, Edge, Alignment.UpperLeft).LabelFontSize = 30;
+        double y = DrawLegend(canvas, Edge + 50), width = (Across + Gap) / columns - Gap;
+        double height = columns == 1 ? 640 : 400;
+        double margin = panels.Select(panel => panel.Margin(height)).DefaultIfEmpty().Max();
+        var groups = panels.Index().Chunk(Math.Max(Facets.Length, columns));
+        foreach (var row in groups.SelectMany(all => all.Chunk(columns)))
         {
-            double y = bottom + (double)i / steps;
-            ticks.AddMajor(y, (i * step).ToString("0.####", CultureInfo.InvariantCulture));
-            for (int panel = 0; panel < Panels.Length; panel++)
-                AddLine(plot, (X(panel, -0.4), y), (X(panel, Levels - 0.6), y), Colors.LightGray, 1);
+            double top = y;
+            foreach ((int column, (int index, SweepPanel panel)) in row.Index())
+            {
+                string title = panels.Length > 1 ? $"{Letter(index)} {panel.Title}".TrimEnd() : panel.Title;
+                top = Math.Max(top,
+                    12 + canvas.Write(PlotCanvas.Wrap(title, width - margin), Left(column), y, Alignment.UpperLeft));
+            }
+
+            foreach ((int column, (_, SweepPanel panel)) in row.Index())
+            {
+                PixelRect box = new((float)Left(column), (float)(Left(column) + width - margin),
+                    (float)(top + height), (float)top);
+                y = Math.Max(y, panel.Draw(canvas, box, levels, Series.Length) + Gap);
+            }
         }
 
-        foreach (StudyArm[] line in lines) DrawLine(plot, metric, line, value => bottom + scale * value / step / steps);
+        string[] caption = PlotCanvas.Wrap(string.Join(' ', Caption(panels)), Across);
+        return (int)(canvas.Write(caption, Edge, y, Alignment.UpperLeft) + Edge);
+
+        double Left(int column) => Edge + column * (width + Gap) + margin;
     }
 
-    private void DrawLine(Plot plot, string metric, StudyArm[] line, Func<double, double> height)
+    private double DrawLegend(PlotCanvas canvas, double y)
     {
-        int series = Array.IndexOf(Series, line[0].Series);
-        var style = SetStyle.Of(series + 1);
-        double shift = 0.4 * (series - (Series.Length - 1) / 2.0) / Math.Max(3, Series.Length);
-        (double X, double Y)? last = null;
-        foreach (StudyArm arm in line)
+        const double Symbol = 30;
+        double x = Edge, end = y;
+        foreach ((int i, StudyArm arm) in Series.Index())
         {
-            double level = Axis.Places[Math.Max(0, Array.IndexOf(Stops, arm.Factors[0]))];
-            if (Result.Find(metric, arm.Set)?.Estimate is not { } mean) continue;
-            (double X, double Y) point = (X(Array.IndexOf(Panels, arm.Panel), level + shift), height(mean.Value));
-            if (last is { } before) AddLine(plot, before, point, style.Color, style.LineWidth);
-            if (mean is { Low: { } low, High: { } high })
-                AddLine(plot, (point.X, height(low)), (point.X, height(high)), style.Color, 2);
-            plot.Add.Marker(point.X, point.Y, style.Marker, MarkerSize, style.Color);
-            if (mean.Censoring is not Bound.None)
-                AddText(plot, $" {Bounded.Sign(mean.Censoring)}", point.X + 0.04, point.Y, Alignment.LowerLeft);
-            last = point;
+            string name = (arm.Series + (IsInFlowGo(arm.Series) ? "" : ArmLabels.NotInFlowGo)).Trim();
+            if (name.Length == 0) return y;
+            double width = Symbol + PlotCanvas.WidthOf(name);
+            if (x + width > Edge + Across) (x, y) = (Edge, end);
+            canvas.Mark(x + 11, y + PlotCanvas.LineHeight / 2, i + 1);
+            end = canvas.Write(PlotCanvas.Wrap(name, Across - Symbol), x + Symbol, y, Alignment.UpperLeft);
+            x += width + Gap;
         }
-    }
 
-    private static void AddLine(Plot plot, (double X, double Y) from, (double X, double Y) to, Color color, float width)
-    {
-        LinePlot line = plot.Add.Line(from.X, from.Y, to.X, to.Y);
-        (line.LineColor, line.LineWidth) = (color, width);
-    }
-
-    private static void AddText(Plot plot, string text, double x, double y, Alignment alignment)
-    {
-        Text label = plot.Add.Text(text, x, y);
-        (label.LabelFontSize, label.LabelFontName) = (PlotFrame.TickSize, EmbeddedFont.Family);
-        label.LabelAlignment = alignment;
+        return end + 20;
     }
 }

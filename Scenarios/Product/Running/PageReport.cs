@@ -114,9 +114,13 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     {
         { Judged: null } or { Map: not null } or { Result.RareCause: not null } => null,
         { Result.Arms: [_, ..] arms } => Sliders.Of(arms.Select(arm => (arm.Set, arm.Factors))),
-        _ => Sliders.Of(outcome.On!.Scenario.Sets.Select(set =>
-            (set.Name, (IReadOnlyList<FactorLevel>)[.. set.Swept.Select(StudyFactors.LevelOf)]))),
+        _ => Sliders.Of(LevelsOf(outcome.On!)),
     };
+
+    /// <summary>Each set with its level of each swept factor.</summary>
+    internal static IEnumerable<(string Set, IReadOnlyList<FactorLevel> Levels)> LevelsOf(OnRecord on) =>
+        on.Scenario.Sets.Select(set =>
+            (set.Name, (IReadOnlyList<FactorLevel>)[.. set.Swept.Select(StudyFactors.LevelOf)]));
 
     private void Add(OnRecord on, PageScenario scenario) =>
         made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));

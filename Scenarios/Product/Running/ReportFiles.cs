@@ -120,6 +120,8 @@ internal static class ReportFiles
         else if (outcome.Rates.Result?.Divergence is { } rates)
             reports.Figure("divergence", () => new DivergencePlot(rates));
         if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
+        if (outcome is { Map: null, On: { } on } && SweepPlot.Of(outcome.Result, PageReport.LevelsOf(on)) is { } sweep)
+            reports.Figure("sweep", () => sweep);
         reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
         if (outcome.Controller is { } single) reports.Figure("controller", () => new ControllerPlot(single));
         if (outcome.Report is ReportKind.Summary)

@@ -1,0 +1,78 @@
+using ScottPlot;
+using ScottPlot.Plottables;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>Draws in pixels from the top left corner, for a picture with several panels.</summary>
+internal sealed class PlotCanvas(Plot plot)
+{
+    public const float TextSize = PlotFrame.TickSize;
+    public const double LineHeight = 31;
+
+    /// <summary>ScottPlot sets this font higher than its alignment says.</summary>
+    private const double Drop = 5;
+
+    /// <summary>The HTML report's marks, by series.</summary>
+    private static readonly MarkerShape[] Shapes =
+    [
+        MarkerShape.FilledSquare, MarkerShape.FilledCircle, MarkerShape.FilledDiamond, MarkerShape.FilledTriangleUp,
+        MarkerShape.FilledTriangleDown,
+    ];
+
+    public static double WidthOf(string text) => EmbeddedFont.WidthOf(text, TextSize);
+
+    /// <summary>Breaks text into lines, after a space or inside a key's path where possible.</summary>
+    public static string[] Wrap(string text, double width)
+    {
+        List<string> lines = [];
+        while (text.Length > 1 && WidthOf(text) > width)
+        {
+            int fits = 1;
+            while (WidthOf(text[..(fits + 1)]) <= width) fits++;
+            int end = text.LastIndexOf(' ', fits);
+            if (end < 1) end = text.LastIndexOfAny(['-', '.', '+'], fits - 1) + 1;
+            if (end < 1) end = fits;
+            lines.Add(text[..end]);
+            text = text[end..].TrimStart();
+        }
+
+        return text.Length > 0 ? [.. lines, text] : [.. lines];
+    }
+
+    /// <summary>Fits the axes to the picture, once everything is drawn.</summary>
+    public void Finish(int height)
+    {
+        plot.Layout.Frameless();
+        plot.HideGrid();
+        plot.Axes.SetLimits(0, Picture.Width, -height, 0);
+    }
+
+    public void Line(double x, double y, double toX, double toY, Color color, float width)
+    {
+        LinePlot line = plot.Add.Line(x, -y, toX, -toY);
+        (line.LineColor, line.LineWidth) = (color, width);
+    }
+
+    public void Mark(double x, double y, int series, bool isHollow = false)
+    {
+        MarkerShape shape = Shapes[series % Shapes.Length];
+        float size = shape is MarkerShape.FilledSquare or MarkerShape.FilledCircle ? 17 : 22;
+        plot.Add.Marker(x, -y, shape, size, SetStyle.Of(series).Color);
+        if (isHollow) plot.Add.Marker(x, -y, shape, 0.6f * size, Colors.White);
+    }
+
+    public Text Write(string text, double x, double y, Alignment alignment)
+    {
+        Text label = plot.Add.Text(text, x, -y - Drop);
+        (label.LabelFontSize, label.LabelFontName) = (TextSize, EmbeddedFont.Family);
+        (label.LabelAlignment, label.LabelFontColor) = (alignment, Colors.Black);
+        return label;
+    }
+
+    /// <summary>Writes lines from <paramref name="y"/> down, and returns where they end.</summary>
+    public double Write(string[] lines, double x, double y, Alignment alignment)
+    {
+        foreach ((int i, string line) in lines.Index()) Write(line, x, y + i * LineHeight, alignment);
+        return y + lines.Length * LineHeight;
+    }
+}

@@ -1,0 +1,101 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Analysis;
+
+public sealed class SweepPlotTests
+{
+    private const string Latency = "wait-to-finality-p50";
+
+    [TestCase("2h=7200 10m=600 40m=2400", "x (min)", "10 40 120")]
+    [TestCase("600ms=0.6 1s=1", "x (ms)", "600 1000")]
+    [TestCase("1s=1 24h=86400", "x", "1s 24h")]
+    [TestCase("0.1%=0.001 0.01=0.01 100%=1", "x (%, log scale)", "0.1 1 100")]
+    [TestCase("never 30s=30", "x (s)", "30 never")]
+    [TestCase("true false", "x", "true false")]
+    [TestCase("0.6=0.6", "x", "0.6")]
+    public void The_axis_has_one_unit_and_ascending_levels(string levels, string title, string ticks)
+    {
+        LevelAxis axis = new(levels.Split(' ').Select(level => level.Split('=')).Select(parts => new FactorLevel(
+            "x", parts[0], parts is [_, var value] ? double.Parse(value, CultureInfo.InvariantCulture) : null)), 1);
+        Assert.That((axis.Title, string.Join(' ', axis.Ticks)), Is.EqualTo((title, ticks)));
+    }
+
+    [TestCase(0, 0)]
+    [TestCase(2.5, 2.5)]
+    [TestCase(-3, -3)]
+    [TestCase(-0.3, 12)]
+    [TestCase(2.61, 2.64)]
+    public void The_vertical_axis_holds_every_interval(double low, double high)
+    {
+        MetricAxis axis = new(new Digits(Latency, []),
+            [new IntervalEstimate(low, Statistic.Median, 5) { High = high }]);
+        Assert.That(((double[])[low, high]).Select(axis.PlaceOf), Has.All.InRange(-1e-6, 1 + 1e-6));
+        Assert.That(axis.Labels, Is.Unique.And.Length.InRange(3, 8));
+    }
+
+    [Test]
+    public void Plots_have_the_colours_of_the_report() => Assert.That(
+        Enumerable.Range(0, 8).Select(set => SetStyle.Of(set).Color.ToHex()),
+        Is.EqualTo(Regex.Matches(Repository.Text("Analysis/Report/Page/theme.css"), @"--set-\d: (#\w+)").Take(8)
+            .Select(match => match.Groups[1].Value.ToUpperInvariant())));
+
+    [Test]
+    public void The_caption_explains_exactly_the_marks_that_occur()
+    {
+        IntervalEstimate exact = new(2, Statistic.Median, 5) { Low = 1, High = 3, Level = 0.9 };
+        Assert.That(CaptionOf(exact), Is.EqualTo("Medians over 5 seeds; bars are 90% confidence intervals."));
+        Assert.That(CaptionOf(exact with { High = null, Censoring = Bound.AtLeast }),
+            Does.Contain("≥: a lower bound").And.Contain("open-ended"));
+        Assert.That(CaptionOf(exact, new ResultProblem(ProblemKind.Halt, 1, 5) { Set = "b" }),
+            Does.Contain(SweepMark.HaltSign), "a median hides one halt");
+    }
+
+    [Test, Long]
+    public void A_sweep_of_consensus_parameters_has_a_panel_for_each_metric_and_a_line_for_each_second_level()
+    {
+        using Tiny tiny = new("""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: Which view time and gain are best?
+                profile: mainnet-2024
+                nodes: { consensus: 4 }
+                seeds: 1..2
+                duration: { views: 60 }
+                warmup-views: 5
+                decides: [wait-to-finality-p50, block-rate]
+                sweep: { target-view-time: [800ms, 600ms], KI: [0.06, 0.6] }
+            """);
+        (int code, _, string error) = tiny.Run("--figures");
+        Assert.That(code, Is.Zero, error);
+        string[] texts = [.. XDocument.Load(Path.Combine(tiny.Derived, "sweep.svg")).Descendants()
+            .Where(element => element.Name.LocalName is "text").Select(element => element.Value.Trim())];
+        Assert.That(texts, Has.Exactly(2).EqualTo("Target view time (ms)").And.One.EndsWith(" 0.06")
+            .And.One.EqualTo("(b)"));
+    }
+
+    private static string CaptionOf(IntervalEstimate estimate, params ResultProblem[] problems)
+    {
+        string[] sets = ["a", "b"];
+        ScenarioResult result = new()
+        {
+            Scenario = "s",
+            Question = "?",
+            Kind = StudyKind.Comparison,
+            Nodes = 4,
+            Seeds = 5,
+            Runs = 10,
+            PlannedRuns = 10,
+            Sets = sets,
+            PrimaryMetrics = [Latency],
+            Problems = problems,
+            Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, JudgedThere.Calm, estimate))],
+        };
+        SweepPlot plot = SweepPlot.Of(result,
+            sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[new FactorLevel("x", set, null)])))!;
+        return string.Join(' ', plot.Caption(plot.Panels()));
+    }
+}
