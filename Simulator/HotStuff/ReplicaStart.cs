@@ -96,6 +96,9 @@ public sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig C
 
     /// <summary>Rules that flow-go does not have; null for none.</summary>
     public ConsensusRules? Rules { get; init; }
+
+    /// <summary>A set's block synchronization, which planning gives to the run; null for flow-go's.</summary>
+    internal Sync.SyncConfig? Sync { get; init; }
 }
 
 /// <summary>Network-wide parameters, set by the protocol state.</summary>

@@ -95,9 +95,11 @@ internal sealed record SweepPanel(string Title, string Metric, MetricAxis Values
         {
             (double x, double y) = At(mark);
             canvas.Mark(x, y, mark.Series, isHollow: mark.Estimate.Censoring is not Bound.None);
-            if (mark.Signs.Length > 0)
-                canvas.Write(mark.Signs, x - 4, y - 12, Alignment.LowerRight).LabelFontColor =
+            foreach ((int i, char sign) in mark.Signs.Index())
+            {
+                canvas.Write(sign.ToString(), x - 14, y - 12 - 20 * i, Alignment.LowerCenter).LabelFontColor =
                     SetStyle.Of(mark.Series).Color;
+            }
         }
 
         double? Up(double? value) => value is { } known ? Y(box, Values.PlaceOf(known)) : null;

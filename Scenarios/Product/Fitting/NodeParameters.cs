@@ -21,7 +21,11 @@ internal sealed record GivenParameters(
     /// <exception cref="ScenarioException">One is malformed.</exception>
     public static GivenParameters Of(string? flags, string? gains) => new(
         flags is null or AsProfile ? [] : FlagsOf(flags), gains is null or AsProfile ? [] : GainsOf(gains),
-        flags is AsProfile, gains is AsProfile);
+        flags is AsProfile, gains is AsProfile)
+    { Line = flags is null or AsProfile ? null : Yaml.Quoted(flags) };
+
+    /// <summary>The flags as given; null for none.</summary>
+    internal YamlScalar? Line { get; private init; }
 
     public bool Has(string key) => (GainNames.Contains(key, StringComparer.Ordinal) ? HasProfileGains : HasProfileFlags)
         || Flags.Concat(Gains).Any(entry => entry.Key.Text.Equals(key, StringComparison.Ordinal));
@@ -80,6 +84,7 @@ internal sealed class NodeParameters
     private static readonly Place Here = new("the fitted parameters", 1, 1);
 
     private readonly YamlMapping written;
+    private readonly YamlScalar? roleFlags;
     private readonly Parameters start;
     private readonly bool knowsTimeout;
     private readonly double margin;
@@ -94,6 +99,8 @@ internal sealed class NodeParameters
             : new YamlMapping(Here, []);
         Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(own, epoch.TargetView));
         written = Over(own, given.Flags, given.Gains);
+        roleFlags = Flags.Remaining(profile.World.Find(WorldFormat.Parameters.Key),
+            Yaml.Mapping(("flags", given.Line)));
         start = ParameterFormat.Section.Read(
             RelativeDuration.In(written, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));
         knowsTimeout = given.Has(Timeout);
@@ -136,7 +143,8 @@ internal sealed class NodeParameters
     /// the maximum view duration.
     /// </summary>
     /// <param name="values">A value for each unknown parameter.</param>
-    public YamlMapping OfProfile(IReadOnlyList<double> values) => With(values, longest => longest + margin);
+    public YamlMapping OfProfile(IReadOnlyList<double> values) =>
+        With(values, longest => longest + margin).With("flags", roleFlags);
 
     private YamlMapping With(IReadOnlyList<double> values, Func<double, double> leastTimeout)
     {

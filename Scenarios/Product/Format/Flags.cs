@@ -7,7 +7,8 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>Parses parameters from a node's command line.</summary>
 /// <remarks>Text pasted from shell scripts, systemd units, <c>docker run</c>, or Kubernetes, Helm and Compose
-/// <c>args</c> includes the node's other flags. Those are ignored and listed by <see cref="Notes"/>.</remarks>
+/// <c>args</c> includes the node's other flags. A <see cref="RoleFlag"/> is applied when the scenario is planned;
+/// the rest are ignored and listed by <see cref="Notes"/>.</remarks>
 public static class Flags
 {
     /// <summary>A line of flags as a mapping of flag names to values.</summary>
@@ -24,8 +25,7 @@ public static class Flags
     /// <summary>Unsimulated flow-go flags that resemble simulated ones, and must not be reported as typos.</summary>
     private static readonly string[] Namesakes =
     [
-        "hotstuff-startup-time", "hotstuff-proposal-duration", "hotstuff-timeout-decrease-factor",
-        "hotstuff-timeout-vote-aggregation-fraction",
+        "hotstuff-startup-time", "hotstuff-timeout-decrease-factor", "hotstuff-timeout-vote-aggregation-fraction",
     ];
 
     private static readonly Regex Word = new(
@@ -57,14 +57,35 @@ public static class Flags
     {
         if ((written as YamlMapping)?.Find("flags") is not { } node) yield break;
         CommandLine line = new(node);
+        string at = FormattableString.Invariant($"line {node.At.Line}: ");
+        foreach (string warning in line.Warnings) yield return at + warning;
+        if (line.Unmodelled.Count > 0)
+            yield return $"{at}these flags change the protocol, but FlowSim does not model them, so its results may "
+                + $"not hold for your nodes: {Listed(line.Unmodelled)}";
+        if (line.IsOfCollectionNode && line.Entries.Exists(one => Regex.IsMatch(one.Key.Text, "^hotstuff")))
+            yield return $"{at}timeout flags apply to consensus nodes, even beside a collection node's flags; for "
+                + $"clusters, write pipeline.switches.{RoleSettings.ClusterTimeout.Field.Key}";
         if (line.Others.Count > 0)
-            yield return FormattableString.Invariant($"line {node.At.Line}: these flags are not simulated and are ")
-                + "ignored: "
-                + string.Join(", ", line.Others.Distinct(StringComparer.Ordinal).Select(name => $"--{name}"));
+            yield return $"{at}these flags are not simulated and are ignored: {Listed(line.Others)}";
         if (line.Apart is { } truth)
             yield return $"{truth.At}: flow-go reads '{truth.Text}' as '{truth.Text.Split(' ')[0]}=true'; FlowSim uses "
                 + "the value as written";
     }
+
+    /// <summary>The <see cref="RoleFlag"/>s with valid values under a section's <c>flags</c>.</summary>
+    internal static IReadOnlyList<(RoleFlag Flag, YamlScalar Value)> OfRoles(YamlNode? written) =>
+        (written as YamlMapping)?.Find("flags") is { SaysNothing: false } node ? new CommandLine(node).OfRoles : [];
+
+    /// <summary>The flags that <see cref="Expand"/> leaves out and planning applies, as a line; null for none.
+    /// </summary>
+    internal static YamlScalar? Remaining(params IEnumerable<YamlNode?> sections) =>
+        sections.SelectMany(OfRoles).GroupBy(one => one.Flag).Select(same => same.Last()).ToArray() is [_, ..] all
+            ? new YamlScalar(all[0].Value.At, string.Join(' ', all.Select(one => $"--{one.Flag.Name}="
+                + one.Value.Text.Replace(" ", "", StringComparison.Ordinal))), IsQuoted: true)
+            : null;
+
+    private static string Listed(IEnumerable<string> names) =>
+        string.Join(", ", names.Distinct(StringComparer.Ordinal).Select(name => $"--{name}"));
 
     private sealed class FlagsShape : Shape<YamlMapping>
     {
@@ -93,7 +114,7 @@ public static class Flags
         {
             foreach (YamlNode part in node.Each) Split(part);
             for (int i = 0; i < words.Count; i++) Read(ref i);
-            if (Entries.Count + Others.Count == 0)
+            if (Entries.Count + OfRoles.Count + Unmodelled.Count + Warnings.Count + Others.Count == 0)
                 throw node.At.Error(
                     $"found no flag in {node.Found}; flags begin with -- and have the form --name=value");
         }
@@ -101,7 +122,17 @@ public static class Flags
         /// <summary>The flags that are parameters, with their values.</summary>
         public List<YamlEntry> Entries { get; } = [];
 
-        /// <summary>Names of the ignored flags.</summary>
+        public List<(RoleFlag Flag, YamlScalar Value)> OfRoles { get; } = [];
+
+        /// <summary>Names of the ignored flags that change the protocol.</summary>
+        public List<string> Unmodelled { get; } = [];
+
+        public List<string> Warnings { get; } = [];
+
+        public bool IsOfCollectionNode => OfRoles.Select(one => one.Flag.Name).Concat(Unmodelled).Concat(Others)
+            .Any(name => Regex.IsMatch(name, "^(ingress-addr|ingest-|builder-|tx-limit|hotstuff-proposal-duration)"));
+
+        /// <summary>Names of the other ignored flags.</summary>
         public List<string> Others { get; } = [];
 
         /// <summary>A boolean flag whose value follows a space instead of '='. flow-go ignores that value.</summary>
@@ -155,7 +186,8 @@ public static class Flags
                 : null;
             if (field is null)
             {
-                if (isFlag) Others.Add(name);
+                if (isFlag && equals < 0) ReadOther(name, ValueAfter(word with { Text = name }, next));
+                else if (isFlag) ReadOther(name, word with { Text = word.Text[(equals + 1)..] });
                 if (equals < 0 && next is not null && written.StartsWith('-')) index++;
                 return;
             }
@@ -179,6 +211,44 @@ public static class Flags
             Entries.Add(new YamlEntry(new YamlScalar(word.At, name, false), value));
         }
 
+        /// <summary>The value of a flag without '='; null if it lacks one.</summary>
+        private YamlScalar? ValueAfter(YamlScalar name, YamlScalar? next)
+        {
+            if (RoleFlag.Named(name.Text) is not { IsBoolean: true }) return next;
+            if (next is null || !Scalars.Truth.Takes(next)) return name with { Text = "true" };
+            Apart = name with { Text = $"--{name.Text} {next.Text}" };
+            return next;
+        }
+
+        /// <summary>Reads a flag that is no timing parameter. Earlier releases ignored it, so it is never refused.
+        /// </summary>
+        private void ReadOther(string name, YamlScalar? value)
+        {
+            if (RoleFlag.Named(name) is { } flag) Add(flag, value);
+            else if (RoleFlag.IsUnmodelled(name, value?.Text ?? "true"))
+            {
+                if (name is not "stop-at-height") Unmodelled.Add(name);
+                else Warnings.Add($"--{name} is not applied; write upgrade.strategy.{StrategyFormat.StopHeight.Key}");
+            }
+            else if (RoleFlag.Meant(name) is { } meant)
+                Warnings.Add($"unknown flag --{name} is ignored; did you mean --{meant.Name}?");
+            else Others.Add(name);
+        }
+
+        private void Add(RoleFlag flag, YamlScalar? value)
+        {
+            if ((value is null ? "it has no value" : flag.Refusal(value)) is { } why)
+            {
+                Warnings.Add($"--{flag.Name} is not applied: {why}");
+                return;
+            }
+
+            if (OfRoles.Exists(one => one.Flag == flag && !flag.AreSame(flag.ValueOf(one.Value), flag.ValueOf(value!))))
+                Warnings.Add($"--{flag.Name} has several values; all nodes use the last");
+            OfRoles.RemoveAll(one => one.Flag == flag);
+            OfRoles.Add((flag, value!));
+        }
+
         /// <summary>Rejects obsolete flags and likely typos of simulated flags.</summary>
         private static void RefuseSlip(YamlScalar word, string name, bool isFlag)
         {
@@ -187,9 +257,12 @@ public static class Flags
                     $"--{name} is a flag of older flow-go releases; write its successor --{now}, or remove it");
             string[] names = [.. ParameterFormat.FlagFields.Select(field => field.Key)];
             if (name.Length > 100 || Namesakes.Contains(name, StringComparer.Ordinal)) return;
+            if (RoleFlag.Named(name) is not null) return;
             if (names.Any(known => Nearest.Distance(known, name) <= 2 || Nearest.IsSame(known, name))
                 || (isFlag && Regex.IsMatch(name, "^(hotstuff|cruise-?ctl)")))
-                throw word.At.Error($"unknown flag --{name}; {Nearest.Allowed(name, names)}");
+                throw word.At.Error($"unknown flag --{name}; "
+                    + (RoleFlag.Meant(name) is { } meant ? $"did you mean --{meant.Name}?"
+                        : Nearest.Allowed(name, names)));
         }
     }
 }

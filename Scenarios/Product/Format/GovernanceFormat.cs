@@ -234,6 +234,15 @@ public static class ProtocolFormat
             "Whether a consensus node refuses to restart without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
+        Settings.Of("dkg-retries", Scalars.Whole(0, 100), "How often a private DKG message is resent.",
+            spec => spec.Dkg.Shares.Retries ?? 0,
+            (spec, count) => Resending(spec, spec.Dkg.Shares with { Retries = (int)count })),
+        Settings.Of("dkg-retry-wait", Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(600)),
+            "First retry delay of a private DKG message.", spec => spec.Dkg.Shares.FirstWait,
+            (spec, wait) => Resending(spec, spec.Dkg.Shares with { FirstWait = wait })),
+        Settings.Of("dkg-retry-jitter-percent", Scalars.Whole(1, 100), "Jitter of the retry delays, in percent.",
+            spec => spec.Dkg.Shares.JitterPercent,
+            (spec, percent) => Resending(spec, spec.Dkg.Shares with { JitterPercent = (int)percent })),
     ];
 
     /// <summary>The protocol keys that take a single value.</summary>
@@ -249,6 +258,9 @@ public static class ProtocolFormat
 
     public static readonly Section<WrittenProtocol> Section = new("protocol",
         [.. Single, Members, Governance], Build);
+
+    private static ProtocolSpec Resending(ProtocolSpec spec, Backoff shares) =>
+        spec with { Dkg = spec.Dkg with { Shares = shares } };
 
     private static WrittenProtocol Build(Values at)
     {

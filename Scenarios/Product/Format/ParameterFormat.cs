@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Sync;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -90,15 +91,16 @@ public static class ParameterFormat
         "Flags as on a node's command line: --name=value, separated by spaces.");
 
     /// <summary>All keys allowed under <c>parameters</c>, including the <c>flags</c> line.</summary>
-    public static readonly IReadOnlyList<Field> Written = [.. FlagFields, Constants, RulesFormat.Key, FlagText];
+    public static readonly IReadOnlyList<Field> Written =
+        [.. FlagFields, Constants, RulesFormat.Key, RoleSettings.Sync, FlagText];
 
     /// <summary>The <c>parameters</c> section before its <c>flags</c> line is split into keys.</summary>
     public static readonly UnreadShape Layer = new(
         new Section<YamlMapping>("parameters", Written, at => at.Only(Written)));
 
     /// <summary>The <c>parameters</c> section after its <c>flags</c> line is split into keys.</summary>
-    public static readonly Section<Parameters> Section = new("parameters", [.. FlagFields, Constants, RulesFormat.Key],
-        Build);
+    public static readonly Section<Parameters> Section = new("parameters",
+        [.. FlagFields, Constants, RulesFormat.Key, RoleSettings.Sync], Build);
 
     private static Parameters Over(Parameters parameters, Values at, Field<Func<Parameters, Parameters>> rules) =>
         at.Or(rules, same => same)(at.Or(Constants, same => same)(FlagSettings.Read(at, parameters)));
@@ -106,6 +108,8 @@ public static class ParameterFormat
     private static Parameters Build(Values at)
     {
         Parameters made = Over(Parameters.Shipped, at, RulesFormat.Key);
+        if (at.Or(RoleSettings.Sync, SyncConfig.FlowGo) is var sync && sync != SyncConfig.FlowGo)
+            made = made with { Sync = sync };
         return Refusal(made) is { } why ? throw Mistake(at, made, why) : made;
     }
 

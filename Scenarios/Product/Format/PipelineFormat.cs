@@ -1,5 +1,4 @@
 using FlowSim.Access;
-using FlowSim.Clusters;
 using FlowSim.Executing;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Sealing;
@@ -71,7 +70,7 @@ public static class PipelineFormat
             PipelineSpec spec = switches.Spec with
             {
                 Workload = at.Get(Work),
-                Clusters = ClusterSpec.FlowGo with { Count = (int)at.Get(Clusters) },
+                Clusters = switches.Spec.Clusters with { Count = (int)at.Get(Clusters) },
             };
             return new WrittenPipeline(spec, at.Or(Behaviours, []), at.At) { EmergencySealers = switches.Emergency };
         });
@@ -90,7 +89,7 @@ public sealed record WrittenSwitches(PipelineSpec Spec, WrittenChoice? Emergency
 /// </summary>
 public static class PipelineSwitches
 {
-    private static readonly PipelineSpec Usual = new() { Workload = new Workload { CallsPerThousandSeconds = 0 } };
+    private static readonly PipelineSpec Usual = RoleSettings.Usual;
 
     private static readonly Settings<PipelineSpec> Settings = new(Usual);
 
@@ -167,7 +166,8 @@ public static class PipelineSwitches
     ];
 
     public static readonly Section<WrittenSwitches> Section = new("switches",
-        [.. OfSealing.Fields(), Emergency, .. OfOthers.Fields()], Build);
+        [.. OfSealing.Fields(), Emergency, .. OfOthers.Fields(), .. RoleSettings.Switches.Fields(),
+            RoleSettings.ClusterTimeout.Field], Build);
 
     /// <summary>Describes which nodes use emergency sealing.</summary>
     public static string EmergencyText(WrittenPipeline pipeline) =>
@@ -176,7 +176,7 @@ public static class PipelineSwitches
 
     private static WrittenSwitches Build(Values at)
     {
-        PipelineSpec spec = OfOthers.Read(at, OfSealing.Read(at, Usual));
+        PipelineSpec spec = RoleSettings.Read(at, OfOthers.Read(at, OfSealing.Read(at, Usual)));
         (bool isEmergency, WrittenChoice? some) = at.Or(Emergency, (Usual.Sealing.EmergencySealing, null));
         return new WrittenSwitches(
             spec with { Sealing = spec.Sealing with { EmergencySealing = isEmergency } },

@@ -67,6 +67,9 @@ public sealed record WrittenScenario(
     /// </summary>
     internal bool IsOfRelease020 { get; init; }
 
+    /// <summary>The profile, once each <see cref="RoleFlag"/> has become a key here or in it; null before.</summary>
+    internal Profile? ProfileWithFlags { get; init; }
+
     /// <summary>The time compression already applied; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 

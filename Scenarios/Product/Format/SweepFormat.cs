@@ -101,6 +101,9 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Overrides of the scenario's <c>pipeline</c>, or null.</summary>
     internal YamlNode? Pipeline { get; init; }
 
+    /// <summary>The pasted flags that planning has yet to turn into keys, or null.</summary>
+    internal YamlNode? RoleFlags { get; init; }
+
     /// <summary>The set's own epoch <c>state</c>; null for the scenario's.</summary>
     internal YamlNode? State { get; init; }
 
@@ -113,7 +116,8 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>The set's keys other than its name and parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
         (WorldFormat.Processing.Key, Processing), (WorldFormat.Pipeline.Key, Pipeline), ("state", State),
-        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes));
+        ("upgrade", Upgrade), (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes),
+        ("flags", RoleFlags));
 
     /// <summary>The set with other values of the <see cref="Sections"/> that a sweep or variant can write.</summary>
     internal WrittenSet With(YamlMapping sections) => this with
@@ -171,6 +175,7 @@ public static class SetFormat
             at.Layer(WorldFormat.Protocol), at.Layer(WorldFormat.Processing), Flags.Expand(parameters))
         {
             Notes = [.. Flags.Notes(parameters)],
+            RoleFlags = Flags.Remaining(parameters),
             State = at.Node(State),
             ConsensusNodes = at.Or(ConsensusNodes, 0) > 0 ? at.Node(ConsensusNodes) : null,
             Pipeline = at.Layer(WorldFormat.Pipeline),

@@ -175,6 +175,7 @@ public static class Plan
         Epochs = set.Timeline.Epochs,
         LeadersInTurn = Turns.Of(set.Epoch.Leaders, resolved.Nodes, seed),
         Parameters = set.Parameters,
+        Sync = set.Parameters.Sync ?? Sync.SyncConfig.FlowGo,
         ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
         ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
         AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),

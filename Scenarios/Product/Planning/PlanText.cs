@@ -208,6 +208,8 @@ public static class PlanText
         to.Write(seeds);
         if (set.Population is { Nodes: var nodes }) to.Write(Line($"    nodes: {ByRole(nodes)}"));
         to.Write(Line($"    {Flags.Format(set.Parameters)}"));
+        if (RoleSettings.Changed(scenario.In(set).Pipeline?.Spec, set.Parameters) is { Length: > 0 } others)
+            to.Write(Line($"    {others}"));
         string constants = ChangedConstants(set.Parameters);
         if (constants.Length > 0) to.Write(Line($"    constants changed: {constants}"));
         if (set.Parameters.Rules is not null)

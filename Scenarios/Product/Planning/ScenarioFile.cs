@@ -161,11 +161,16 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
 
     internal static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
     {
+        if (text.ProfileWithFlags is not { } profile)
+        {
+            profile = ProfileName.IsPath(text.Profile.Text) || files.IsPacked(text.Profile.Text)
+                ? Profile.Read(files.Include(text.Profile))
+                : Profile.Named(text.Profile.Text);
+            return new PastedFlags(text, profile, applied => Resolve(applied, format, files, otherwise)).Resolved();
+        }
+
         (IReadOnlyList<string> skipped, IReadOnlyList<string> commas) = (text.Unchecked, text.CommaNotes);
         text = text with { State = text.State?.Read(files.Include) };
-        Profile profile = ProfileName.IsPath(text.Profile.Text) || files.IsPacked(text.Profile.Text)
-            ? Profile.Read(files.Include(text.Profile))
-            : Profile.Named(text.Profile.Text);
         SnapshotLayer? saved = text.State is { Snapshot: { } snapshot, At: var named }
             ? new SnapshotLayer(snapshot, profile, named, text.World)
             : null;

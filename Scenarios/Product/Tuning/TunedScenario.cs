@@ -86,7 +86,8 @@ public sealed partial class TunedScenario
         return at > 0 && !string.Equals(Rest(ScenarioFormat.Section.Read(written).Sets[at]), Rest(home),
             StringComparison.Ordinal);
 
-        static string Rest(WrittenSet one) => LoneScenario.TextOf(BesideParameters(one, Yaml.Mapping()));
+        static string Rest(WrittenSet one) => LoneScenario.TextOf(
+            BesideParameters(one, Yaml.Mapping((RoleSettings.Sync.Key, one.Parameters.Find(RoleSettings.Sync.Key)))));
     }
 
     /// <summary>The scenario with candidate sets appended, and with the given seeds.</summary>

@@ -24,8 +24,8 @@ public sealed class FoundFlagsTests
     [Test]
     public void Name_the_flags_without_a_meaning_in_a_note()
     {
-        YamlNode set = Parsed("{ flags: --nodeid ab12 --hotstuff-min-timeout=2s --chunk-alpha=1 }");
-        Assert.That(Flags.Notes(set).Single(), Does.EndWith("are ignored: --nodeid, --chunk-alpha"));
+        YamlNode set = Parsed("{ flags: --nodeid ab12 --hotstuff-min-timeout=2s --chunk-alpha=1 --loglevel=info }");
+        Assert.That(Flags.Notes(set).Single(), Does.EndWith("are ignored: --nodeid, --loglevel"));
     }
 
     [TestCase("--hotstuff-min-timout=2s", "did you mean 'hotstuff-min-timeout'?")]

@@ -92,6 +92,10 @@ internal static class MemberRules
         }
     }
 
+    internal static IEnumerable<Note> NoApprovals(PlannedRun run) => run.Spec.Pipeline?.Sealing.RequiredApprovals is 0
+        ? [new Note("no approvals", "seals need no approvals, so verification cannot stop an incorrect result")]
+        : [];
+
     /// <summary>Warns if ejections leave too few nodes to collect, finalize, execute or verify.</summary>
     public static IEnumerable<Note> Ejections(PlannedRun run)
     {
@@ -194,12 +198,15 @@ internal static class MemberRules
             if (pipeline.Sealing.EmergencySealing || pipeline.EmergencySealers is not null) continue;
             int[] verifiers = MembersAt(run, Role.Verification, since);
             int away = verifiers.Count(IsAway);
-            double chunks = 1 / AllAway(pipeline.Verification.PerChunk, away, verifiers.Length);
+            int required = pipeline.Sealing.RequiredApprovals;
+            double chunks = 1 / FewerOnline(required, pipeline.Verification.PerChunk, away, verifiers.Length);
             if (chunks > (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds) continue;
-            string which = chunks == 1 ? "every chunk" : FormattableString.Invariant($"one chunk in {chunks:0}");
+            string which = chunks < 1 + 1e-9
+                ? "every chunk"
+                : FormattableString.Invariant($"one chunk in {chunks:0}");
             return [new Note("too few to verify", from + FormattableString.Invariant($"{away} of {verifiers.Length} ")
-                + FormattableString.Invariant($"verification nodes are offline, including all verifiers of {which}: ")
-                + $"sealing halts at the first such chunk; {Advice}")];
+                + $"verification nodes are offline, including {(required > 1 ? "too many" : "all")} verifiers of "
+                + $"{which}: sealing halts at the first such chunk; {Advice}")];
         }
 
         return [];
@@ -224,9 +231,9 @@ internal static class MemberRules
         decimal Weight(int[] nodes) => nodes.Sum(node => (decimal)run.Spec.Nodes[node].Weight);
     }
 
-    /// <summary>The probability that all randomly assigned verifiers of a chunk are offline.</summary>
-    private static double AllAway(int drawn, int away, int of) =>
-        Enumerable.Range(0, drawn).Aggregate(1.0, (chance, i) => chance * Math.Max(0, away - i) / (of - i));
+    /// <summary>The probability that fewer than <c>required</c> of a chunk's random verifiers are online.</summary>
+    private static double FewerOnline(int required, int drawn, int away, int of) =>
+        drawn > of ? 0 : MathNet.Numerics.Distributions.Hypergeometric.CDF(of, of - away, drawn, required - 1);
 
     /// <summary>The members of a role at a given time, assuming that views meet their target time.</summary>
     private static int[] MembersAt(PlannedRun run, Role role, SimTime at)

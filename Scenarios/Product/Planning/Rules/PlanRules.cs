@@ -81,6 +81,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(ProtocolRules.ShortPhases),
         new Noted<PlannedRun>(ProtocolRules.Restarts),
         new Noted<PlannedRun>(MemberRules.Ejections),
+        new Noted<PlannedRun>(MemberRules.NoApprovals),
         new Noted<PlannedRun>(OperatorRules.LateReturn),
         new Noted<PlannedRun>(OperatorRules.LateRecovery),
         new Noted<PlannedRun>(StrategyRules.LateSpork),

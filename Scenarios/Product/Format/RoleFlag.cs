@@ -1,0 +1,123 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A flow-go flag that stands for a key outside the consensus timing parameters.</summary>
+/// <remarks>Sources: cmd/consensus/main.go, cmd/collection/main.go, cmd/verification_builder.go,
+/// cmd/execution_config.go, cmd/access/node_builder and cmd/scaffold.go.</remarks>
+/// <param name="Section">The keys above <paramref name="Field"/> in a set.</param>
+internal sealed record RoleFlag(string Name, string[] Section, Field Field)
+{
+    public static readonly IReadOnlyList<RoleFlag> All =
+    [
+        .. RoleSettings.Switches.Select(setting => OfPipeline(setting.Field.Key)),
+        OfPipeline("emergency-sealing-active", "emergency-sealing") with { IsBoolean = true },
+        OfPipeline("stop-control-enabled") with { IsBoolean = true },
+        OfPipeline("script-execution-mode", "script-execution"),
+        OfPipeline("ledger-service-addr", "ledger") with
+        {
+            Meaning = address => address.Length > 0 ? "service" : "in-process",
+        },
+        OfProtocol("require-beacon-key") with { IsBoolean = true },
+        OfProtocol("dkg-messaging-engine-retry-base-wait", "dkg-retry-wait"),
+        OfProtocol("dkg-messaging-engine-retry-max", "dkg-retries"),
+        OfProtocol("dkg-messaging-engine-retry-jitter-percent", "dkg-retry-jitter-percent"),
+        OfProtocol("dynamic-startup-sleep-interval", "join-poll-interval"),
+        OfProtocol("dynamic-startup-epoch-phase", "join-phase") with
+        {
+            Meaning = phase => phase switch
+            {
+                "EpochPhaseStaking" => "at-once",
+                "EpochPhaseSetup" => "setup",
+                "EpochPhaseCommitted" => "committed",
+                _ => phase,
+            },
+        },
+        .. RoleSettings.Sync.Shape.Fields.Select(key => new RoleFlag($"sync-{key.Key}", [RoleSettings.Sync.Key], key)),
+    ];
+
+    /// <summary>
+    /// Flags that change the protocol and have no key, each with the value that the model corresponds to, if any.
+    /// </summary>
+    private static readonly string[] Unmodelled =
+    [
+        "required-verification-seal-approvals=0", "min-interval=1ms", "max-interval=90s", "hotstuff-startup-time",
+        "hotstuff-timeout-decrease-factor", "hotstuff-timeout-vote-aggregation-fraction",
+        "compliance-skip-proposals-threshold", "dynamic-startup-epoch=current", "observer-mode=false",
+        "disable-fees=false", "scheduled-callbacks-enabled=true", "config-file", "message-queue-size",
+        "cluster-compliance-skip-proposals-threshold", "ingest-max-col-byte-size=3000000", "builder-rate-limit=0",
+        "builder-priority-payers=", "ingest-tx-rate-limit-payers=", "ingest-check-scripts-parse=false",
+        "collection-provider-workers", "max-collection-provider-cache-size",
+        "chunk-limit=10000", "backoff-multiplier=2", "block-workers", "stop-at-height=0",
+        "pause-execution=false", "enable-checker=true", "computer-max-concurrency=1", "mtrie-cache-size=500",
+        "chunk-data-pack-workers", "chunk-data-pack-query-timeout", "chunk-data-pack-delivery-timeout",
+        "chdp-request-queue", "receipt-request-workers", "receipt-request-cache", "max-graceful-stop-duration",
+        "temp-onflow-only-lns=false", "public-access-id=", "pruning-config-threshold",
+        "version-control-enabled=true", "static-collection-ingress-addr=", "preferred-execution-node-ids=",
+        "fixed-execution-node-ids=", "circuit-breaker-enabled=false", "check-payer-balance-mode=disabled",
+        "script-execution-min-height=0", "script-execution-max-height", "api-rate-limits=",
+    ];
+
+    /// <summary>Whether the flag alone means true.</summary>
+    public bool IsBoolean { get; private init; }
+
+    /// <summary>Converts the flag's value to the key's.</summary>
+    private Func<string, string> Meaning { get; init; } = value => value;
+
+    public static RoleFlag? Named(string name) =>
+        All.FirstOrDefault(flag => flag.Name.Equals(name, StringComparison.Ordinal));
+
+    /// <summary>Whether a node with this flag behaves differently from the model.</summary>
+    public static bool IsUnmodelled(string name, string value) =>
+        Regex.IsMatch(name, "^(gossipsub|unicast|alsp)-(?!.*tracer)")
+        || Unmodelled.Select(flag => flag.Split('=')).Any(flag => flag[0].Equals(name, StringComparison.Ordinal)
+            && !value.Equals(flag.ElementAtOrDefault(1), StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>The flag that an unknown name probably misspells; null if none.</summary>
+    public static RoleFlag? Meant(string name) => name.Length > 100 ? null
+        : All.FirstOrDefault(flag => Nearest.Distance(flag.Name, name) <= 2 || Nearest.IsSame(flag.Name, name)
+            || (flag.Name.StartsWith(name, StringComparison.Ordinal) && Nearest.IsSame(flag.Field.Key, name)));
+
+    /// <summary>The key's value for a value of the flag.</summary>
+    public YamlScalar ValueOf(YamlScalar pasted) => pasted with { Text = Meaning(pasted.Text) };
+
+    /// <summary>Whether two values of the key differ at most in spelling.</summary>
+    public bool AreSame(YamlNode one, YamlNode other) => Plain(one).Equals(Plain(other));
+
+    /// <summary>Why the key cannot take a value of the flag; null if it can.</summary>
+    public string? Refusal(YamlScalar pasted)
+    {
+        try
+        {
+            Field.Shape.Check(ValueOf(pasted));
+            return null;
+        }
+        catch (ScenarioException wrong)
+        {
+            return ReasonOf(wrong);
+        }
+    }
+
+    /// <summary>An error's message without its position.</summary>
+    public static string ReasonOf(ScenarioException wrong) => wrong.At is var (file, line, column)
+        ? wrong.Message.Replace($"{new Place(file, line, column)}: ", "", StringComparison.Ordinal)
+        : wrong.Message;
+
+    private static RoleFlag OfPipeline(string name, string? key = null) =>
+        new(name, ["pipeline", "switches"], Among(PipelineSwitches.Section.Fields, key ?? name));
+
+    private static RoleFlag OfProtocol(string name, string? key = null) =>
+        new(name, ["protocol"], Among(ProtocolFormat.Single, key ?? name));
+
+    private static Field Among(IEnumerable<Field> fields, string key) =>
+        fields.First(one => one.Key.Equals(key, StringComparison.Ordinal));
+
+    private object Plain(YamlNode value) => Field.Shape switch
+    {
+        _ when IsBoolean && Scalars.Truth.Takes(value) => Scalars.Truth.Read(value),
+        Shape<long> whole when whole.Takes(value) => whole.Read(value),
+        Shape<SimDuration> time when time.Takes(value) => time.Read(value),
+        _ => FlowText.Of(value),
+    };
+}

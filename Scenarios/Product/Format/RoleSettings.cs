@@ -1,0 +1,159 @@
+using FlowSim.Access;
+using FlowSim.Clusters;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Sealing;
+using FlowSim.Specs;
+using FlowSim.Sync;
+using FlowSim.Verifying;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The keys for flow-go's flags of the transaction pipeline and of block synchronization.</summary>
+internal static class RoleSettings
+{
+    private static readonly SimDuration Millisecond = SimDuration.FromMilliseconds(1);
+    private static readonly Shape<SimDuration> Interval = Scalars.Duration(Millisecond, SimDuration.FromSeconds(3600));
+    private static readonly Shape<long> Count = Scalars.Whole(1, 1_000_000_000);
+    private static readonly Shape<long> Amount = Scalars.Whole(1, 1_000_000_000_000);
+    private static readonly Shape<long> Buffer = Scalars.Whole(0, (long)ClusterSpec.FlowGo.TransactionExpiry - 1);
+
+    public static readonly PipelineSpec Usual = new() { Workload = new Workload { CallsPerThousandSeconds = 0 } };
+
+    private static readonly Settings<PipelineSpec> Settings = new(Usual);
+
+    /// <summary>The pipeline's switches that have the name of their flag.</summary>
+    public static readonly IReadOnlyList<Setting<PipelineSpec>> Switches =
+    [
+        OfVerifiers("chunk-alpha", Scalars.Whole(1, 1_000), "Verifiers assigned to each chunk.",
+            spec => spec.PerChunk, (spec, value) => spec with { PerChunk = (int)value }),
+        OfSealing("required-construction-seal-approvals", Scalars.Whole(0, 1_000),
+            "Approvals that each chunk needs for a seal; at most chunk-alpha.",
+            spec => spec.RequiredApprovals, (spec, value) => spec with { RequiredApprovals = (int)value }),
+        OfSealing("max-seal-per-block", Count, "Most seals in a block.",
+            spec => spec.MaxSeals, (spec, value) => spec with { MaxSeals = (int)value }),
+        OfSealing("max-guarantee-per-block", Count, "Most collection guarantees in a block.",
+            spec => spec.MaxGuarantees, (spec, value) => spec with { MaxGuarantees = (int)value }),
+        OfSealing("guarantee-limit", Count, "Capacity of a consensus node's guarantee pool.",
+            spec => spec.GuaranteePool, (spec, value) => spec with { GuaranteePool = (int)value }),
+        OfSealing("seal-limit", Count, "Capacity of a consensus node's seal pool; the node exits on overflow.",
+            spec => spec.SealPool, (spec, value) => spec with { SealPool = (int)value }),
+        OfSealing("pending-receipts-limit", Count, "Capacity of the pool of receipts with an unknown previous result.",
+            spec => spec.PendingReceipts, (spec, value) => spec with { PendingReceipts = (int)value }),
+        OfVerifiers("chunk-workers", Count, "Chunks that a verifier processes concurrently.",
+            spec => spec.ChunkWorkers, (spec, value) => spec with { ChunkWorkers = (int)value }),
+        OfVerifiers("chunk-request-interval", Interval, "How often a verifier sends its due chunk data requests.",
+            spec => spec.RequestInterval, (spec, value) => spec with { RequestInterval = value }),
+        OfVerifiers("backoff-min-interval", Interval, "First retry delay of a chunk data request.",
+            spec => spec.RequestRetry, (spec, value) => spec with { RequestRetry = value }),
+        OfVerifiers("backoff-max-interval", Interval, "Longest retry delay of a chunk data request.",
+            spec => spec.LongestRequestRetry, (spec, value) => spec with { LongestRequestRetry = value }),
+        OfVerifiers("request-targets", Scalars.Whole(1, 1_000), "Execution nodes per chunk data request.",
+            spec => spec.RequestTargets, (spec, value) => spec with { RequestTargets = (int)value }),
+        OfClusters("hotstuff-proposal-duration", Interval, "Time from entering a view to proposing, in a cluster.",
+            spec => spec.ProposalDelay, (spec, value) => spec with { ProposalDelay = value }),
+        OfClusters("tx-limit", Count, "Capacity of a collection node's transaction pool.",
+            spec => spec.MempoolLimit, (spec, value) => spec with { MempoolLimit = (int)value }),
+        OfClusters("ingest-max-gas-limit", Amount, "Largest computation limit of an accepted transaction.",
+            spec => spec.MaxTransactionGas, (spec, value) => spec with { MaxTransactionGas = value }),
+        OfClusters("ingest-max-tx-byte-size", Amount, "Most bytes of an accepted transaction.",
+            spec => spec.MaxTransactionBytes, (spec, value) => spec with { MaxTransactionBytes = value }),
+        OfClusters("ingest-expiry-buffer", Buffer, "Blocks before its expiry from which a transaction is rejected.",
+            spec => (long)spec.IngestExpiryBuffer, (spec, value) => spec with { IngestExpiryBuffer = (ulong)value }),
+        OfClusters("ingest-tx-propagation-redundancy", Scalars.Whole(0, 1_000),
+            "Additional cluster members to which a transaction is forwarded.",
+            spec => spec.PropagationRedundancy, (spec, value) => spec with { PropagationRedundancy = (int)value }),
+        OfClusters("builder-expiry-buffer", Buffer,
+            "Blocks before its expiry from which collections omit a transaction.",
+            spec => (long)spec.BuilderExpiryBuffer, (spec, value) => spec with { BuilderExpiryBuffer = (ulong)value }),
+        OfClusters("builder-max-collection-size", Count, "Most transactions in a collection.",
+            spec => spec.MaxCollectionSize, (spec, value) => spec with { MaxCollectionSize = (int)value }),
+        OfClusters("builder-max-collection-byte-size", Amount, "Most bytes of a collection.",
+            spec => spec.MaxCollectionBytes, (spec, value) => spec with { MaxCollectionBytes = value }),
+        OfClusters("builder-max-collection-total-gas", Amount, "Largest computation limit of a collection.",
+            spec => spec.MaxCollectionGas, (spec, value) => spec with { MaxCollectionGas = value }),
+        OfAccess("execution-client-timeout", Interval,
+            "An access node's timeout for a script; flow-go's default is 3s.",
+            spec => spec.ScriptPatience, (spec, value) => spec with { ScriptPatience = value }),
+        OfAccess("collection-client-timeout", Interval,
+            "An access node's timeout for submitting a transaction. As in flow-go, more than 2s has no effect.",
+            spec => spec.Patience,
+            (spec, value) => spec with { Patience = SimDuration.Min(value, AccessSpec.FlowGo.Patience) }),
+        Settings.Of("request-interval", Interval, "Longest delay before an execution node requests a collection again.",
+            spec => spec.Execution.RequestInterval,
+            (spec, value) => spec with { Execution = spec.Execution with { RequestInterval = value } }),
+    ];
+
+    /// <summary>A key without a flag of its own, since consensus nodes have a flag of the same name.</summary>
+    public static readonly Setting<PipelineSpec> ClusterTimeout = OfClusters("cluster-min-timeout",
+        Scalars.Duration(SimDuration.FromMilliseconds(100), ClusterSpec.FlowGo.Pacemaker.MaxTimeout),
+        "The hotstuff-min-timeout of collection nodes.", spec => spec.Pacemaker.MinTimeout,
+        (spec, value) => spec with { Pacemaker = spec.Pacemaker with { MinTimeout = value } });
+
+    private static readonly Settings<SyncConfig> OfSync = new(SyncConfig.FlowGo);
+
+    private static readonly IReadOnlyList<Setting<SyncConfig>> SyncSettings =
+    [
+        OfSync.Of("retry-interval", Scalars.Duration(Millisecond, SimDuration.FromSeconds(60)),
+            "Base retry delay of a block request.",
+            spec => spec.RetryInterval, (spec, value) => spec with { RetryInterval = value }),
+        OfSync.Of("tolerance", Scalars.Whole(0, 1_000), "Largest height difference that triggers no request.",
+            spec => spec.Tolerance, (spec, value) => spec with { Tolerance = (int)value }),
+        OfSync.Of("max-attempts", Scalars.Whole(1, 20), "Attempts after which a request is dropped.",
+            spec => spec.MaxAttempts, (spec, value) => spec with { MaxAttempts = (int)value }),
+        OfSync.Of("max-size", Scalars.Whole(1, 10_000), "Blocks per request.",
+            spec => spec.MaxSize, (spec, value) => spec with { MaxSize = (int)value }),
+        OfSync.Of("max-requests", Scalars.Whole(1, 1_000), "Requests per scan.",
+            spec => spec.MaxRequests, (spec, value) => spec with { MaxRequests = (int)value }),
+    ];
+
+    public static readonly Field<SyncConfig> Sync = new("sync", OfSync.Section("sync", SyncSettings),
+        "Block synchronization on all nodes: flow-go's flags --sync-*.");
+
+    /// <summary>The settings that differ from their defaults, as flags.</summary>
+    public static string Changed(PipelineSpec? pipeline, Parameters parameters) => string.Join(' ',
+        Changed(Switches, pipeline ?? Usual, Usual, "")
+            .Concat(Changed(SyncSettings, parameters.Sync ?? SyncConfig.FlowGo, SyncConfig.FlowGo, "sync-")));
+
+    /// <summary>Applies a <c>switches</c> section.</summary>
+    public static PipelineSpec Read(Values at, PipelineSpec spec)
+    {
+        spec = ClusterTimeout.Read(at, Switches.Read(at, spec));
+        if (spec.Sealing.RequiredApprovals > spec.Verification.PerChunk)
+            throw Exceeds("required-construction-seal-approvals", "chunk-alpha");
+        return spec.Verification.RequestRetry > spec.Verification.LongestRequestRetry
+            ? throw Exceeds("backoff-min-interval", "backoff-max-interval")
+            : spec;
+
+        ScenarioException Exceeds(string key, string limit) => at.Error(
+            $"{key} ({Named(key).TextIn(spec)}) must not exceed {limit} ({Named(limit).TextIn(spec)})",
+            Named(key).Field, Named(limit).Field);
+
+        static Setting<PipelineSpec> Named(string key) =>
+            Switches.First(one => one.Field.Key.Equals(key, StringComparison.Ordinal));
+    }
+
+    private static IEnumerable<string> Changed<T>(IEnumerable<Setting<T>> settings, T spec, T usual, string prefix) =>
+        settings.Where(one => !one.TextIn(spec).Equals(one.TextIn(usual), StringComparison.Ordinal))
+            .Select(one => $"--{prefix}{one.Field.Key}={one.TextIn(spec)}");
+
+    private static Setting<PipelineSpec, T> OfSealing<T>(string key, Shape<T> shape, string description,
+        Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
+        Settings.Of(key, shape, description, spec => get(spec.Sealing),
+            (spec, value) => spec with { Sealing = set(spec.Sealing, value) });
+
+    private static Setting<PipelineSpec, T> OfVerifiers<T>(string key, Shape<T> shape, string description,
+        Func<VerificationSpec, T> get, Func<VerificationSpec, T, VerificationSpec> set) =>
+        Settings.Of(key, shape, description, spec => get(spec.Verification),
+            (spec, value) => spec with { Verification = set(spec.Verification, value) });
+
+    private static Setting<PipelineSpec, T> OfClusters<T>(string key, Shape<T> shape, string description,
+        Func<ClusterSpec, T> get, Func<ClusterSpec, T, ClusterSpec> set) =>
+        Settings.Of(key, shape, description, spec => get(spec.Clusters),
+            (spec, value) => spec with { Clusters = set(spec.Clusters, value) });
+
+    private static Setting<PipelineSpec, T> OfAccess<T>(string key, Shape<T> shape, string description,
+        Func<AccessSpec, T> get, Func<AccessSpec, T, AccessSpec> set) =>
+        Settings.Of(key, shape, description, spec => get(spec.Access),
+            (spec, value) => spec with { Access = set(spec.Access, value) });
+}
