@@ -84,6 +84,10 @@ public static class Flags
                 + one.Value.Text.Replace(" ", "", StringComparison.Ordinal))), IsQuoted: true)
             : null;
 
+    /// <summary>The keys that a set's <see cref="RoleFlag"/>s stand for.</summary>
+    internal static YamlMapping AsKeys(YamlMapping set) => OfRoles(set).Aggregate(Yaml.Mapping(),
+        (keys, one) => keys.Put(one.Flag.ValueOf(one.Value), [.. one.Flag.Section, one.Flag.Field.Key]));
+
     private static string Listed(IEnumerable<string> names) =>
         string.Join(", ", names.Distinct(StringComparer.Ordinal).Select(name => $"--{name}"));
 

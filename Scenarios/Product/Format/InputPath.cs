@@ -14,7 +14,7 @@ internal sealed class InputPath(Field[] chain, bool isBare)
         .. Bare(ProtocolFormat.Single, WorldFormat.Protocol), .. Bare(ParameterFormat.FlagFields),
         .. Bare(ParameterFormat.ConstantSettings.Fields(), ParameterFormat.Constants), .. Below(RulesFormat.Key),
         .. Bare([SetFormat.ConsensusNodes]), .. Below(StudyFormat.InSet), .. Below(WorldFormat.Pipeline),
-        .. Below(WorldFormat.Processing),
+        .. Below(WorldFormat.Processing), .. Below(RoleSettings.Sync),
     ];
 
     public Field Field => chain[^1];

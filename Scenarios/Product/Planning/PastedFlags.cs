@@ -44,12 +44,6 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         return unapplied.Count == 0 ? scenario : scenario with { Notes = [.. Warnings(), .. scenario.Notes] };
     }
 
-    private static YamlMapping Put(YamlNode? section, string[] path, YamlScalar value)
-    {
-        YamlMapping keys = section as YamlMapping ?? new YamlMapping(value.At, []);
-        return keys.With(path[0], path.Length == 1 ? value : Put(keys.Find(path[0]), path[1..], value));
-    }
-
     private IEnumerable<Pasted> All() =>
         from layer in layers.Index()
         from one in Flags.OfRoles(layer.Index < OfSets ? layer.Item.Find(WorldFormat.Parameters.Key) : layer.Item)
@@ -109,7 +103,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     private Scenario With(List<Pasted> flags)
     {
         YamlMapping[] made = [.. layers];
-        foreach (Pasted one in flags) made[one.Layer] = Put(made[one.Layer], one.Path, one.Value);
+        foreach (Pasted one in flags) made[one.Layer] = made[one.Layer].Put(one.Value, one.Path);
         if (made.Length > OfSets)
             made[OfScenario] = made[OfScenario].With("sets", new YamlList(made[OfSets].At, made[OfSets..]));
         WrittenScenario read = flags.Count == 0 ? text : ScenarioFormat.Section.Read(made[OfScenario]);

@@ -48,7 +48,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             Read = isSwept ? _ => "swept" : control.Read,
             Write = addsSets || !isStudy || !ParameterFormat.Written.Contains(input.Root) ? control.Write
                 : (keys, value) => keys.With(parameters,
-                    control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)),
+                    control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)
+                        .With("flags", Flags.Remaining(keys.Find(parameters)))),
             Disabled = _ => isSwept ? "The sweep varies this." : null,
             Caveat = at => control.Read(at) is Field.None && !control.Stops(at).Any(stop => stop is Field.None)
                 && input.Path.Split('.') is [.., var section, _] ? $"A value turns '{section}' on." : null,
@@ -78,7 +79,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         // A set cannot unset what the scenario writes.
         if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
         return new LiveControl(input.Names[0], input.Label,
-            at => Text(input, input.ValueIn(Effective(at.Scenario, at.Written, top(at)))),
+            at => Text(input, input.ValueIn(Effective(at.Scenario, at.Written, Flags.AsKeys(top(at)), top(at)))),
             (keys, value) => input.Put(keys, value is Automatic ? null : Yaml.Word(value.Trim('[', ']'))))
         {
             IsSwitch = stops is ["false", "true"],

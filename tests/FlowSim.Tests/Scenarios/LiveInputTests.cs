@@ -9,8 +9,9 @@ public sealed class LiveInputTests
     private static readonly string[] Files =
     [
         Study("conditions: [ { name: early, upgrade-study: { early: { execution: 2 } } } ]",
-            "parameters: { flags: --hotstuff-min-timeout=2s }", "sets:", "- { name: today }",
-            "- { name: emergency, pipeline: { switches: { emergency-sealing: yes } } }"),
+            "parameters: { flags: --hotstuff-min-timeout=2s }", "sets:",
+            "- { name: today, flags: --chunk-request-interval=500ms }",
+            "- { name: emergency, pipeline: { switches: { emergency-sealing: yes, chunk-request-interval: 2s } } }"),
         Consensus("rules: { broadcast-qc: true, leaders: { penalty: 50 } }, processing: { persist: 9ms }",
             "processing: { build: { lognormal: { median: 20ms } } }").Replace("1..10", "[1]", StringComparison.Ordinal),
         Study().Replace("[hcu]", "[rolling]", StringComparison.Ordinal)
@@ -21,6 +22,7 @@ public sealed class LiveInputTests
     [TestCase(0, "upgrade-study.verifier-restarts.after", "10s", "30s")]
     [TestCase(0, "upgrade-study.verifiers", "by-operator", "like-execution")]
     [TestCase(0, "pipeline.switches.emergency-sealing", "false", "true")]
+    [TestCase(0, "pipeline.switches.chunk-request-interval", "500ms", "4s")]
     [TestCase(0, "hotstuff-min-timeout", "2s", "3s")]
     [TestCase(0, "early@upgrade-study.early.execution", "2", "1")]
     [TestCase(1, "broadcast-qc", "false", "true")]
