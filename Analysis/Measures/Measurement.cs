@@ -37,6 +37,9 @@ public sealed record Measurement(
     /// <summary>The outages that ended; null without any, and in records of releases before 0.4.0.</summary>
     public EndedOutages? Outages { get; init; }
 
+    /// <summary>The longest disruptions and their causes; null in records of releases before 0.5.0.</summary>
+    internal IReadOnlyList<Disruption>? Disruptions { get; init; }
+
     /// <summary>The first gossip mesh that stayed split; null if none did.</summary>
     public SplitMesh? SplitMesh { get; init; }
 

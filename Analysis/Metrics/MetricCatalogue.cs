@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Causes;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Oracles;
@@ -62,7 +63,7 @@ public sealed class RunObserver : IProbe
         this.key = key;
         MeterKind[] kinds =
         [
-            .. MetricCatalogue.Meters.Concat([GossipWatch.Kind, RuleAnswers.Kind])
+            .. MetricCatalogue.Meters.Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind])
                 .Where(kind => kind.Needs?.IsMet(spec) ?? true),
         ];
         meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
@@ -107,6 +108,7 @@ public sealed class RunObserver : IProbe
             UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
             Outages = EndedOutages.Of(consensus.LongestStall, pipeline?.LongestSealingStall ?? SimDuration.Zero),
+            Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             Starts = divergence?.Starts ?? [],

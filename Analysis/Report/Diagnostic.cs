@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -9,6 +10,12 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public string? Name { get; init; }
 
     public ResultStatus Status { get; init; }
+
+    /// <summary>Selects the affected runs of the scope; null if the finding's code alone does.</summary>
+    public Func<Measurement, bool>? IsIn { get; init; }
+
+    /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
+    public IReadOnlyList<Measurement> Runs { get; init; } = [];
 
     /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
     public string? Detail { get; init; }
@@ -47,7 +54,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
 
     public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) => new(
         rule.Code, found.Any(one => one.IsInAnswer) ? FindingSeverity.Note : rule.Severity,
-        rule.Say(new FindingText(result, found, isShort)))
+        rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule.Code, found))
     {
         Concern = rule.Concern,
         Occurrences = found,
@@ -64,6 +71,8 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
         {
             Status = one.Status,
             Message = rule.Say(new FindingText(result, [one], isShort: false)),
+            Example = one.Runs is [var first, ..] ? first.Key : null,
+            Causes = AffectedRuns.Causes(Code, one),
         };
 }
 

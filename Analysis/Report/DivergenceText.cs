@@ -123,7 +123,7 @@ public static class DivergenceText
                 : null;
     }
 
-    private static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)
+    internal static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)
         .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
         {
             Detector.Checker => "its own check against the seals",

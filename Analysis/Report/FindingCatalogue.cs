@@ -134,8 +134,9 @@ public static class FindingCatalogue
                 "only chance kept them from diverging"),
             "Nodes processed blocks with the wrong software version, but by chance none diverged.")
         { Concern = Concern.Exposure },
-        new("plan-deviation", Warning, UpgradeFindings.PlanDeviations, UpgradeFindings.SayPlanDeviations,
-            "A planned operator action did not happen. To see why, `replay` the run."),
+        new("plan-deviation", Warning, UpgradeFindings.PlanDeviations,
+            text => text.InRuns("Operators did not carry out planned actions"),
+            "A planned operator action did not happen. To see why, `explain` the run."),
         new("message-too-large", Warning, ProblemFindings.Of(ProblemKind.MessageTooLarge),
             text => text.InRuns("Messages were too large to send"),
             "A node could not publish a message, because it exceeds gossip's size limit."),
@@ -158,7 +159,7 @@ public static class FindingCatalogue
     internal static Diagnostic[] Of(ScenarioResult result, bool isShort) =>
     [
         .. from rule in All
-           let found = rule.Detect(result).ToArray()
+           let found = rule.Detect(result).Select(one => AffectedRuns.Added(rule.Code, one, result)).ToArray()
            where found.Length > 0
            let diagnostic = Diagnostic.Of(rule, found, result, isShort)
            orderby diagnostic.Severity, diagnostic.Severity is Warning && !diagnostic.Fails

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -10,7 +11,7 @@ internal static class HaltFindings
 {
     public const string FormatChange = "after a change of the message format";
 
-    private const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
+    public const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
 
     /// <summary>
     /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,
@@ -26,6 +27,7 @@ internal static class HaltFindings
            select one with
            {
                Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
+               IsIn = run => KindOf(run) == kind,
                Detail = FindingText.Details(Unreadable(problem.UnreadableMessages), one.Detail),
            },
         .. from arm in UpgradeFindings.Arms(result)
@@ -52,19 +54,19 @@ internal static class HaltFindings
     /// <summary>The longest finalization and sealing outages of each set and condition.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
-        let outages = sample.Runs.Select(RunFindings.OutagesOf).ToArray()
-        from layer in ((string Name, double[] Seconds)[])
+        from layer in ((string Name, Func<Measurement, double?> Longest)[])
         [
-            (Finalization, [.. outages.Select(run => run.Finalization).OfType<double>()]),
-            (Sealing, [.. outages.Select(run => run.Sealing).OfType<double>()]),
-            (Open, [.. outages.Select(run => run.Open).OfType<double>()]),
+            (Finalization, run => RunFindings.OutagesOf(run).Finalization),
+            (Sealing, run => RunFindings.OutagesOf(run).Sealing),
+            (Open, run => RunFindings.OutagesOf(run).Open),
         ]
-        where layer.Seconds.Length > 0
-        select new Occurrence(sample.Scope, new FindingEvidence(layer.Seconds.Length, sample.Runs.Count)
+        let seconds = sample.Runs.Select(layer.Longest).OfType<double>().ToArray()
+        where seconds.Length > 0
+        select new Occurrence(sample.Scope,
+            new FindingEvidence(seconds.Length, sample.Runs.Count) { Cause = layer.Name, Value = seconds.Max() })
         {
-            Cause = layer.Name,
-            Value = layer.Seconds.Max(),
-        });
+            IsIn = run => layer.Longest(run) is not null,
+        };
 
     public static string SayOutages(FindingText text) => Digits.Capitalized(string.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
@@ -102,8 +104,11 @@ internal static class HaltFindings
     {
         HaltKind kind = halts[0].Kind;
         int late = halts.Count(halt => !halt.IsInWindow);
+        HashSet<ulong> seeds = [.. halts.Select(halt => halt.Seed)];
+        bool hasCauses = result.Samples.Any(sample => sample.Runs is [{ Disruptions: not null }, ..]);
         return place with
         {
+            IsIn = run => seeds.Contains(run.Key.Seed),
             Evidence = place.Evidence with
             {
                 Runs = halts.Length,
@@ -115,7 +120,7 @@ internal static class HaltFindings
             Status = result.Problems.Where(one => one.IsInDivergence && one.IsHalt
                 && ProblemFindings.Of(one).Scope == place.Scope).Select(one => one.Status).DefaultIfEmpty().Max(),
             Detail = FindingText.Details(
-                kind is HaltKind.ExecutionFork ? $"an execution fork in {Count(halts.Length, "run")}"
+                kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
                     : kind is HaltKind.Recovered ? RecoveryText.Outages(recovery)
                     : null,
@@ -135,6 +140,14 @@ internal static class HaltFindings
         ProblemKind.SealingStall => HaltKind.Sealing,
         ProblemKind.ResumedHalt => HaltKind.Resumed,
         _ => null,
+    };
+
+    private static HaltKind? KindOf(Measurement run) => run switch
+    {
+        { ForkedSince: not null } => null,
+        { Halted: { } halt } => halt.Timeout is null ? HaltKind.Finalization : HaltKind.FinalizationMayResume,
+        { UnsealedSince: not null } => HaltKind.Sealing,
+        _ => Harm.Halt.IsIn(run) ? HaltKind.Resumed : null,
     };
 
     private static string LeadOf(string cause) =>

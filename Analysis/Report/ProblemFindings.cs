@@ -25,6 +25,7 @@ internal static class ProblemFindings
         })
     {
         Status = problem.Status,
+        IsIn = problem.Example is { } example ? run => run.Key == example : null,
         Detail = problem.Detail?.TrimEnd('.'),
     };
 

@@ -64,7 +64,8 @@ public static class StatementWriter
         }
 
         string[] notes = [.. screen.Rest.Select(one => one.Line), .. statement.Tables.SelectMany(table => table.Notes),
-            .. statement.Drawbacks, .. statement.Notes];
+            .. statement.Drawbacks, .. statement.Notes,
+            .. AffectedRuns.Hints(statement.Diagnostics, run => AffectedRuns.Command("FILE", run))];
         foreach (string note in notes) text.Write($"- {Literal(note)}\n");
         return text + (notes.Length > 0 ? "\n" : "");
     }

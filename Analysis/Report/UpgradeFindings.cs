@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -76,18 +75,8 @@ internal static class UpgradeFindings
         {
             Evidence = one.Evidence with { Count = arm.SkippedActions },
             Detail = Count(arm.SkippedActions, "action"),
+            IsIn = run => arm.RunsWithSkippedAction.Contains(run.Key),
         });
-
-    /// <summary>
-    /// Reports skipped operator actions. Names an affected run, because the output's final replay command may show
-    /// another problem.
-    /// </summary>
-    public static string SayPlanDeviations(FindingText text)
-    {
-        RunKey run = Arms(text.Result).First(arm => arm.Place.Scope == text.All[0].Scope).Arm.RunsWithSkippedAction[0];
-        return text.InRuns("Operators did not carry out planned actions") + " To see why, look for 'skips' in: "
-            + Invariant($"flowsim replay FILE --set {Quote.Argument(run.Set)} --seed {run.Seed}");
-    }
 
     public static IEnumerable<Occurrence> CompressionBias(ScenarioResult result) =>
         (result.TimeCompression ?? result.Divergence?.Compression) is { ExceedsRule: true, Factor: var factor }
@@ -131,14 +120,12 @@ internal static class UpgradeFindings
         from arm in Arms(result)
         let nodes = cases(arm.Arm).DistinctBy(one => (one.Run, one.Case.Node)).ToArray()
         where nodes.Length > 0
+        let runs = nodes.Select(one => one.Run).ToHashSet()
         let late = isLate is null ? 0 : nodes.Count(isLate)
         select arm.Place with
         {
-            Evidence = arm.Place.Evidence with
-            {
-                Runs = nodes.DistinctBy(one => one.Run).Count(),
-                Count = nodes.Length,
-            },
+            Evidence = arm.Place.Evidence with { Runs = runs.Count, Count = nodes.Length },
+            IsIn = run => runs.Contains(run.Key),
             Detail = Joined(nodes.CountBy(one => one.Case.Role).OrderBy(role => role.Key)
                 .Select(role => Count(role.Value, $"{NameOf(role.Key)} node")), "and")
                 + (late > 0 ? Invariant($", {late} after the counted period") : ""),

@@ -29,7 +29,22 @@ public sealed record ResultFinding(string Code, FindingSeverity Severity, Findin
 
     /// <summary>A human-readable sentence, whose wording may change.</summary>
     public string Message { get; init; } = "";
+
+    /// <summary>A run that has the problem; null if the finding is not about single runs.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal RunKey? Example { get; init; }
+
+    /// <summary>The causes in the affected runs, the most frequent first; null if there are none to report.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<FindingCause>? Causes { get; init; }
 }
+
+/// <summary>A cause of a finding, with the block and the nodes of the first run that has it.</summary>
+internal sealed record FindingCause(
+    string Cause, int Runs, RunKey Example, ulong? Block, IReadOnlyList<CauseNode> Nodes);
+
+/// <summary>A node's part in a cause.</summary>
+internal sealed record CauseNode(string Name, string State, string? Image);
 
 /// <summary>Selects runs of a scenario by set and condition.</summary>
 /// <param name="Set">The parameter set or cell; null for all.</param>

@@ -115,6 +115,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore]
     public bool IsInDivergence { get; init; }
 
+    /// <summary>A run that has the problem, if its measurement alone does not show that.</summary>
+    internal Measures.RunKey? Example { get; init; }
+
     /// <summary>Whether the chain did not stay live.</summary>
     internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
 }

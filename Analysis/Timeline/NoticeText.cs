@@ -207,7 +207,7 @@ internal static class ProcessNotices
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
-    private static string Of(IncidentCause cause) => cause switch
+    public static string Of(IncidentCause cause) => cause switch
     {
         IncidentCause.DivergedNode => "an execution node has diverged",
         IncidentCause.WrongVersion => "execution nodes ran the wrong version",

@@ -20,7 +20,7 @@ internal static class SkippedText
         _ => throw new ArgumentOutOfRangeException(nameof(action)),
     });
 
-    private static string Of(SkipReason reason) => reason switch
+    public static string Of(SkipReason reason) => reason switch
     {
         SkipReason.RunEnded => "the run ends first",
         SkipReason.NodeDown => "the node is already offline",

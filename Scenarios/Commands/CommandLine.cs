@@ -45,7 +45,7 @@ public sealed class CommandLine
         root.Subcommands.Add(MeasuringVerbs.Sensitivity(output, error, columns));
         root.Subcommands.Add(MeasuringVerbs.Audit(output, error, columns));
         root.Subcommands.Add(ReplayVerb());
-        root.Subcommands.Add(ExplainVerb());
+        root.Subcommands.Add(ExplainVerb.Of(output, error));
         root.Subcommands.Add(DiffVerb.Of(output, error));
         root.Subcommands.Add(ShrinkVerb.Of(output, error, columns));
         root.Subcommands.Add(PlanVerb());
@@ -245,29 +245,6 @@ public sealed class CommandLine
                     ? command.Run(parsed.GetValue(views), parsed.GetValue(node), cancel)
                     : command.WriteHeaders(wanted, cancel);
             });
-        });
-        return verb;
-    }
-
-    private Command ExplainVerb()
-    {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
-        Argument<string> view = new("VIEW") { Description = "The view to explain." };
-        SelectionOptions which = new();
-        Option<string> results = MakingOptions.ResultsOption();
-        Command verb = new("explain", """
-            Explain why one view of a simulated run timed out, was late or succeeded.
-            Simulates the run again from its seed. 'replay' shows all views.
-            """)
-        {
-            file, view, which.Scenario, which.Set, which.Seed, results,
-        };
-        verb.SetAction(parsed =>
-        {
-            ulong asked = (ulong)Number("VIEW", parsed.GetRequiredValue(view), 0, long.MaxValue, 0);
-            OneRun one = OneRun.Of(parsed.GetRequiredValue(file), which.Of(parsed), parsed.GetRequiredValue(results));
-            return Interruption.Guard(error, cancel =>
-                new ExplainCommand(one, output, error).Run(new View(asked), cancel));
         });
         return verb;
     }

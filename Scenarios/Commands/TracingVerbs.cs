@@ -1,10 +1,53 @@
 using System.CommandLine;
+using System.Threading;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Replaying;
 using FlowSim.Scenarios.Running;
 using FlowSim.Scenarios.Shrinking;
 
 namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>explain</c> command.</summary>
+internal static class ExplainVerb
+{
+    public static Command Of(TextWriter output, TextWriter error)
+    {
+        Argument<string> file = new("FILE") { Description = "A scenario file." };
+        Argument<string?> view = new("VIEW")
+        {
+            Description = "Explain why this view timed out, was late or succeeded.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        SelectionOptions which = new();
+        Option<string> results = MakingOptions.ResultsOption();
+        Command verb = new("explain", """
+            Tell a run's story: the plan, what went wrong and why, and the repair.
+            Takes the worst of the selected runs. With the optional VIEW, explains that view of one run instead.
+            """)
+        {
+            file, view, which.Scenario, which.Set, which.Seed, results,
+        };
+        verb.SetAction(parsed =>
+        {
+            RunOptions options = new(parsed.GetRequiredValue(file), which.Of(parsed), parsed.GetRequiredValue(results),
+                Environment.ProcessorCount, IsFresh: false, IsWatched: true);
+            if (parsed.GetValue(view) is not { } text)
+                return Interruption.Guard(error, cancel => Tell(options, output, error, cancel));
+            View asked = new((ulong)CommandLine.Number("VIEW", text, 0, long.MaxValue, 0));
+            OneRun one = OneRun.Of(options.File, options.Selection, options.Out);
+            return Interruption.Guard(error, cancel => new ExplainCommand(one, output, error).Run(asked, cancel));
+        });
+        return verb;
+    }
+
+    private static int Tell(RunOptions options, TextWriter output, TextWriter error, CancellationToken cancel)
+    {
+        (PlannedRun run, string choice) = WorstRun.Of(options, error, cancel);
+        foreach (string line in ToldRun.Lines(ToldRun.Story(new OneRun(run, options.Out), error, cancel),
+            run.Name + choice, CommandHint.OnRun("replay", options, run.Key))) output.Write($"{line}\n");
+        return ExitCode.Ok;
+    }
+}
 
 /// <summary>The <c>diff</c> command, and the hidden command by which it queries the older build.</summary>
 public static class DiffVerb

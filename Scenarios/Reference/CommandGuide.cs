@@ -34,7 +34,7 @@ internal static class CommandGuide
         ]),
         new("Debug a run",
         [
-            ("explain", ["compare.yaml 41 --set longer --seed 1"]),
+            ("explain", ["compare.yaml", "compare.yaml 41 --set longer --seed 1"]),
             ("shrink", ["nightly.yaml --scenario tenth-off --seed 1"]),
             ("diff", ["nightly.yaml --older ../older"]),
         ]),

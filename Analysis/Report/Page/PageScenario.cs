@@ -81,7 +81,9 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, [.. whole.Diagnostics.Select(one => one.Line)], whole.Details,
                 whole.Drawbacks,
-                [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
+                [.. AffectedRuns.Hints(whole.Diagnostics,
+                        run => AffectedRuns.Command(Repeat.File, run) + Repeat.Options),
+                    .. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
                 [.. whole.Tables, .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence)]),
             Overview = overview with { More = [] },
             Pictures =

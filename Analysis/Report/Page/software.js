@@ -111,7 +111,8 @@ kinds.software = (panel, scenario) => {
       const row = placed[Math.max(0, Math.min(placed.length - 1, index))];
       Object.assign(state, { row: row.key, at: Math.max(0, Math.min(run.seconds, at)) });
       mark();
-      tell(row.say(state.at ?? 0), commandOf(scenario, run.set, 'replay', run.seed, null, row.node ?? null));
+      const verb = row.node ? 'replay' : 'explain';
+      tell(row.say(state.at ?? 0), commandOf(scenario, run.set, verb, run.seed, null, row.node ?? null));
     };
     chart.addEventListener('click', event => {
       const box = chart.getBoundingClientRect();

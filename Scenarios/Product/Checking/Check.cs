@@ -26,6 +26,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// </summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
+    /// <summary>The story of the worst run that newly fails the check with a harm; null if none does.</summary>
+    internal (RunKey Run, IReadOnlyList<string> Lines)? Story { get; init; }
+
     /// <summary>The finished runs with new seeds. Only those in <see cref="Found"/> fail the check.</summary>
     internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];
 

@@ -88,6 +88,8 @@ public sealed class CheckCommand(
             : Saved(() => check = WithHistory(check, file, tonight, folder));
         foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
             StringComparer.Ordinal)) output.Write($"{note}\n");
+        if (!isCut && !check.IsUnchanged)
+            check = CheckStory.Added(check, options.Accept is null ? tonight : null, seeds, run, error, budget.Token);
         Tell(check, tonight.Notes);
         if (check.Unjudged is null && options.Accept is { } why)
             check = Judged(tonight.Compared(options.Night, Accept(path, tonight, check, why)) with
@@ -95,6 +97,7 @@ public sealed class CheckCommand(
                 Found = seeds.Found,
                 NewRuns = seeds.Runs,
                 Unfinished = seeds.Unfinished,
+                Story = check.Story,
                 History = check.History,
                 HistoryNotes = check.HistoryNotes,
             });
@@ -226,6 +229,7 @@ public sealed class CheckCommand(
         foreach (string line in check.Missed.Concat(check.Found).Select(note => note.Line).Concat(check.Turned))
             told.Write($"{line}\n");
         foreach (string line in NewSeedText.Terminal(check)) told.Write($"{line}\n");
+        if (check.Story is { } story) told.Write($"\n{string.Join('\n', story.Lines)}\n");
         if (options.Accept is not null || check is not { Unjudged: null, HasChanged: true }) return;
         told.Write("\n");
         foreach (string line in check.Beginning) told.Write($"{line}\n");

@@ -93,6 +93,9 @@ public sealed partial record CheckJson(
     [Description("The [findings](warnings.md) of the current runs with the file's seeds, accepted or not.")]
     public IReadOnlyList<Warned> Findings { get; init; } = [];
 
+    [Description("The story of the worst run that fails the check with a harm or a divergence, as lines.")]
+    public IReadOnlyList<string> Story { get; init; } = [];
+
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
 
@@ -107,6 +110,7 @@ public sealed partial record CheckJson(
         NewSeeds = [.. check.NewRuns.Select(run =>
             new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
         Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],
+        Story = check.Story?.Lines ?? [],
         HistoryNotes = check.HistoryNotes,
         Findings = [.. check.Findings.Select(one => new Warned(one.Scenario, one.Finding.Scope.Set, one.Finding.Code,
             DivergenceText.NameOf(one.Finding.Severity), one.Finding.Message))],
@@ -243,6 +247,7 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
                 new CheckedSet(set.Key.Scenario, set.Key.Set,
                 [
                     .. CheckText.Changes(check, [.. set], hasSafety: true),
+                    .. check.Story is { } story && set.Any(one => one.Key == story.Run) ? story.Lines : [],
                     .. set.Contains(check.Asked) ? check.Beginning : [],
                     .. moved[set.Key].Where((one, i) => one.IsPrimary || i < MostFigures).Select(CheckText.Moved),
                     .. missed[set.Key].Select(note => note.Line),
@@ -295,6 +300,7 @@ public static class CheckMarkdown
         foreach (string line in List("Changed in the file:", check.Edits)) yield return line;
         foreach (string line in List("Failures with new seeds:", check.Found.Select(note => note.Line)))
             yield return line;
+        if (check.Story is { } story) yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.Lines)}";
         if (check.Beginning.Count > 0)
             yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
         else if (CheckText.WhereItBegins(check) is { } command)

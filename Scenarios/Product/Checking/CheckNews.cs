@@ -49,7 +49,7 @@ internal static class CheckNews
             History = charts.Length > 0 ? new History(charts) : null,
             NewSeeds = check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any() ? null
                 : new SeedPools(NewSeedText.Heading(check) ?? "",
-                    [.. NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Replay))],
+                    [.. NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Hint))],
                     [.. NewSeedText.Pools(check).Select(pool =>
                         new SeedPool(pool.Heading, [.. pool.Rates.Select(NewSeedText.Line)]))],
                     check.HistoryNotes),

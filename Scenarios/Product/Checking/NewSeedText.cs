@@ -50,7 +50,7 @@ internal static class NewSeedText
         {
             IReadOnlyList<NewRun> findings = Findings(check.NewRuns);
             yield return $"\n{heading}:{(findings.Count == 0 ? " no findings" : "")}";
-            foreach (NewRun run in findings) yield return $"  {run.Finding}\n    {run.Replay}";
+            foreach (NewRun run in findings) yield return $"  {run.Finding}\n    {run.Hint}";
         }
 
         foreach (ScenarioHistory pool in check.NewRuns.Count + check.Unfinished.Count > 0 ? Pools(check) : [])
@@ -75,14 +75,14 @@ internal static class NewSeedText
         IReadOnlyList<NewRun> findings = Findings(check.NewRuns);
         yield return $"\n{heading}:{(findings.Count == 0 ? " no findings" : "\n")}";
         foreach (NewRun run in findings)
-            yield return $"- {Quote.Markdown(run.Finding!)}. Replay: {Quote.Markdown(run.Replay, MarkdownPlace.Code)}";
+            yield return $"- {Quote.Markdown(run.Finding!)}. See: {Quote.Markdown(run.Hint, MarkdownPlace.Code)}";
     }
 
     /// <summary>The findings and pooled rates of one set, for the output of its JUnit test case.</summary>
     public static IEnumerable<string> OfSet(Check check, string scenario, string set) =>
     [
         .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))
-            .Select(run => $"{run.Finding}\n  {run.Replay}"),
+            .Select(run => $"{run.Finding}\n  {run.Hint}"),
         .. Pools(check).Where(pool => pool.Name.Equals(scenario, StringComparison.Ordinal))
             .SelectMany(pool => pool.Rates.Where(rate => rate.Set.Equals(set, StringComparison.Ordinal))
                 .Select(Line).Prepend(pool.Heading).Concat(pool.Notes)),

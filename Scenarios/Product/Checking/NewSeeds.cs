@@ -34,6 +34,9 @@ internal sealed class NewSeeds(
     /// <summary>A line for each run that fails the check: it halted, forked or violated an invariant.</summary>
     public IReadOnlyList<RunNote> Found => found;
 
+    /// <summary>The runs with new seeds.</summary>
+    public IReadOnlyList<PlannedRun> Planned { get; private set; } = [];
+
     /// <summary>Runs that have a result, in the order of the plan.</summary>
     public IReadOnlyList<NewRun> Runs => runs;
 
@@ -64,6 +67,7 @@ internal sealed class NewSeeds(
             IsKnownToBreak = planned => IsKnown(planned, WrongRun.Broken),
         };
         PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
+        Planned = chosen;
         batch.Simulate(chosen, cancel);
         int code = batch.Finish();
         // Collect the finished runs even if time ran out: checks on later dates use other seeds.
@@ -77,7 +81,10 @@ internal sealed class NewSeeds(
                 if (records.Find(planned) is { } record)
                 {
                     runs.Add(NewRun.Of(planned, CountedWindow.Measured(planned, record, window),
-                        batch.TimelineLine(planned)));
+                        batch.TimelineLine(planned)) with
+                    {
+                        Hint = CommandHint.OnRun("explain", run, planned.Key),
+                    });
                     if (WrongRun.OfChain(planned, record) is { } word) Find(planned, word);
                 }
                 else if (broken.Contains(planned.Key))
@@ -144,6 +151,9 @@ internal sealed record RunEvent(string Name, string Verb)
 /// <param name="Replay">The command that replays the run.</param>
 internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Finding, string Replay)
 {
+    /// <summary>The command that reports suggest for the run.</summary>
+    public string Hint { get; init; } = Replay;
+
     /// <summary>Summarizes a finished run.</summary>
     /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
     /// <param name="replay">The command that replays the run.</param>

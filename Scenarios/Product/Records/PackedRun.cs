@@ -22,6 +22,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Upgrade = "upgrade";
     private const string Latency = "latency_ms";
     private const string Divergence = "divergence";
+    private const string Disruptions = "disruptions";
     private const string Gossip = "gossip";
     private const string Outages = "outages_ns";
     private const string Blocks = "blocks";
@@ -70,6 +71,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             LatencyQuantiles = root.TryGetProperty(Latency, out JsonElement latency)
                 ? [.. latency.EnumerateArray().Select(quantile => quantile.GetInt32())]
                 : [],
+            Disruptions = DisruptionJson.Read(root.TryGetProperty(Disruptions, out JsonElement rows) ? rows : null),
             SplitMesh = GossipJson.Mesh(gossip),
             Oversized = GossipJson.Message(gossip),
             FinalizedBlocks = root.TryGetProperty(Blocks, out JsonElement blocks) ? blocks.GetInt64() : null,
@@ -103,6 +105,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (DivergenceJson.Of(run.Divergence) is { } log) text[Divergence] = log;
         if (run.LatencyQuantiles.Count > 0)
             text[Latency] = new JsonArray([.. run.LatencyQuantiles.Select(quantile => (JsonNode)quantile)]);
+        if (DisruptionJson.Of(run.Disruptions) is { } disruptions) text[Disruptions] = disruptions;
         if (GossipJson.Of(run) is { } gossip) text[Gossip] = gossip;
         if (run.Outages is { } stalls)
             text[Outages] = new JsonArray(stalls.Finalization.Nanoseconds, stalls.Sealing.Nanoseconds);

@@ -33,6 +33,7 @@ internal sealed class RunJson
     public JsonElement? Upgrade { get; init; }
     public JsonElement? Divergence { get; init; }
     public IReadOnlyList<int>? Latency_ms { get; init; }
+    public JsonElement? Disruptions { get; init; }
     public JsonElement? Gossip { get; init; }
     public long? FinalizedBlocks { get; init; }
     public string? RuleAnswers { get; init; }
@@ -65,6 +66,7 @@ internal sealed class RunJson
             Upgrade = Element(UpgradeJson.Of(run.Upgrade)),
             Divergence = Element(DivergenceJson.Of(run.Divergence)),
             Latency_ms = run.LatencyQuantiles.Count == 0 ? null : run.LatencyQuantiles,
+            Disruptions = Element(DisruptionJson.Of(run.Disruptions)),
             Gossip = Element(GossipJson.Of(run)),
             FinalizedBlocks = run.FinalizedBlocks,
             RuleAnswers = run.RuleAnswers,
@@ -86,6 +88,7 @@ internal sealed class RunJson
             Upgrade = UpgradeJson.Course(Upgrade, new SimTime(EndedAt_ns)),
             Divergence = DivergenceJson.Log(Divergence),
             LatencyQuantiles = Latency_ms ?? [],
+            Disruptions = DisruptionJson.Read(Disruptions),
             SplitMesh = GossipJson.Mesh(Gossip),
             Oversized = GossipJson.Message(Gossip),
             FinalizedBlocks = FinalizedBlocks,

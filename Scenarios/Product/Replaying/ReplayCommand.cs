@@ -160,9 +160,12 @@ public sealed class OneRun(PlannedRun run, string results)
     /// <returns>A sentence about the digest.</returns>
     public string Again(IProbe probe, TextWriter error, CancellationToken cancel) => Again([probe], error, cancel);
 
-    internal string Again(IReadOnlyList<IProbe> probes, TextWriter error, CancellationToken cancel)
+    internal string Again(IReadOnlyList<IProbe> probes, TextWriter error, CancellationToken cancel) =>
+        Confirm(Simulation.Run(Run.Spec, probes, cancel: cancel).Digest, error, cancel);
+
+    /// <summary>Compares the digest of a repetition with the cached one, and returns a sentence about it.</summary>
+    internal string Confirm(string digest, TextWriter error, CancellationToken cancel)
     {
-        string digest = Simulation.Run(Run.Spec, probes, cancel: cancel).Digest;
         var records = RecordStore.In(results, line => error.Write(line + "\n"));
         if (records.Find(Run) is not { } record)
             return $"digest {digest}; this run is not cached in {results}";

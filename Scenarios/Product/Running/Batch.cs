@@ -32,11 +32,15 @@ public sealed partial class Batch(
     /// </summary>
     private Exception? ofCaller;
 
-    internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns) { IsShort = IsShort };
+    internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns)
+    {
+        IsShort = IsShort,
+        Explain = run => CommandHint.OnRun("explain", options, run),
+    };
 
     internal FolderExporter Files => field ??= new FolderExporter(Folder, options, IsShort ? TextWriter.Null : output)
     {
-        // With a single scenario, the final summary prints the replay command instead.
+        // With a single scenario, the final summary prints the explain commands instead.
         TellsExample = !HasSummary || runs.Any(run =>
             !run.Scenario.NameInFile.Equals(runs[0].Scenario.NameInFile, StringComparison.Ordinal)),
     };

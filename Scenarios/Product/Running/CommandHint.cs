@@ -34,9 +34,14 @@ internal static class CommandHint
         + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Usual)
         + Option("--out", hasFolder ? options.Out : null, Quote.Argument);
 
-    /// <summary>The line that says how to replay a run.</summary>
-    public static string Timeline(RunOptions options, RunKey run) =>
-        $"Timeline of one run: {Program} replay {OfRun(options, run)}\n";
+    /// <summary>A command that acts on one run.</summary>
+    public static string OnRun(string verb, RunOptions options, RunKey run) =>
+        $"{Program} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
+
+    /// <summary>The lines that say how to explain each warning about runs or, without any, an example run.</summary>
+    public static string Stories(RunOptions options, IEnumerable<Diagnostic> warnings, RunKey? example) =>
+        string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
+            .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));
 
     /// <summary>The hint for printing one scenario in full from cached runs.</summary>
     public static string Details(RunOptions options, string scenario) => $"Details of one scenario: {Program} run "

@@ -9,7 +9,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     /// <summary>The report folder that was written last.</summary>
     public string Last { get; private set; } = "";
 
-    /// <summary>Whether each outcome ends with the command that replays one of its runs.</summary>
+    /// <summary>Whether each outcome ends with the commands that explain its runs.</summary>
     public bool TellsExample { get; init; } = true;
 
     public void Export(ScenarioOutcome outcome)
@@ -27,7 +27,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         };
         output.Write(CommandHint.Decide(options, outcome.Result));
         output.Write($"Results: {Last} ({files})\n");
-        if (TellsExample && outcome is { IsOfVariants: false, Example: { } run })
-            output.Write(CommandHint.Timeline(options, run));
+        if (TellsExample && !outcome.IsOfVariants)
+            output.Write(CommandHint.Stories(options, ResultText.Of(outcome.Result).Diagnostics, outcome.Example));
     }
 }

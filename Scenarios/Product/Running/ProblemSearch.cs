@@ -97,6 +97,7 @@ internal static class ProblemSearch
             select new ResultProblem(kind, early.Length, set.Count())
             {
                 Set = set.Key,
+                Example = early[0].Run.Key,
                 Status = StatusOf(!records.Scenario.Format.MayEndEarly
                     && early.Any(run => records.Asked?.Contains(run.Run.Key) ?? true)),
             };
@@ -154,10 +155,14 @@ internal static class ProblemSearch
     private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
         from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(records.Scenario, run.Key.Set), StringComparer.Ordinal)
-        let diverged = set.Count(run =>
-            run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
-        where diverged > 0
-        select new ResultProblem(ProblemKind.Divergence, diverged, set.Count()) { Set = set.Key };
+        let diverged = set.Where(run =>
+            run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0).ToArray()
+        where diverged.Length > 0
+        select new ResultProblem(ProblemKind.Divergence, diverged.Length, set.Count())
+        {
+            Set = set.Key,
+            Example = diverged[0].Key,
+        };
 
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
@@ -200,6 +205,7 @@ internal static class ProblemSearch
         {
             Set = set.Key,
             Status = StatusOf(records.Scenario.Grid is null || records.IsStudy),
+            Example = missed[0].Key,
             Metric = expectation.Metric,
             Min = expectation.Min,
             Max = expectation.Max,

@@ -16,6 +16,9 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     /// <summary>Whether each result is printed with a few key numbers, instead of its tables and notes.</summary>
     public bool IsShort { get; init; }
 
+    /// <summary>The command that tells a run's story, which follows the warnings of a short result.</summary>
+    public Func<RunKey, string>? Explain { get; init; }
+
     /// <summary>The results so far, which determine the exit code.</summary>
     public IReadOnlyList<ScenarioResult> Results => results;
 
@@ -68,9 +71,10 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         }
 
         output.Write(report);
-        if (results.MaxBy(result => result.Status)?.Scenario is not { } next) return;
-        if (IsShort) output.Write(CommandHint.Details(options, next));
-        else if (examples.TryGetValue(next, out RunKey run)) output.Write(CommandHint.Timeline(options, run));
+        if (results.MaxBy(result => result.Status) is not { } next) return;
+        if (IsShort) output.Write(CommandHint.Details(options, next.Scenario));
+        else if (examples.TryGetValue(next.Scenario, out RunKey run))
+            output.Write(CommandHint.Stories(options, ResultText.Of(next).Diagnostics, run));
     }
 
     private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
@@ -80,5 +84,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         results.Add(result);
         if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);
         else StatementWriter.WriteTerminal(output, statement, columns);
+        if (!IsShort || Explain is null) return;
+        foreach (string line in AffectedRuns.Hints(FirstScreen.Of(statement.Diagnostics).First, Explain))
+            output.Write($"  {line}\n");
     }
 }

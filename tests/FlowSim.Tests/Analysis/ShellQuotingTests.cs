@@ -159,7 +159,7 @@ public sealed class ShellQuotingTests
         Assert.That(Call("new", "compare", file), Does.EndWith($" flowsim run \"{file}\"\n"));
         files.With(file, Tiny.Text);
         Assert.That(Call("run", file, "--out", "1d", "--workers", "1"),
-            Does.Contain($"flowsim replay \"{file}\" --scenario tiny").And.Contain(" --out \"1d\"\n"));
+            Does.Contain($"flowsim explain \"{file}\" --scenario tiny").And.Contain(" --out \"1d\"\n"));
         Assert.That(File.ReadAllText(files.PathOf("1d/s.html")),
             Does.Contain(WebUtility.HtmlEncode(PageJson.Of(ShellQuoting.Cmd))));
         Assert.That(Call("shards", "slurm", file), Does.Contain("\nexec flowsim run 'a b/s.yaml' --shard "));

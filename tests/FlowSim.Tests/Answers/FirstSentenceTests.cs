@@ -69,10 +69,15 @@ public sealed class FirstSentenceTests
     [Test]
     public void A_plan_deviation_names_a_run_that_has_it()
     {
-        DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
-            MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] });
-        Assert.That(DivergenceText.Failures(result, isShort: true),
-            Has.One.Contains("in 1 of 2 runs of b (1 action). ").And.Contains("flowsim replay FILE --set b --seed 2"));
+        Measurement[] runs = [MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
+            MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] }];
+        ResultFinding found = ResultText.FindingsOf(ResultText.Frame(["a", "b"]) with
+        {
+            Divergence = MadeUpRuns.Result(runs),
+            Samples = [.. ScopedRuns.Of(runs, condition: null)],
+        }).Single(one => one.Code is "plan-deviation");
+        Assert.That(found.Message, Does.Contain("in 1 of 2 runs of b (1 action)."));
+        Assert.That(found.Example, Is.EqualTo(runs[2].Key));
     }
 
     [Test]

@@ -38,7 +38,7 @@ public sealed class RuleHostTests
 
         Compile(files, source);
         Assert.That(Dotnet(files, run), Does.Contain("4 runs simulated, 0 cached")
-            .And.Contain("dotnet host.dll replay s.yaml"));
+            .And.Contain("dotnet host.dll explain s.yaml"));
         Compile(files, source.Replace("// Each node", "\n\n// Every node", StringComparison.Ordinal));
         Assert.That(Dotnet(files, run), Does.Contain("0 runs simulated, 4 cached"));
         Compile(files, source.Replace("return 2", "Console.Write(1); return 3", StringComparison.Ordinal));

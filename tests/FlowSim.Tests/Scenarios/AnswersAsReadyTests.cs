@@ -92,7 +92,7 @@ public sealed class AnswersAsReadyTests
         (int again, string details, _) = tiny.Run("--details");
         Assert.That((again, File.ReadAllText(Path.Combine(tiny.Results, "s.html"))), Is.EqualTo((code, page)));
         string one = tiny.Run("--scenario", "fine").Output;
-        Assert.That(one, Does.Contain("\nResults: ").And.Match("\nReport: .*\nTimeline of one run: .*\n\\z"));
+        Assert.That(one, Does.Contain("\nResults: ").And.Match("\nReport: .*\nStory of a run: .*\n\\z"));
         Assert.That(details, Does.StartWith(one[..one.IndexOf("Results: ", StringComparison.Ordinal)]));
     }
 

@@ -48,7 +48,8 @@ public sealed class NewSeedTests
         foreach (string text in (string[])[output, markdown, junit.Descendants("system-out").Single().Value])
         {
             foreach (JsonNode run in found)
-                Assert.That(text, Does.Contain((string)run["finding"]!).And.Contain((string)run["replay"]!));
+                Assert.That(text, Does.Contain((string)run["finding"]!).And.Contain(
+                    ((string)run["replay"]!).Replace(" replay ", " explain ", StringComparison.Ordinal)));
         }
 
         Assert.That(Pasted((string)found[0]["replay"]!), Does.Contain($"seed {late[0]}"));
@@ -66,7 +67,7 @@ public sealed class NewSeedTests
         JsonNode[] rates = [.. Json(folder, "pooled").Where(rate => (string)rate["event"]! is "divergence")];
         Assert.That(rates.Select(rate => (int)rate["runs"]!), Is.EqualTo((int[])[2, 2]));
         Assert.That(rates.Select(rate => (int)rate["count"]! > 0), Is.EqualTo((bool[])[true, false]));
-        Assert.That(output, Does.Match(@"set hcu\S+, seed 2026122700\d: \d nodes? diverged\n +flowsim replay "));
+        Assert.That(output, Does.Match(@"set hcu\S+, seed 2026122700\d: \d nodes? diverged\n +flowsim explain "));
     }
 
     [Test]

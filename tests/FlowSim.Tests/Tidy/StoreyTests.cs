@@ -24,6 +24,7 @@ public sealed class StoreyTests
         ["FlowSim.Analysis.Statistics", "FlowSim.Analysis.Timeline"],
         ["FlowSim.Analysis.Measures"],
         ["FlowSim.Analysis.Divergence"],
+        ["FlowSim.Analysis.Causes"],
         ["FlowSim.Analysis.Metrics"],
         ["FlowSim.Analysis.Comparison"],
         ["FlowSim.Analysis.Result"],

@@ -1,0 +1,126 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Oracles;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Derives a run's disruptions and their causes from its trace. It has no metrics.</summary>
+/// <remarks>Unlike the simulated operators' diagnosis, it sees every node, and no node sees it.</remarks>
+internal sealed class CauseObserver : IMeter
+{
+    public static readonly MeterKind Kind = new([], (spec, _) => new CauseObserver(spec))
+    {
+        Frequent = [typeof(Notice.Finalized), typeof(Notice.EnteredView)],
+    };
+
+    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
+    private const int MostKept = 8;
+
+    private readonly List<Disruption> found = [];
+    private readonly NodeDirectory directory;
+    private readonly NodeConditions nodes;
+    private readonly EpochObstacles epochs;
+    private readonly FinalityObstacles finality;
+    private readonly SealingObstacles seals;
+    private readonly ClusterQuorums clusters;
+    private readonly StallTracker finalization;
+    private readonly StallTracker? sealing;
+    private Disruption[]? kept;
+    private SimTime due;
+
+    private CauseObserver(RunSpec spec)
+    {
+        (directory, nodes) = (new NodeDirectory(spec), new NodeConditions(spec));
+        epochs = new EpochObstacles(spec, nodes, found);
+        finality = new FinalityObstacles(directory, nodes, epochs);
+        seals = new SealingObstacles(spec, nodes);
+        clusters = new ClusterQuorums(spec, nodes, found);
+        finalization = new StallTracker(Progression.Finalization, at => finality.At(at, seals.Fork), found);
+        if (spec.Pipeline is null) return;
+        sealing = new StallTracker(Progression.Sealing,
+            at => at - finalization.Since < StallTracker.Onset ? seals.At(at) : null, found);
+    }
+
+    public void On(in TraceEvent entry)
+    {
+        if (entry.At > due) SampleUntil(entry.At);
+        directory.Leaders?.On(entry);
+        switch (entry.Notice)
+        {
+            case Notice.Finalized { Block: var block }:
+                if (block.Height > finality.Final.Height) Finalized(block, entry.At);
+                break;
+            case Notice.EnteredView entered:
+                finality.Enter(entered, entry.At);
+                break;
+            case Notice.Approved approved:
+                seals.Worked(entry.Node.Index, approved.Approval.BlockId, approved);
+                break;
+            case Notice.Executed executed:
+                seals.Executed(entry.Node.Index, executed);
+                break;
+            case Notice.Diagnosed { IsOutage: true }:
+                finalization.WasDiagnosed = true;
+                sealing?.WasDiagnosed = true;
+                break;
+            case not (Notice.StatusChanged or Notice.Submitted or Notice.TcAssembled or Notice.PartialTcAssembled):
+                OnRare(entry.Node.Index, entry.Notice, entry.At);
+                break;
+        }
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
+    {
+    }
+
+    /// <summary>The disruptions of the finished run, in the order in which they began.</summary>
+    public IReadOnlyList<Disruption> Disruptions(SimTime end, bool isHalted)
+    {
+        if (kept is not null) return kept;
+        SampleUntil(end);
+        finalization.End(end, isHalted);
+        sealing?.End(end, isHalted: false);
+        clusters.End(end);
+        epochs.End(end);
+        return kept = [.. found.GroupBy(one => one.Of).SelectMany(same => same
+                .OrderByDescending(one => (one.During.Until ?? SimTime.Never) - one.During.From).Take(MostKept))
+            .OrderBy(one => one.During.From)];
+    }
+
+    private void OnRare(int node, Notice notice, SimTime at)
+    {
+        directory.On(notice);
+        nodes.On(node, notice);
+        epochs.On(node, notice, at);
+        finality.On(node, notice);
+        seals.On(node, notice);
+        clusters.On(node, notice, at);
+        Schedule();
+    }
+
+    private void Finalized(Block block, SimTime at)
+    {
+        Height before = seals.Sealed;
+        finality.Finalized(block);
+        seals.Finalized(block);
+        epochs.Finalized(block, at);
+        clusters.Finalized(block, at);
+        finalization.Advance(at, finality.View);
+        if (seals.Sealed > before) sealing?.Advance(at, finality.View);
+        Schedule();
+    }
+
+    /// <summary>Takes the samples that fell due since the last event, while the state is still theirs.</summary>
+    private void SampleUntil(SimTime now)
+    {
+        for (Schedule(); due < now; Schedule())
+        {
+            if (due == finalization.Due) finalization.Sample(due);
+            else if (due == clusters.Due) clusters.Sample(due, finality.Final, finality.View);
+            else sealing!.Sample(due);
+        }
+    }
+
+    private void Schedule() =>
+        due = SimTime.Min(SimTime.Min(finalization.Due, clusters.Due), sealing?.Due ?? SimTime.Never);
+}

@@ -1,0 +1,87 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.ProtocolState;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Records the periods in epoch fallback mode, and knows which nodes have random beacon keys.</summary>
+internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Disruption> found)
+{
+    /// <summary>When each node got its share of a group key.</summary>
+    private readonly Dictionary<(int Node, ulong Epoch), (ulong GroupKey, SimTime At)> shares = [];
+
+    /// <summary>The newest epoch whose DKG has ended at any node.</summary>
+    private ulong lastDkg;
+
+    private KeyValueSnapshot? state;
+    private Disruption? fallback;
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        if (notice is not Notice.DkgEnded ended) return;
+        lastDkg = Math.Max(lastDkg, ended.Epoch);
+        if (ended.HasShare) shares[(node, ended.Epoch)] = (ended.GroupKey, at);
+    }
+
+    public void Finalized(Block block, SimTime at)
+    {
+        if (block.State is not KeyValueSnapshot after) return;
+        if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
+            fallback = new(Progression.Epochs, new Outage(at, null), block.View.Value, Of(block, state, at), default);
+        else if (!after.Epochs.IsFallback) Close(at, at);
+        state = after;
+    }
+
+    public void End(SimTime at) => Close(at, null);
+
+    /// <summary>Whether a committee member got a key for a view's epoch, and has not lost it since.</summary>
+    public bool HasKey(int node, View view, SimTime at)
+    {
+        if (state is not { Epochs: var epochs }) return true;
+        ulong? key = (view > epochs.Current.FinalView ? epochs.Next : epochs.Current)?.Commit?.GroupKey;
+        // The keys of a root epoch come from no DKG of the run.
+        SimTime? since = shares.Values.All(share => share.GroupKey != key) ? SimTime.Zero
+            : shares.Where(one => one.Key.Node == node && one.Value.GroupKey == key).Min(one => (SimTime?)one.Value.At);
+        return since is not null && !spec.NodeFaults.Any(fault => fault.Nodes.Contains(node)
+            && fault.During.From >= since && fault.During.From <= at && fault.Effect.Loses is DiskLoss.BeaconKeys);
+    }
+
+    private void Close(SimTime at, SimTime? until)
+    {
+        if (fallback is not { During.From: var from }) return;
+        found.Add(fallback with { During = new Outage(from, until), Held = at - from });
+        fallback = null;
+    }
+
+    private Obstacle Of(Block block, KeyValueSnapshot before, SimTime at)
+    {
+        bool isLate = before.Epochs.Phase is not EpochPhase.Committed
+            && block.View.Value + before.FinalizationSafetyThreshold >= before.Epochs.Current.FinalView.Value;
+        return new Obstacle(isLate ? StallCause.EpochFallback : StallCause.InvalidEpochEvent, block.Height.Value,
+            isLate && before.Epochs.Next is { } next ? [.. Keyless(next), .. Voteless(next, at)] : [])
+        {
+            Index = (int)before.Epochs.Current.Counter + 1,
+        };
+    }
+
+    /// <summary>The participants that the DKG left without a key, if the others are too few.</summary>
+    private IEnumerable<InvolvedNode> Keyless(EpochEntry next)
+    {
+        IReadOnlyList<NodeId> all = next.Active(Role.Consensus);
+        NodeId[] keyless = [.. all.Where(node => !shares.ContainsKey((node.Index, next.Counter)))];
+        long needed = Math.Max(500_000, spec.Protocol!.DkgAgreementPerMillion);
+        return lastDkg < next.Counter || (all.Count - keyless.Length) * 1_000_000L > needed * all.Count ? []
+            : keyless.Select(node => nodes.Named(node.Index, Involvement.NoBeaconKey));
+    }
+
+    /// <summary>The unavailable members of the next epoch's clusters that have no quorum for a root QC.</summary>
+    private IEnumerable<InvolvedNode> Voteless(EpochEntry next, SimTime at) =>
+        from members in next.Setup.Clusters
+        let cluster = Committee.OfCluster(spec.Nodes, members)
+        let missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at))
+        where !NodeConditions.HasQuorum(cluster, missing.Keys)
+        from node in nodes.Named(missing)
+        select node;
+}

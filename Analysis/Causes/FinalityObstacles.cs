@@ -1,0 +1,112 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.HotStuff;
+using FlowSim.Oracles;
+using FlowSim.ProtocolState;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Finds what keeps the consensus committee from finalizing its next block.</summary>
+internal sealed class FinalityObstacles(NodeDirectory directory, NodeConditions nodes, EpochObstacles epochs)
+{
+    /// <summary>The nodes that have dropped or rejected consensus messages since the last finalization.</summary>
+    private readonly Dictionary<int, Involvement> dissenters = [];
+
+    private readonly SortedDictionary<int, Involvement> failedLeaders = [];
+    private bool isOversized;
+    private SimTime enteredAt;
+    private SimDuration timeout = directory.Spec.Parameters.Pacemaker.MinTimeout;
+    private SimDuration grownTimeout;
+
+    /// <summary>The last view that was seen to wait for an unavailable leader.</summary>
+    private View? leaderless;
+
+    /// <summary>The newest view that any node entered.</summary>
+    public View View { get; private set; } = directory.FirstView;
+
+    /// <summary>The highest block that any node finalized.</summary>
+    public Block Final { get; private set; } = directory.Root;
+
+    public void Enter(Notice.EnteredView entered, SimTime at)
+    {
+        if (entered.View > View) (View, enteredAt, timeout) = (entered.View, at, entered.Timeout);
+        else if (entered.Timeout > timeout && entered.View == View) timeout = entered.Timeout;
+    }
+
+    public void Finalized(Block block)
+    {
+        (Final, isOversized, grownTimeout) = (block, false, SimDuration.Zero);
+        dissenters.Clear();
+        failedLeaders.Clear();
+    }
+
+    public void On(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.Unreadable { Kind: MessageKind.Proposal or MessageKind.Vote or MessageKind.Timeout }:
+                dissenters[node] = Involvement.CannotDecode;
+                break;
+            case Notice.StateMismatch:
+            case Notice.Rejected { Reason: RejectReason.WrongLeader or RejectReason.InvalidPayload }:
+                dissenters[node] = Involvement.RejectsProposals;
+                break;
+            case Notice.Started:
+                dissenters.Remove(node);
+                break;
+            case Notice.Oversized { Kind: MessageKind.Proposal }:
+                isOversized = true;
+                break;
+        }
+    }
+
+    /// <summary>The obstacle at a time.</summary>
+    /// <param name="fork">The unresolved execution fork; null for none.</param>
+    public Obstacle At(SimTime at, Obstacle? fork)
+    {
+        if (directory.CommitteeAt(View) is not { } committee) return Of(StallCause.NoCommittedEpoch, []);
+        var missing = nodes.Missing(committee, at, Absence);
+        // A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.
+        if (fork is not null && missing.ContainsValue(Involvement.SawFork) && NodeConditions.HasQuorum(committee,
+            missing.Where(one => one.Value is not Involvement.SawFork).Select(one => one.Key))) return fork;
+        if (!NodeConditions.HasQuorum(committee, missing.Keys)) return Of(StallCause.LostQuorum, missing);
+        if (isOversized) return Of(StallCause.OversizedProposal, []);
+        var silent = nodes.Missing(committee, at, node => Absence(node) ?? Dissent(node));
+        if (!NodeConditions.HasQuorum(committee, silent.Keys)) return Of(StallCause.LostQuorum, silent);
+        var keyless = nodes.Missing(committee, at, node => Absence(node)
+            ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && epochs.HasKey(node, View, at)
+                ? null
+                : Involvement.NoBeaconKey));
+        return committee.Size - keyless.Count < committee.BeaconSharesNeeded
+            ? Of(StallCause.MissingBeaconKeys, keyless)
+            : OfLeaders(at, missing) ?? Of(StallCause.NotIdentified, []);
+
+        Involvement? Absence(int node) =>
+            Final.State is KeyValueSnapshot state && state.Epochs.Current.HasEjected(new NodeId(node))
+                ? Involvement.Ejected
+                : nodes.Absence(node, at);
+    }
+
+    private Involvement? Dissent(int node) => dissenters.TryGetValue(node, out Involvement how) ? how
+        : directory.Spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node))
+            ? Involvement.WithholdsVotes
+            : null;
+
+    /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
+    private Obstacle? OfLeaders(SimTime at, SortedDictionary<int, Involvement> missing)
+    {
+        foreach (View view in (View[])[View, View.Next])
+        {
+            if (directory.LeaderOf(view) is { } leader && missing.TryGetValue(leader.Index, out Involvement why))
+                (failedLeaders[leader.Index], leaderless) = (why, View);
+        }
+
+        // A view that outlasts its timeout waits for something other than a leader.
+        if (leaderless != View || at > enteredAt + timeout + StallTracker.Onset) return null;
+        if (directory.Spec.ImageParameters.Concat(directory.Spec.AgreedParameters).Append(directory.Spec.Parameters)
+            .All(one => timeout > one.Pacemaker.MinTimeout)) grownTimeout = SimDuration.Max(grownTimeout, timeout);
+        return Of(StallCause.UnavailableLeaders, failedLeaders) with { Timeout = grownTimeout };
+    }
+
+    private Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved) =>
+        new(cause, Final.Height.Next.Value, nodes.Named(involved));
+}

@@ -1,0 +1,110 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Tracks which nodes are unavailable, and why.</summary>
+internal sealed class NodeConditions(RunSpec spec)
+{
+    private readonly bool[] isUp = new bool[spec.Nodes.Count];
+    private readonly int?[] images = new int?[spec.Nodes.Count];
+
+    /// <summary>Why each node's latest process stopped working, if it said so.</summary>
+    private readonly Involvement?[] reasons = new Involvement?[spec.Nodes.Count];
+
+    public void On(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.Started:
+                (isUp[node], reasons[node]) = (true, null);
+                break;
+            case Notice.Stopped:
+                isUp[node] = false;
+                break;
+            case Notice.Runs runs:
+                images[node] = runs.Image;
+                break;
+            default:
+                reasons[node] ??= ReasonIn(notice);
+                break;
+        }
+    }
+
+    /// <summary>Why a node's process does no work; null if it runs.</summary>
+    public Involvement? Absence(int node, SimTime at)
+    {
+        if (!isUp[node]) return reasons[node] ?? Involvement.Offline;
+        foreach (NodeFault fault in spec.NodeFaults)
+        {
+            if (fault.During.Contains(at) && fault.Nodes.Contains(node) && fault.Effect.IsFrozen)
+                return Involvement.Paused;
+        }
+
+        return null;
+    }
+
+    /// <summary>Why a node is absent, or cannot exchange messages with most of its peers; null if neither.</summary>
+    public Involvement? Absence(int node, SimTime at, IReadOnlyList<NodeId> peers) => Absence(node, at)
+        ?? (CutsAt(at) is [_, ..] cuts && 2 * peers.Count(peer => AreCut(cuts, node, peer.Index)) > peers.Count
+            ? Involvement.CutOff
+            : null);
+
+    /// <summary>The members outside a committee's heaviest connected group, with the reasons.</summary>
+    /// <param name="absence">Why a member does not vote; null if it does.</param>
+    public SortedDictionary<int, Involvement> Missing(Committee of, SimTime at, Func<int, Involvement?> absence)
+    {
+        SortedDictionary<int, Involvement> missing = [];
+        List<int> present = [];
+        foreach (NodeId member in of.Members)
+        {
+            if (absence(member.Index) is { } why) missing.Add(member.Index, why);
+            else present.Add(member.Index);
+        }
+
+        if (present.Count == 0 || CutsAt(at) is not [_, ..] cuts) return missing;
+        int centre = present.MinBy(one => WeightOf(of, present.Where(other => AreCut(cuts, one, other))));
+        foreach (int node in present.Where(other => AreCut(cuts, centre, other))) missing.Add(node, Involvement.CutOff);
+        return missing;
+    }
+
+    public static bool HasQuorum(Committee of, IEnumerable<int> without) =>
+        of.TotalWeight - WeightOf(of, without) >= of.WeightToCertify;
+
+    public InvolvedNode Named(int node, Involvement how) =>
+        new(spec.Nodes[node].Name, how, images[node] is { } image ? spec.Upgrade?.Images[image].Name : null);
+
+    public InvolvedNode[] Named(SortedDictionary<int, Involvement> some) =>
+        [.. some.Select(one => Named(one.Key, one.Value))];
+
+    private static Involvement? ReasonIn(Notice notice) => notice switch
+    {
+        Notice.ExecutionFork => Involvement.SawFork,
+        Notice.SealPoolOverflow => Involvement.SealPoolFull,
+        Notice.BeaconKeyMissing => Involvement.NoBeaconKey,
+        Notice.ChunkCrashed => Involvement.CrashedOnChunk,
+        Notice.Diverged => Involvement.Diverged,
+        Notice.UnsupportedVersion or Notice.Ending { Cause: StopCause.Outdated } => Involvement.Outdated,
+        Notice.Ending { Cause: StopCause.Plan } => Involvement.StoppedByOperator,
+        _ => null,
+    };
+
+    private static ulong WeightOf(Committee of, IEnumerable<int> members) =>
+        members.Aggregate(0UL, (sum, node) => sum + of.WeightOf(of.IndexOf(new NodeId(node))));
+
+    private static bool AreCut(LinkFault[] cuts, int one, int other)
+    {
+        foreach (LinkFault cut in cuts)
+        {
+            if ((cut.Senders.Contains(one) && cut.Receivers.Contains(other))
+                || (cut.Senders.Contains(other) && cut.Receivers.Contains(one))) return one != other;
+        }
+
+        return false;
+    }
+
+    private LinkFault[] CutsAt(SimTime at) =>
+        [.. spec.LinkFaults.Where(fault => fault.LosesAll && fault.During.Contains(at))];
+}

@@ -1,0 +1,237 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Pipeline;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Finds what the lowest unsealed block lacks: its collections, matching receipts, or approvals.</summary>
+internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
+{
+    /// <summary>The finalized blocks without a finalized seal, lowest first.</summary>
+    private readonly Queue<Block> unsealed = new();
+
+    /// <summary>The executions, approvals and chunk faults of each unsealed block.</summary>
+    private readonly Dictionary<BlockId, List<Work>> work = [];
+
+    /// <summary>The consensus nodes that hold evidence of an execution fork.</summary>
+    private readonly HashSet<int> witnesses = [];
+
+    /// <summary>Why a running node may not have reached the lowest unsealed block; null once it has.</summary>
+    private readonly Involvement?[] lags = new Involvement?[spec.Nodes.Count];
+
+    /// <summary>The image with which each node last stopped at a version boundary.</summary>
+    private readonly Dictionary<int, string?> outdated = [];
+
+    /// <summary>The nodes that have dropped their input to sealing, as it was in a format they cannot read.</summary>
+    private readonly HashSet<int> unreading = [];
+
+    private Seal? lastSeal;
+    private Obstacle? fork;
+
+    public Height Sealed => lastSeal?.Height ?? default;
+
+    /// <summary>The execution fork of which a consensus node holds evidence; null for none.</summary>
+    public Obstacle? Fork => witnesses.Count > 0 ? fork : null;
+
+    private Roster Roster => field ??= new Roster(spec.Nodes, NodeSpec.Keys(spec.Nodes));
+
+    private ChunkAssignments Assignments =>
+        field ??= new ChunkAssignments(Roster, spec.Pipeline!.Verification.PerChunk);
+
+    public void Finalized(Block block)
+    {
+        if (block.Payload is not Payload.Main payload) return;
+        unsealed.Enqueue(block);
+        lastSeal = payload.LastSeal;
+        while (unsealed.TryPeek(out Block? lowest) && lowest.Height <= Sealed) work.Remove(unsealed.Dequeue().Id);
+    }
+
+    public void Executed(int node, Notice.Executed executed)
+    {
+        if (executed.Result.Height <= Sealed) return;
+        if (!work.ContainsKey(executed.Result.BlockId)) work.Add(executed.Result.BlockId, []);
+        Worked(node, executed.Result.BlockId, executed);
+    }
+
+    public void Worked(int node, BlockId block, Notice notice)
+    {
+        if (!work.TryGetValue(block, out List<Work>? done)) return;
+        done.Add(new Work(node, notice, nodes.Named(node, default).Image));
+        lags[node] = null;
+    }
+
+    public void On(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.ChunkFault fault:
+                Worked(node, fault.BlockId, fault);
+                break;
+            case Notice.Started { IsRestart: true } or Notice.Bootstrapped:
+                if (spec.Nodes[node].Role is Role.Execution or Role.Verification) lags[node] ??= Involvement.CatchingUp;
+                unreading.Remove(node);
+                break;
+            // A node in a crash loop is often running when it is sampled.
+            case Notice.ChunkCrashed:
+                lags[node] = Involvement.CrashedOnChunk;
+                break;
+            case Notice.Installed when lags[node] is not null:
+                lags[node] = Involvement.CatchingUp;
+                break;
+            case Notice.StoppedAtBoundary:
+                outdated[node] = nodes.Named(node, default).Image;
+                break;
+            case Notice.Unreadable { Kind: MessageKind.ChunkDataResponse or MessageKind.CollectionResponse }:
+            case Notice.Unreadable { Kind: MessageKind.Approval or MessageKind.ReceiptResponse }:
+                unreading.Add(node);
+                break;
+            case Notice.ExecutionFork found:
+                if (witnesses.Count == 0) fork = Of(found);
+                witnesses.Add(node);
+                break;
+            case Notice.Mended { What: Remedy.ClearForkEvidence } or Notice.Restored:
+                witnesses.Remove(node);
+                break;
+            case Notice.Sporked:
+                work.Clear();
+                witnesses.Clear();
+                break;
+        }
+    }
+
+    public Obstacle At(SimTime at) => Fork
+        ?? (unsealed.TryPeek(out Block? block) && block.Height == Sealed.Next ? Of(block, at) ?? OfFormats(block, at)
+            : null)
+        ?? new Obstacle(StallCause.NotIdentified, Sealed.Next.Value, []);
+
+    private Obstacle Of(Notice.ExecutionFork found) => new(StallCause.ExecutionFork, found.Seal.Height.Value,
+    [
+        .. Named(Executions(found.Seal.Result), Involvement.Result),
+        .. Named(Executions(found.Other.Result), Involvement.OtherResult),
+    ]);
+
+    private Obstacle? Of(Block block, SimTime at)
+    {
+        // Only a result that extends the sealed one can be sealed. An unavailable node cannot resend a lost receipt.
+        (ExecutionResult Result, Work[] By)[] results = [.. WorkOn(block.Id).Select(one => one.Result)
+            .OfType<ExecutionResult>().Where(result => result.PreviousId == lastSeal!.Result.Id)
+            .DistinctBy(result => result.Id)
+            .Select(result => (Result: result, By: Executions(result)
+                .Where(one => Absence(one.Node, at) is null || Including(result, one.Node) is not null).ToArray()))
+            .OrderByDescending(one => one.By.Length)];
+        Obstacle?[] unapproved = [.. results.Where(one => one.By.Length >= spec.Pipeline!.Sealing.RequiredExecutors)
+            .Select(one => OfApprovals(one.Result, one.By, at))];
+        if (unapproved.Length > 0) return unapproved.Contains(null) ? null : unapproved[0];
+        return OfExecutors(block, results is [var best, ..] ? best.By : [], at) ?? OfCollections(block, at);
+    }
+
+    private Obstacle? OfFormats(Block block, SimTime at) => Roster.Of(Role.Consensus, block.State)
+        .Select(node => node.Index).Where(node => Absence(node, at) is null).ToArray() is [_, ..] sealers
+        && unreading.IsSupersetOf(sealers)
+            ? new Obstacle(StallCause.MessageFormat, block.Height.Value,
+                [.. sealers.Select(node => nodes.Named(node, Involvement.CannotDecode))])
+            : null;
+
+    private Obstacle? OfExecutors(Block block, Work[] agreeing, SimTime at)
+    {
+        IReadOnlyList<NodeId> all = Roster.Of(Role.Execution, block.State);
+        InvolvedNode[] lacking =
+        [
+            .. from node in all.Select(one => one.Index).Except(agreeing.Select(one => one.Node))
+               let hasResult = WorkOn(block.Id).Exists(one => one.Node == node)
+               let why = Absence(node, at) ?? (hasResult ? Involvement.OtherResult : Lag(node))
+               where why is not null
+               select nodes.Named(node, why.Value),
+        ];
+        return all.Count - lacking.Length >= spec.Pipeline!.Sealing.RequiredExecutors ? null : new Obstacle(
+            StallCause.TooFewExecutionNodes, block.Height.Value, [.. Named(agreeing, Involvement.Result), .. lacking]);
+    }
+
+    private Obstacle? OfCollections(Block block, SimTime at) => ((Payload.Main)block.Payload!).Guarantees
+        .Select(guarantee => IfAllAbsent(StallCause.MissingCollection, block.Height,
+            guarantee.Guarantors.Select(node => node.Index), Roster.Of(Role.Execution), at))
+        .FirstOrDefault(found => found is not null);
+
+    private Obstacle? OfApprovals(ExecutionResult result, Work[] executions, SimTime at)
+    {
+        if (Including(result) is not { } including || !Assignments.ArePossible(result)) return null;
+        return Assignments.Verifiers(including.Id, result)
+            .Select((verifiers, chunk) => OfChunk(result, chunk, verifiers, executions, at) is { } found
+                ? found with { Index = chunk }
+                : null)
+            .OfType<Obstacle>().MinBy(found => found.Cause);
+    }
+
+    private Obstacle? OfChunk(ExecutionResult result, int chunk, NodeId[] verifiers, Work[] executions, SimTime at)
+    {
+        List<Work> done = WorkOn(result.BlockId);
+        int[] owing = [.. verifiers.Select(node => node.Index).Order().Except(done.Where(one =>
+            one.Notice is Notice.Approved { Approval: var given } && (given.ResultId, given.Chunk) == (result.Id, chunk)
+            && Absence(one.Node, at) is not Involvement.CutOff).Select(one => one.Node))];
+        int spare = verifiers.Length - spec.Pipeline!.Sealing.RequiredApprovals;
+        if (owing.Length <= spare) return null;
+        Work[] refusals = [.. done.Where(one => owing.Contains(one.Node) && one.Notice is Notice.ChunkFault fault
+            && (fault.ResultId, fault.Chunk.Index) == (result.Id, chunk)).DistinctBy(one => one.Node)];
+        InvolvedNode[] absent =
+        [
+            .. from node in owing.Except(refusals.Select(one => one.Node))
+               let why = Absence(node, at) ?? Lag(node)
+               where why is not null
+               select nodes.Named(node, why.Value),
+        ];
+        if (refusals.Length > 0)
+        {
+            return new Obstacle(StallCause.RefusedChunk, result.Height.Value,
+                [.. Named(executions, Involvement.Result), .. Named(refusals, Involvement.RefusedChunk), .. absent]);
+        }
+
+        int working = Roster.Of(Role.Execution, result.State)
+            .Count(node => (Absence(node.Index, at) ?? Lag(node.Index)) is null);
+        Obstacle? unserved = IfAllAbsent(working < spec.Pipeline.Sealing.RequiredExecutors
+            ? StallCause.TooFewExecutionNodes
+            : StallCause.MissingChunkData, result.Height, executions.Select(one => one.Node), verifiers, at);
+        return unserved is not null && absent.All(one => one.How is Involvement.CatchingUp) ? unserved
+            : absent.Length > spare ? new Obstacle(StallCause.UnavailableVerifiers, result.Height.Value, absent)
+            : null;
+    }
+
+    private Obstacle? IfAllAbsent(
+        StallCause cause, Height height, IEnumerable<int> servers, IReadOnlyList<NodeId> clients, SimTime at)
+    {
+        SortedDictionary<int, Involvement> absent = [];
+        foreach (int node in servers)
+        {
+            if ((nodes.Absence(node, at, clients) ?? lags[node]) is not { } why) return null;
+            absent[node] = why;
+        }
+
+        return new Obstacle(cause, height.Value, nodes.Named(absent));
+    }
+
+    private Involvement? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
+
+    /// <summary>Why a running node does not process the lowest unsealed block; null if no reason is known.</summary>
+    private Involvement? Lag(int node) => unreading.Contains(node) ? Involvement.CannotDecode
+        : lags[node] is not null && outdated.TryGetValue(node, out string? image)
+            && string.Equals(image, nodes.Named(node, default).Image, StringComparison.Ordinal) ? Involvement.Outdated
+        : lags[node];
+
+    /// <summary>The first finalized block with a receipt for a result, from one executor or from any.</summary>
+    private Block? Including(ExecutionResult result, int? executor = null) => unsealed.FirstOrDefault(block =>
+        ((Payload.Main)block.Payload!).Receipts.Any(receipt =>
+            receipt.Result.Id == result.Id && (executor is null || executor == receipt.Executor.Index)));
+
+    private List<Work> WorkOn(BlockId block) => work.GetValueOrDefault(block) ?? [];
+
+    private IEnumerable<Work> Executions(ExecutionResult result) =>
+        WorkOn(result.BlockId).Where(one => one.Result?.Id == result.Id).DistinctBy(one => one.Node);
+
+    private IEnumerable<InvolvedNode> Named(IEnumerable<Work> some, Involvement how) =>
+        some.OrderBy(one => one.Node).Select(one => nodes.Named(one.Node, how) with { Image = one.Image });
+
+    /// <summary>A node's execution of a block or verdict on a chunk, with the image that it ran then.</summary>
+    private readonly record struct Work(int Node, Notice Notice, string? Image)
+    {
+        public ExecutionResult? Result => (Notice as Notice.Executed)?.Result;
+    }
+}

@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Samples the obstacle while finalization or sealing stalls, and attributes each stall to one.</summary>
+/// <remarks>
+/// A stall can meet several obstacles in turn: a planned stop, a refused chunk, and the restarts of its repair. A stall
+/// that ended is attributed to the one that lasted longest. One that outlasts the run is attributed to the last.
+/// </remarks>
+/// <param name="examine">Finds the obstacle at a time; null while another stall accounts for this one.</param>
+internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> examine, List<Disruption> found)
+{
+    /// <summary>The interval between samples is the stall's age divided by this, and at least a second.</summary>
+    private const int Resolution = 20;
+
+    /// <summary>How long a stall lasts before its first sample. A healthy run is never examined.</summary>
+    public static readonly SimDuration Onset = SimDuration.FromSeconds(5);
+
+    /// <summary>How long the network may take to resume after an obstacle is gone.</summary>
+    private static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
+
+    private readonly List<(Obstacle Obstacle, SimTime At, SimDuration For)> samples = [];
+    private SimTime sampledAt;
+    private View view;
+
+    /// <summary>The time of the last progress.</summary>
+    public SimTime Since { get; private set; }
+
+    /// <summary>The time of the next sample.</summary>
+    public SimTime Due { get; private set; } = SimTime.Zero + Onset;
+
+    /// <inheritdoc cref="Disruption.WasDiagnosed"/>
+    public bool WasDiagnosed { get; set; }
+
+    public void Advance(SimTime at, View newest)
+    {
+        if (samples.Count > 0 && Total(samples) + (at - sampledAt) > Layer.Tolerance) Add(at, Longest());
+        samples.Clear();
+        (Since, sampledAt, Due, view, WasDiagnosed) = (at, at, at + Onset, newest, false);
+    }
+
+    public void Sample(SimTime at)
+    {
+        if (examine(at) is { } obstacle) samples.Add((obstacle, at, at - sampledAt));
+        (sampledAt, Due) = (at, at + SimDuration.Max(SimDuration.FromSeconds(1), (at - Since).Times(1, Resolution)));
+    }
+
+    /// <summary>Records the stall at the end of the run, if there is one.</summary>
+    /// <param name="isHalted">Whether the run counts as halted, however short the stall is.</param>
+    public void End(SimTime at, bool isHalted)
+    {
+        if (!isHalted && at - Since <= Layer.Tolerance) return;
+        Sample(at);
+        if (samples.Count == 0 || (!isHalted && Total(samples) <= Layer.Tolerance)) return;
+        int last = samples.FindLastIndex(one =>
+            one.Obstacle.Cause is not (StallCause.NotIdentified or StallCause.UnavailableLeaders));
+        Add(null, last >= 0 && Total(samples.Skip(last + 1)) <= Aftermath
+            ? samples[last].Obstacle.Cause
+            : Longest(last + 1));
+    }
+
+    private static SimDuration Total(IEnumerable<(Obstacle Obstacle, SimTime At, SimDuration For)> some) =>
+        new(some.Sum(one => one.For.Nanoseconds));
+
+    private StallCause Longest(int from = 0) => samples.Skip(from).GroupBy(one => one.Obstacle.Cause).MaxBy(Total)!.Key;
+
+    private void Add(SimTime? until, StallCause cause)
+    {
+        var own = samples.FindAll(one => one.Obstacle.Cause == cause);
+        // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
+        Obstacle obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle
+            : own.MaxBy(one => one.Obstacle.Nodes.Count(node => node.How is Involvement.RefusedChunk)).Obstacle;
+        if (obstacle.Timeout > SimDuration.Zero) obstacle = obstacle with { Cause = StallCause.TimeoutBackOff };
+        found.Add(new Disruption(of, new Outage(Since, until), view.Value, obstacle, Total(own))
+        {
+            SeenAt = own[0].At,
+            WasDiagnosed = WasDiagnosed,
+        });
+    }
+}

@@ -1,0 +1,117 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>What a <see cref="Disruption"/> held up. Run records store the name.</summary>
+internal enum Progression : byte { Finalization, Sealing, Collection, Epochs }
+
+/// <summary>Why progress stopped. Run records and result.json store the name.</summary>
+internal enum StallCause : byte
+{
+    NotIdentified,
+
+    /// <summary>A chunk lacks approvals, and verifiers that could have supplied them reported a chunk fault.</summary>
+    RefusedChunk,
+
+    /// <summary>A chunk lacks approvals, and too few of its verifiers are available.</summary>
+    UnavailableVerifiers,
+
+    /// <summary>No execution node that could serve an unapproved chunk's data is available.</summary>
+    MissingChunkData,
+
+    /// <summary>No guarantor of a collection is available, so its block cannot be executed.</summary>
+    MissingCollection,
+
+    /// <summary>Too few execution nodes are available and agree on a block's result.</summary>
+    TooFewExecutionNodes,
+
+    /// <summary>Consensus nodes found two conflicting seals for a block.</summary>
+    ExecutionFork,
+
+    LostQuorum,
+
+    LostClusterQuorum,
+
+    /// <summary>A quorum is available, but too few of its members have a random beacon key.</summary>
+    MissingBeaconKeys,
+
+    /// <summary>A quorum is available, but leaders are not. The timeout is still at its minimum.</summary>
+    UnavailableLeaders,
+
+    /// <summary>A quorum is available, but waits for unavailable leaders with a timeout that has grown.</summary>
+    TimeoutBackOff,
+
+    OversizedProposal,
+
+    /// <summary>No available consensus node can decode the receipts or approvals that it gets.</summary>
+    MessageFormat,
+
+    /// <summary>The views ran past the last committed epoch before an extension was finalized.</summary>
+    NoCommittedEpoch,
+
+    /// <summary>The next epoch was not committed by its deadline.</summary>
+    EpochFallback,
+
+    /// <summary>An invalid epoch service event triggered epoch fallback mode.</summary>
+    InvalidEpochEvent,
+}
+
+/// <summary>What a node contributed to a disruption. Run records store the name.</summary>
+internal enum Involvement : byte
+{
+    Offline,
+    StoppedByOperator,
+    Outdated,
+    Paused,
+    CutOff,
+    Ejected,
+    CatchingUp,
+    CrashedOnChunk,
+    SealPoolFull,
+    SawFork,
+    NoBeaconKey,
+    CannotDecode,
+    RejectsProposals,
+    WithholdsVotes,
+    RefusedChunk,
+    Diverged,
+
+    /// <summary>An execution node computed the result in question.</summary>
+    Result,
+
+    /// <summary>An execution node computed a different result for the same block.</summary>
+    OtherResult,
+}
+
+/// <summary>A node's part in a disruption.</summary>
+/// <param name="Image">The image that it ran; null in a run without an upgrade.</param>
+internal readonly record struct InvolvedNode(string Name, Involvement How, string? Image);
+
+/// <summary>A condition that prevents progress, as the trace shows it.</summary>
+/// <param name="Height">The block concerned.</param>
+internal sealed record Obstacle(StallCause Cause, ulong Height, IReadOnlyList<InvolvedNode> Nodes)
+{
+    /// <summary>The chunk, the cluster or the epoch, if the cause concerns one.</summary>
+    public int Index { get; init; }
+
+    /// <summary>The longest view timeout of a back-off; otherwise zero.</summary>
+    public SimDuration Timeout { get; init; }
+}
+
+/// <summary>A stall, a cluster's time without a quorum, or a period in epoch fallback mode, with its cause.</summary>
+/// <param name="View">The newest view when it began.</param>
+/// <param name="Held">How long the obstacle existed. Others may have preceded or followed it.</param>
+internal sealed record Disruption(Progression Of, Outage During, ulong View, Obstacle Obstacle, SimDuration Held)
+{
+    public bool IsStall => Of is Progression.Finalization or Progression.Sealing;
+
+    /// <summary>When the obstacle was first seen.</summary>
+    public SimTime SeenAt { get; init; } = During.From;
+
+    /// <summary>Whether operators diagnosed an outage during it, which a planned pause does not need.</summary>
+    public bool WasDiagnosed { get; init; }
+
+    /// <summary>The stall behind a halted run's halt; null if the record has none.</summary>
+    public static Disruption? BehindHalt(Measurement run) => run.Disruptions?.Where(one => one.IsStall).MaxBy(one => (
+        one.During.Until is null
+            && (one.Of is Progression.Finalization ? run.Halted?.Since : run.UnsealedSince) is not null,
+        one.WasDiagnosed, one.During.Until is null && one.Held >= EndedOutages.Shortest, one.Held));
+}

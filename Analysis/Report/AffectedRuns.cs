@@ -1,0 +1,112 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Finds the runs behind a finding, counts their causes, and chooses those to explain.</summary>
+internal static class AffectedRuns
+{
+    private const string Fallback = "epoch-fallback", Diverged = "divergence";
+
+    /// <summary>Completes an occurrence with its runs. A finding that is not about single runs has none.</summary>
+    public static Occurrence Added(string code, Occurrence one, ScenarioResult result) =>
+        (one.IsIn ?? TestOf(code, one.Evidence)) is not { } isIn ? one : one with
+        {
+            Runs = [.. result.Samples.Where(sample => sample.Scope == one.Scope
+                || sample.Scope with { Set = null } == one.Scope).SelectMany(sample => sample.Runs).Where(isIn)],
+        };
+
+    /// <summary>An occurrence's causes, the most frequent first; null if it has none, or none were stored.</summary>
+    public static FindingCause[]? Causes(string code, Occurrence one)
+    {
+        IEnumerable<FindingCause> each = code is Diverged ? one.Runs.SelectMany(Divergences)
+            : Obstacles(code, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
+                found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
+                [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
+        return each.GroupBy(found => found.Cause, StringComparer.Ordinal)
+            .Select(same => same.First() with { Runs = same.Count() }).OrderByDescending(found => found.Runs)
+            .ToArray() is [_, ..] causes ? causes : null;
+    }
+
+    /// <summary>A sentence that counts the causes of stalls, after a space; empty for other findings.</summary>
+    public static string CauseSentence(string code, IReadOnlyList<Occurrence> all) =>
+        all.SelectMany(one => Obstacles(code, one)).CountBy(found => found.Obstacle.Cause)
+            .OrderByDescending(count => count.Value).ToArray() switch
+        {
+            [] => Is(code, Harm.Halt) && all.Any(one => one.Runs.Any(run => run.Digest is not null))
+                ? " The build that simulated these runs stored no causes."
+                : "",
+            [{ Key: StallCause.NotIdentified }] => " Cause not identified.",
+            [var only] => $" Cause: {CauseText.Name(only.Key)}.",
+            var several => " Causes: " + string.Join(", ",
+                several.Select(count => $"{CauseText.Name(count.Key)} ({Count(count.Value, "run")})")) + ".",
+        };
+
+    /// <summary>Lines with the command that explains each warning. Warnings share a run where they can.</summary>
+    /// <param name="command">The command that tells a run's story.</param>
+    public static IEnumerable<string> Hints(IEnumerable<Diagnostic> diagnostics, Func<RunKey, string> command)
+    {
+        List<(string Code, RunKey[] Runs)> left = [.. diagnostics
+            .Select(one => (one.Code, one.Occurrences.SelectMany(found => found.Runs).Select(run => run.Key).ToArray()))
+            .Where(one => one.Item2.Length > 0)];
+        while (left.Count > 0)
+        {
+            Dictionary<RunKey, int> counts = new(left.SelectMany(one => one.Runs.Distinct()).CountBy(run => run));
+            RunKey shown = left[0].Runs.MaxBy(run => counts[run]);
+            IEnumerable<string> codes = left.Where(one => one.Runs.Contains(shown)).Select(one => one.Code);
+            yield return $"Story of a run ({string.Join(", ", codes)}): {command(shown)}";
+            left.RemoveAll(one => one.Runs.Contains(shown));
+        }
+    }
+
+    /// <summary>The command that tells a run's story, for a report that may be read on any machine.</summary>
+    public static string Command(string file, RunKey run) => $"flowsim explain {file} --scenario "
+        + Invariant($"{Quote.Argument(run.Scenario)} --set {Quote.Argument(run.Set)} --seed {run.Seed}");
+
+    private static bool Is(string code, Harm harm) => code.Equals(harm.Code, StringComparison.Ordinal);
+
+    /// <summary>Whether a run has a finding whose detector does not say so itself.</summary>
+    private static Func<Measurement, bool>? TestOf(string code, FindingEvidence evidence) => code switch
+    {
+        "fork" => run => run.ForkedSince is not null,
+        RunFindings.UnapprovedSeals => run => RunFindings.UnapprovedSealsOf(run) > 0,
+        Fallback => run => run is { ForkedSince: null, Divergence.FallbackAt: not null },
+        "not-activated" => run => run.Halted is null && !Harm.CalledOff.IsIn(run)
+            && run.Upgrade?.Changes.Any(one => one.PassedAt is null) is true,
+        "overload" when evidence.Metric is { } load => run => run[load] > 1,
+        "limit" when evidence is { Runs: > 0, Metric: { } metric, Value: { } worst } => run => run[metric] == worst,
+        "spork" => run => run[RecoveryMetrics.Sporks.Name] > 0,
+        "unplanned-change" => run => run.Divergence?.Heights?.UnplannedChange is not null,
+        "wrong-rules" => run => run.Divergence?.Cases.Any(one => one.Exposure is not null) is true,
+        "message-too-large" => run => run.Oversized is not null,
+        "split-mesh" => run => run.SplitMesh is not null,
+        _ => Harm.All.FirstOrDefault(harm => Is(code, harm))?.IsIn,
+    };
+
+    private static IEnumerable<(RunKey Run, Obstacle Obstacle)> Obstacles(string code, Occurrence one)
+    {
+        Progression? of = code is Fallback ? Progression.Epochs
+            : Is(code, Harm.CollectionOutage) ? Progression.Collection
+            : code is not RunFindings.Outage ? null
+            : one.Evidence.Cause is HaltFindings.Sealing ? Progression.Sealing : Progression.Finalization;
+        return
+            from run in of is null && !Is(code, Harm.Halt) ? [] : one.Runs
+            where run.Disruptions is not null
+            let found = of is null ? Disruption.BehindHalt(run) : run.Disruptions!.Where(Fits).MaxBy(any => any.Held)
+            select (run.Key, found?.Obstacle ?? new Obstacle(StallCause.NotIdentified, 0, []));
+
+        bool Fits(Disruption any) => any.Of == of
+            && (!any.IsStall || any.During.Until is null == one.Evidence.Cause is HaltFindings.Open);
+    }
+
+    private static IEnumerable<FindingCause> Divergences(Measurement run) =>
+        from one in run.Divergence?.Cases ?? []
+        where one.Divergence is not null
+        group one by one.Kind into same
+        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(one => one.Divergence!.Height),
+            [.. same.Select(one => new CauseNode(one.Node, NameOf(Involvement.Diverged), one.Image)).Distinct()]);
+}

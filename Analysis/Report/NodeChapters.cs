@@ -1,0 +1,136 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Timeline;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The chapters of a run's story on what nodes and their operators did.</summary>
+/// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
+internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog log, StoryWords words)
+{
+    /// <summary>A rollout with more waves is told as one event.</summary>
+    private const int MostWaves = 3;
+
+    public IEnumerable<Chapter> All() =>
+    [
+        .. from entry in log.Events
+           let text = Decision(entry.Notice)
+           where text is not null
+           group (entry.At, Text: text) by text into same
+           from one in same.Index()
+           select new Chapter(one.Item.At, one.Index == 0 ? ChapterKind.Response : ChapterKind.Detail, one.Item.Text),
+        .. Steps().GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
+    ];
+
+    private static string? Decision(Notice notice) => notice switch
+    {
+        Notice.IncidentNoticed => "An alert reaches the operators.",
+        Notice.Diagnosed found => $"Operators' diagnosis: {ProcessNotices.Of(found.Cause)}.",
+        Notice.CalledOff => "Operators call off the upgrade.",
+        Notice.Sporked spork => Invariant($"Spork: all nodes restart from block {spork.Root.Height.Value}."),
+        Notice.WaveReviewed wave => Invariant($"The health gate stops a rollout after wave {wave.Wave + 1}."),
+        _ => null,
+    };
+
+    private static string Of(Remedy remedy) => remedy switch
+    {
+        Remedy.RollBack => "are rolled back to the sealed state",
+        Remedy.VerifyAgain => "are reset to verify the unsealed chunks again",
+        Remedy.ClearForkEvidence => "have the fork evidence removed",
+        Remedy.EmergencySealing => "enable emergency sealing",
+        Remedy.MoreChunkWorkers => "get more chunk workers",
+        _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
+    };
+
+    private Chapter Of((TraceEvent Entry, Step Step)[] same)
+    {
+        (TraceEvent first, Step step) = same[0];
+        string[] nodes = words.Names(same.Select(one => one.Entry.Node.Index));
+        SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
+        string text = step.Lead + words.Clause(nodes, step.Predicate)
+            + (step.Block is not { } block ? ""
+                : Invariant($"{(same.All(one => one.Step.Block == block) ? "" : ", first")} at block {block}"))
+            + (last - first.At < Divergence.Layer.Tolerance ? "" : $" (the last at {words.Time(last)})");
+        // Restarts matter most at the nodes that execute or verify.
+        bool isAside = step.Kind is ChapterKind.Plan && spec.Pipeline is not null
+            && !same.Any(one => spec.Nodes[one.Entry.Node.Index].Role is Role.Execution or Role.Verification);
+        ChapterKind kind = isAside ? ChapterKind.Progress : step.Kind;
+        return new Chapter(first.At, kind, StoryWords.Sentence(text)) { Nodes = nodes, Block = step.Block };
+    }
+
+    private IEnumerable<(TraceEvent Entry, Step Step)> Steps()
+    {
+        int?[] images = new int?[spec.Nodes.Count];
+        (int incident, bool isSporked) = (0, false);
+        foreach (TraceEvent entry in log.Events)
+        {
+            int node = entry.Node.Index;
+            if ((entry.Notice, spec.Upgrade?.Runbook) is (Notice.Diagnosed, _) or (Notice.IncidentNoticed, null))
+                incident++;
+            isSporked |= entry.Notice is Notice.Sporked;
+            ChapterKind repair = incident > 1 ? ChapterKind.Progress : ChapterKind.Response;
+            Step? step = entry.Notice switch
+            {
+                Notice.Runs { Image: var image } when (images[node] ?? image) != image => incident > 0
+                    ? new Step(repair, Restart(image)) { Incident = incident, Role = spec.Nodes[node].Role }
+                    : Planned(node, image, entry.At),
+                Notice.Mended { What: var remedy } => new Step(
+                    remedy is Remedy.MoreChunkWorkers ? ChapterKind.Detail : repair, Of(remedy))
+                {
+                    Lead = "Repair: ",
+                    Incident = incident,
+                },
+                Notice.Restored { Backup: not null } => new Step(ChapterKind.Detail, "are restored from a backup"),
+                Notice.Bootstrapped when !isSporked => new Step(ChapterKind.Detail, "join from a snapshot"),
+                _ => Failure(entry.Notice),
+            };
+            if (entry.Notice is Notice.Runs runs) images[node] = runs.Image;
+            if (step is not null) yield return (entry, step);
+        }
+    }
+
+    private Step? Failure(Notice notice) => notice switch
+    {
+        Notice.StoppedAtBoundary stop =>
+            new Step(ChapterKind.Progress, "stop for a version boundary", stop.Boundary.Value),
+        Notice.OutsideVersionRange stop => new Step(ChapterKind.Progress,
+            $"stop with an image that is too {(stop.IsTooNew ? "new" : "old")}", stop.Height.Value),
+        Notice.UnsupportedVersion stop =>
+            new Step(ChapterKind.Trouble, Invariant($"exit without support for version {stop.Version}")),
+        Notice.ChunkCrashed crash => new Step(ChapterKind.Trouble, "crash on a bug", crash.Height.Value),
+        Notice.RefusedToStart => new Step(ChapterKind.Trouble, "cannot start, as the database schema is too new"),
+        Notice.ExecutionFork fork => new Step(ChapterKind.Outcome, "exit on conflicting seals", fork.Seal.Height.Value),
+        Notice.Skipped skipped => new Step(ChapterKind.Trouble,
+            $"skip a planned operator action, because {SkippedText.Of(skipped.Reason)}"),
+        // With an upgrade, the divergence cases say more.
+        Notice.Diverged found when run.Divergence is null =>
+            new Step(ChapterKind.Trouble, "exit with a state that differs from the seal", found.Sealed.Height.Value),
+        Notice.ChunkFault when run.Divergence is null => new Step(ChapterKind.Trouble, "report chunk faults"),
+        _ => null,
+    };
+
+    /// <summary>A switch of images before any incident: by wave if the rollout has waves, and else by role.</summary>
+    private Step Planned(int node, int image, SimTime at)
+    {
+        WavePeriod? wave = run.Divergence?.Waves.LastOrDefault(one => one.From < at && !(one.Until < at)
+            && spec.Upgrade!.Rollouts[one.Rollout] is { Waves.Count: > 1 and <= MostWaves, Restarts: true } rollout
+            && rollout.Image == image && rollout.Nodes.Contains(node));
+        Role role = spec.Nodes[node].Role;
+        Step step = new(ChapterKind.Plan, Restart(image));
+        return wave is null ? step with { Role = role is Role.Execution or Role.Verification ? role : null }
+            : step with { Lead = Invariant($"Wave {wave.Wave + 1}: ") };
+    }
+
+    private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
+
+    /// <summary>What a node does. Steps that differ only in their block share a chapter.</summary>
+    private sealed record Step(ChapterKind Kind, string Predicate, ulong? Block = null)
+    {
+        public string Lead { get; init; } = "";
+
+        public int Incident { get; init; }
+
+        public Role? Role { get; init; }
+    }
+}

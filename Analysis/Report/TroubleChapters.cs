@@ -1,0 +1,183 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Timeline;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.StoryWords;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
+internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWords words)
+{
+    private readonly bool isHalted = Harm.Halt.IsIn(run);
+
+    /// <summary>The disruptions, without short pauses of which there is nothing to say.</summary>
+    private readonly Disruption[] disruptions = [.. (run.Disruptions ?? []).Where(one => one.WasDiagnosed
+        || one.Obstacle.Cause is not StallCause.NotIdentified || !IsShort(one))];
+
+    private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
+        .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
+
+    public string Headline => string.Join(' ', Outcomes().Take(2).DefaultIfEmpty(
+        run.Upgrade is null ? "The run did not halt." : "The run did not halt, and no node diverged."));
+
+    /// <inheritdoc cref="RunStory.View"/>
+    public ulong? View => Main?.View ?? (diverged is [{ Divergence.At: var at }, ..]
+        ? log.Chain.FirstOrDefault(one => one.At >= at).Block?.View.Value + 2
+        : null);
+
+    /// <summary>The disruption behind a halt or a collection outage, or else the longest.</summary>
+    private Disruption? Main => isHalted ? Disruption.BehindHalt(run)
+        : disruptions.MaxBy(one => (one.Of is Progression.Collection && Harm.CollectionOutage.IsIn(run), one.Held));
+
+    public IEnumerable<Chapter> All() =>
+        [.. Divergences(), .. Stuck(), .. disruptions.SelectMany(Of), .. Others(), End()];
+
+    private static bool IsShort(Disruption one) => one.During.Until - one.During.From < EndedOutages.Shortest;
+
+    private static string Subject(Disruption one) =>
+        one.Of is Progression.Collection ? Invariant($"Cluster {one.Obstacle.Index}") : one.Of.ToString();
+
+    private string Occasion(DivergenceCase one) => one.Kind switch
+    {
+        CaseKind.Upgrade => "after a switch to",
+        CaseKind.Restart => "after a restart on",
+        CaseKind.Restore => "after a restore from a backup, on",
+        CaseKind.Copy => "after copying another node's database, on",
+        CaseKind.Join => "after joining on",
+        CaseKind.OldVersion => "by passing the activation on",
+        CaseKind.FirstStart => "on the initial",
+        _ => throw new ArgumentOutOfRangeException(nameof(one)),
+    } + $" image {one.Image}"
+        + (one.Group is { IsImageNew: true, IsStateOld: true }
+            && !(one.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height))
+                ? " with a pre-activation state"
+                : "");
+
+    /// <summary>What happened, the gravest first.</summary>
+    private IEnumerable<string> Outcomes()
+    {
+        if (run.ForkedSince is not null) yield return "Two blocks of one height were finalized.";
+        if (isHalted)
+            yield return Main is { } halt ? Outcome(halt) : $"The run halted: {CauseText.Name(default)}.";
+        if (run.Divergence?.Heights?.FirstIncorrectSeal is { } height)
+            yield return Invariant($"An incorrect result was sealed for block {height}.");
+        if (Harm.CalledOff.IsIn(run)) yield return "The upgrade was called off.";
+        if (isHalted) yield break;
+        if (Harm.CollectionOutage.IsIn(run) && Main is not { Of: Progression.Collection })
+            yield return $"A cluster stopped collecting transactions: {CauseText.Name(default)}.";
+        if (Harm.OffSchedule.IsIn(run)) yield return "Cruise control could not hold the target view time.";
+        if (diverged.Length > 0) yield return Sentence($"{words.Nodes(diverged.Select(one => one.Node))} diverged");
+        else if (run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
+            yield return "Nodes disagreed on execution results.";
+        if (Main is { } longest) yield return Outcome(longest);
+    }
+
+    private string Outcome(Disruption one) => (one.Of is Progression.Epochs ? "The network entered epoch fallback mode"
+        : one.During.Until is { } until
+            ? $"{Subject(one)} {(isHalted ? "stopped" : "stalled")} for {Length(until - one.During.From)}"
+        : $"{Subject(one)} stopped for the last {Length(log.EndedAt - one.During.From)} of the run")
+        + $"{CauseText.Because(one.Obstacle)}.";
+
+    private IEnumerable<Chapter> Of(Disruption one)
+    {
+        bool isMain = ReferenceEquals(one, Main);
+        string effect = one.Of is Progression.Epochs
+            ? Invariant($"Epoch fallback mode begins with block {one.Obstacle.Height}")
+            : $"{Subject(one)} stops"
+                + (!isMain && one.During.Until is { } end ? $" for {Length(end - one.During.From)}" : "")
+                + (one.Of is Progression.Finalization || one.Obstacle.Cause is StallCause.NotIdentified
+                    ? Invariant($" before block {NextAt(one)}")
+                    : "");
+        bool isNotable = (one.Of is Progression.Epochs || !IsShort(one))
+            && ReferenceEquals(one, disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
+        ChapterKind kind = isMain ? ChapterKind.Cause : isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
+        // An obstacle that arose later did not begin the stall.
+        bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
+        if (isLater)
+        {
+            yield return new Chapter(one.During.From, kind, $"{effect}.");
+            effect = $"{Subject(one)} stays stopped";
+        }
+
+        yield return new Chapter(isLater ? one.SeenAt : one.During.From, kind,
+            $"{effect}{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
+        {
+            Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
+            Block = one.Obstacle.Height,
+        };
+        if (one.During.Until is not { } until) yield break;
+        if (one.Of is Progression.Epochs)
+            yield return new Chapter(until, ChapterKind.Outcome, "Epoch fallback mode ends.");
+        else if (isMain)
+            yield return new Chapter(until, ChapterKind.Outcome,
+                $"{Subject(one)} {(one.IsStall ? "resumes" : "has a quorum again")}.");
+    }
+
+    private ulong NextAt(Disruption stall) => stall.Of is Progression.Sealing ? stall.Obstacle.Height
+        : (log.Chain.LastOrDefault(one => one.At <= stall.During.From).Block?.Height.Value ?? 0) + 1;
+
+    /// <summary>A chapter for each role and cause. It gives the first block, and the nodes that diverged there.
+    /// </summary>
+    private IEnumerable<Chapter> Divergences() => diverged.GroupBy(one => (one.Role, Occasion(one))).Select((same, i) =>
+    {
+        NodeDivergence first = same.First().Divergence!;
+        string[] all = [.. same.Select(one => one.Node).Distinct(StringComparer.Ordinal)];
+        string[] there = [.. same.Where(one => one.Divergence!.Height == first.Height).Select(one => one.Node)
+            .Distinct(StringComparer.Ordinal)];
+        string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {same.Key.Item2}"))
+            + (all.Length > there.Length ? Invariant($" ({all.Length - there.Length} more later)") : ""));
+        string detection = same.Key.Role is Role.Verification ? ""
+            : first.DetectedAt is { } at ? $" Detected after {Length(at - first.At)} by {Detectors([same.First()])}."
+            : " Never detected.";
+        return new Chapter(first.At, i == 0 ? ChapterKind.Cause : ChapterKind.Trouble, text + detection)
+        {
+            Nodes = all,
+            Block = first.Height,
+        };
+    });
+
+    private IEnumerable<Chapter> Stuck() =>
+        from one in run.Divergence?.Cases ?? []
+        where one.IsStuck
+        group one by Occasion(one) into same
+        let nodes = same.Select(one => one.Node).Distinct(StringComparer.Ordinal).ToArray()
+        let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
+        select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text) { Nodes = nodes };
+
+    private IEnumerable<Chapter> Others()
+    {
+        if (run.ForkedSince is { } forked)
+            yield return new Chapter(forked, ChapterKind.Cause, "A second block is finalized at one height.");
+        if (run.SplitMesh is { } mesh)
+            yield return new Chapter(mesh.Since, ChapterKind.Trouble, $"The gossip mesh of {mesh.Topic} stays split.");
+        if (run.Oversized is { } message)
+            yield return new Chapter(message.Since, ChapterKind.Trouble,
+                $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
+        ChainHeights? heights = run.Divergence?.Heights;
+        foreach (Chapter one in (Chapter[])
+        [
+            .. Sealed(seal => seal.Height.Value == heights?.FirstIncorrectSeal, "with an incorrect result"),
+            .. Sealed(seal => seal.Height.Value == heights?.UnplannedChange, "under the new rules, by chance"),
+            .. Sealed(seal => seal.IsEmergency, "without approvals, by emergency sealing"),
+        ]) yield return one;
+    }
+
+    private IEnumerable<Chapter> Sealed(Func<Seal, bool> isWanted, string how) => (
+        from final in log.Chain
+        from seal in (final.Block.Payload as Payload.Main)?.Seals ?? []
+        where isWanted(seal)
+        let text = Invariant($"Block {seal.Height.Value} is the first to be sealed {how}.")
+        select new Chapter(final.At, ChapterKind.Outcome, text) { Block = seal.Height.Value }).Take(1);
+
+    private Chapter End()
+    {
+        if (log.Chain is not [.., (_, var last)])
+            return new Chapter(log.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
+        string text = Invariant($"The run ends with block {last.Height.Value} finalized")
+            + (last.Payload is Payload.Main main ? Invariant($" and block {main.LastSeal.Height.Value} sealed.") : ".");
+        return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = last.Height.Value };
+    }
+}

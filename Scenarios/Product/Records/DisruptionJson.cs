@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>JSON form of a run's disruptions, as positional arrays.</summary>
+internal static class DisruptionJson
+{
+    public static JsonArray? Of(IReadOnlyList<Disruption>? all) => all is null ? null : new([.. all.Select(one =>
+        new JsonArray(one.Of.ToString(), one.During.From.Nanoseconds, one.During.Until?.Nanoseconds, one.View,
+            one.Held.Nanoseconds, one.Obstacle.Cause.ToString(), one.Obstacle.Height, one.Obstacle.Index,
+            one.Obstacle.Timeout.Nanoseconds, new JsonArray([.. one.Obstacle.Nodes.Select(node =>
+                new JsonArray(node.Name, node.How.ToString(), node.Image))]),
+            one.WasDiagnosed, one.SeenAt.Nanoseconds))]);
+
+    public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>
+        rows is { } known ? [.. known.EnumerateArray().Select(One)] : null;
+
+    private static Disruption One(JsonElement row)
+    {
+        SimTime? until = row[2].ValueKind is JsonValueKind.Null ? null : new SimTime(row[2].GetInt64());
+        Obstacle obstacle = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
+            [.. row[9].EnumerateArray().Select(node => new InvolvedNode(string.Intern(node[0].GetString()!),
+                Enum.Parse<Involvement>(node[1].GetString()!), node[2].GetString()))])
+        {
+            Index = row[7].GetInt32(),
+            Timeout = new SimDuration(row[8].GetInt64()),
+        };
+        return new Disruption(Enum.Parse<Progression>(row[0].GetString()!),
+            new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), obstacle,
+            new SimDuration(row[4].GetInt64()))
+        {
+            WasDiagnosed = row[10].GetBoolean(),
+            SeenAt = new SimTime(row[11].GetInt64()),
+        };
+    }
+}

@@ -1,0 +1,49 @@
+using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Chooses the run whose story <c>explain</c> tells.</summary>
+internal static class WorstRun
+{
+    /// <summary>The worst of the selected runs that are cached. If none is, all are simulated first.</summary>
+    /// <returns>The run, and how it was chosen, to follow its name.</returns>
+    public static (PlannedRun Run, string Choice) Of(RunOptions options, TextWriter error, CancellationToken cancel)
+    {
+        Selection asked = options.Selection;
+        var file = ScenarioFile.Load(options.File, asked);
+        if (asked.Of(Plan.Sample(file, asked.Seed)) is [var only]) return (only, "");
+        RunLimits.RefuseReport(file, asked);
+        IReadOnlyList<PlannedRun> runs = asked.Of(Plan.Of(file));
+        var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
+        if (!runs.Any(IsCached) && asked.Of(Plan.Of(file, isWatched: false)) is var unwatched
+            && unwatched.Any(IsCached)) runs = unwatched;
+        if (runs.Any(IsCached))
+        {
+            int cached = runs.Count(IsCached);
+            return (Among(runs.Where(IsCached), store.Find), Invariant($" (the worst of {cached} ")
+                + (cached == runs.Count ? "runs)" : Invariant($"cached, out of {runs.Count} runs)")));
+        }
+
+        error.Write(Invariant($"simulating {runs.Count} runs to find the worst; after 'run', they would be cached\n"));
+        MemoryRuns memory = new(options.Workers);
+        Dictionary<RunKey, RunRecord?> records = [];
+        foreach (PlannedRun[] some in runs.Chunk(16 * options.Workers))
+        {
+            memory.Simulate(file, some, _ => { }, cancel);
+            foreach (PlannedRun run in some) records[run.Key] = memory.Find(run)?.Compact();
+        }
+
+        return (Among(runs, run => records[run.Key]), Invariant($" (the worst of {runs.Count} runs)"));
+
+        bool IsCached(PlannedRun run) => store.Has(run.Id);
+    }
+
+    /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>
+    public static PlannedRun Among(IEnumerable<PlannedRun> runs, Func<PlannedRun, RunRecord?> find) =>
+        runs.MaxBy(run => find(run) is { } record ? (true, RunGravity.Of(record.Measurement)) : (false, default))!;
+}
