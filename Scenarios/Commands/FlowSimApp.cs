@@ -31,6 +31,7 @@ public static class FlowSimApp
     internal static int Run(IReadOnlyList<string> args)
     {
         ChildSignal.Restore();
+        MemoryLimit.Apply();
         // Disable background garbage collection, which would take a core from a worker.
         GCSettings.LatencyMode = GCLatencyMode.Batch;
         // Use UTF-8 regardless of the system encoding, even when redirected.

@@ -27,5 +27,24 @@ internal sealed class HeightQueue<T>
         return true;
     }
 
+    /// <summary>Whether an item of a height passes a test.</summary>
+    public bool Any<TState>(Height height, TState state, Func<T, TState, bool> test)
+    {
+        (int low, int high) = (0, count);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            if (At(middle).Height < height) low = middle + 1;
+            else high = middle;
+        }
+
+        for (; low < count && At(low).Height == height; low++)
+        {
+            if (test(At(low).Item, state)) return true;
+        }
+
+        return false;
+    }
+
     private ref (Height Height, T Item) At(int place) => ref ring[(first + place) & (ring.Length - 1)];
 }

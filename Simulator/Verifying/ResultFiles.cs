@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using FlowSim.HotStuff;
 using FlowSim.Pipeline;
 
@@ -6,11 +7,8 @@ namespace FlowSim.Verifying;
 /// <summary>The results that a verification node has found on its finalized chain, down to the sealed height.</summary>
 internal sealed class ResultFiles
 {
-    private readonly HeightQueue<ResultFile> byHeight = new();
+    private readonly HeightQueue<ExecutionResult> byHeight = new();
     private IdMap<ResultFile> files = new();
-
-    /// <summary>The newest result record for each block; it links to the block's other results.</summary>
-    private IdMap<ResultFile> byBlock = new();
 
     /// <summary>Restores the persisted result records.</summary>
     /// <param name="written">The records persisted before a restart.</param>
@@ -18,13 +16,20 @@ internal sealed class ResultFiles
     public ResultFiles(IReadOnlyList<ResultFile> written, Seal lastSeal)
     {
         LastSeal = lastSeal;
-        foreach (ResultFile file in written) Add(file.Copy());
+        foreach (ResultFile file in written) Add(file);
     }
 
     /// <summary>The newest finalized seal.</summary>
     public Seal LastSeal { get; private set; }
 
     public ResultFile? Find(ResultId id) => files.Find(id.Value);
+
+    /// <summary>Finds a record in order to change it. One that a disk shares is copied first.</summary>
+    public ResultFile? Edit(ResultId id)
+    {
+        ResultFile? file = Find(id);
+        return file is { IsShared: true } ? files.At(id.Value) = file.Copy() : file;
+    }
 
     /// <summary>Whether a result's block is sealed, so that verification is unnecessary.</summary>
     public bool IsPast(ExecutionResult result) => result.Height <= LastSeal.Height;
@@ -34,7 +39,7 @@ internal sealed class ResultFiles
     /// <returns>The result's new record; null if the result is known or its block is sealed.</returns>
     public ResultFile? Take(ExecutionReceipt receipt, BlockId within)
     {
-        if (Find(receipt.Result.Id) is { } known)
+        if (Edit(receipt.Result.Id) is { } known)
         {
             known.AddExecutor(receipt.Executor);
             return null;
@@ -48,25 +53,16 @@ internal sealed class ResultFiles
     }
 
     /// <summary>Whether an executor signed another result of the same block.</summary>
-    public bool Contradicts(NodeId executor, ExecutionResult result)
-    {
-        for (ResultFile? file = byBlock.Find(result.BlockId.Value); file is not null; file = file.Rival)
-        {
-            if (file.Result.Id != result.Id && file.IsSignedBy(executor)) return true;
-        }
-
-        return false;
-    }
+    public bool Contradicts(NodeId executor, ExecutionResult result) =>
+        byHeight.Any(result.Height, (Files: this, executor, result), static (other, asked) =>
+            other.Id != asked.result.Id && other.BlockId == asked.result.BlockId
+            && asked.Files.Find(other.Id)!.IsSignedBy(asked.executor));
 
     /// <summary>Prunes the results below a finalized seal; chunk faults at its own height are kept.</summary>
     public void Seal(Seal seal)
     {
         LastSeal = seal;
-        while (byHeight.TryTakeBelow(seal.Height, out ResultFile? lowest))
-        {
-            files.Remove(lowest.Result.Id.Value);
-            byBlock.Remove(lowest.Result.BlockId.Value);
-        }
+        while (byHeight.TryTakeBelow(seal.Height, out ExecutionResult? lowest)) files.Remove(lowest.Id.Value);
     }
 
     /// <summary>Whether the node trusts a result's predecessor. The predecessor must be the last sealed result or an
@@ -76,14 +72,14 @@ internal sealed class ResultFiles
     {
         ResultFile? previous = Find(result.PreviousId);
         if (previous?.HasFault == true) return false;
-        return result.PreviousId == LastSeal.Result.Id || (byApproval && previous?.Approvals.Count > 0);
+        return result.PreviousId == LastSeal.Result.Id || (byApproval && previous?.Approvals.Length > 0);
     }
 
-    /// <summary>Copies of all records, by height and ID.</summary>
+    /// <summary>A snapshot of all records, by height and ID.</summary>
     public List<ResultFile> ToList()
     {
-        var list = new List<ResultFile>();
-        foreach (ResultFile file in files.Values()) list.Add(file.Copy());
+        List<ResultFile> list = files.Values();
+        foreach (ResultFile file in list) file.IsShared = true;
         list.Sort((a, b) => a.Result.Height != b.Result.Height
             ? a.Result.Height.CompareTo(b.Result.Height)
             : a.Result.Id.Value.CompareTo(b.Result.Id.Value));
@@ -93,9 +89,7 @@ internal sealed class ResultFiles
     private void Add(ResultFile file)
     {
         files.At(file.Result.Id.Value) = file;
-        byHeight.Add(file.Result.Height, file);
-        ref ResultFile? newest = ref byBlock.At(file.Result.BlockId.Value);
-        (file.Rival, newest) = (newest, file);
+        byHeight.Add(file.Result.Height, file.Result);
     }
 }
 
@@ -109,14 +103,16 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
 
     public BlockId Within { get; } = within;
 
-    /// <summary>The record of an earlier result for the same block.</summary>
-    public ResultFile? Rival { get; set; }
+    /// <summary>Whether a disk holds this record, so that it must not change.</summary>
+    /// <remarks>Every verifier has a record for each unsealed block, so copies would dominate a long outage's memory.
+    /// </remarks>
+    public bool IsShared { get; set; }
 
     /// <summary>The node's own approvals of the result's chunks.</summary>
-    public List<ResultApproval> Approvals => field ??= [];
+    public ImmutableArray<ResultApproval> Approvals { get; set; } = [];
 
     /// <summary>Approvals withheld until the node trusts the previous result.</summary>
-    public List<ResultApproval> Withheld => field ??= [];
+    public ImmutableArray<ResultApproval> Withheld { get; set; } = [];
 
     /// <summary>Whether the node found a chunk fault in the result.</summary>
     public bool HasFault { get; set; }
@@ -135,17 +131,12 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
         return null;
     }
 
-    /// <summary>A copy without approvals or chunk faults.</summary>
-    public ResultFile WithoutVerdicts() => new(Result, Within) { executors = executors.Copy() };
+    /// <summary>A disk's record without approvals or chunk faults.</summary>
+    public ResultFile WithoutVerdicts() => !HasFault && Approvals.IsEmpty && Withheld.IsEmpty ? this
+        : new(Result, Within) { executors = executors.Copy(), IsShared = true };
 
-    public ResultFile Copy()
-    {
-        ResultFile copy = WithoutVerdicts();
-        copy.HasFault = HasFault;
-        copy.Approvals.AddRange(Approvals);
-        copy.Withheld.AddRange(Withheld);
-        return copy;
-    }
+    public ResultFile Copy() => new(Result, Within)
+    { executors = executors.Copy(), HasFault = HasFault, Approvals = Approvals, Withheld = Withheld };
 }
 
 /// <summary>Requests chunk data packs from execution nodes on a periodic tick, and retries until they arrive.</summary>

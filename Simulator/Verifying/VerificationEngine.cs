@@ -22,7 +22,7 @@ public sealed class VerificationEngine : IEngine
     private readonly ChunkRequester requester;
     private readonly ChunkStop stop;
     private readonly EngineAlarm alarm = new();
-    private readonly List<ResultFile> withholding = [];
+    private readonly List<ExecutionResult> withholding = [];
     private readonly List<ChunkJob> past = [];
     private readonly IReadOnlyList<(ExecutionResult Result, int Chunk)> unfinished;
     private readonly bool isToRepeat;
@@ -52,7 +52,7 @@ public sealed class VerificationEngine : IEngine
         queue = new ChunkQueue(hasMoreWorkers ? int.MaxValue : spec.ChunkWorkers);
         foreach (ResultFile written in disk.Files)
         {
-            if (written.Withheld.Count > 0) withholding.Add(files.Find(written.Result.Id)!);
+            if (!written.Withheld.IsEmpty) withholding.Add(written.Result);
         }
 
         requester = new ChunkRequester(start, spec);
@@ -218,7 +218,7 @@ public sealed class VerificationEngine : IEngine
     /// <param name="into">Receives the verdict.</param>
     private void Judge(ExecutionResult result, Chunk chunk, ChunkOutcome own, Effects into)
     {
-        ResultFile? file = files.Find(result.Id);
+        ResultFile? file = files.Edit(result.Id);
         if (!own.Approves(chunk.Outcome))
         {
             if (file is not null) file.HasFault = true;
@@ -235,13 +235,13 @@ public sealed class VerificationEngine : IEngine
             return;
         }
 
-        if (file.Withheld.Count == 0) withholding.Add(file);
-        file.Withheld.Add(approval);
+        if (file.Withheld.IsEmpty) withholding.Add(file.Result);
+        file.Withheld = file.Withheld.Add(approval);
     }
 
     private static void Approve(ResultFile? file, ResultApproval approval, Effects into)
     {
-        file?.Approvals.Add(approval);
+        file?.Approvals = file.Approvals.Add(approval);
         into.Report(new Notice.Approved(approval));
         into.Multicast(Audience.Of(Role.Consensus), new Message.Pipeline.Approval(approval));
     }
@@ -251,16 +251,17 @@ public sealed class VerificationEngine : IEngine
     {
         for (int i = 0; i < withholding.Count; i++)
         {
-            ResultFile file = withholding[i];
-            bool isPast = files.IsPast(file.Result);
-            if (!isPast && !files.IsPreviousGood(file.Result, spec.OwnApprovalSuffices)) continue;
+            ExecutionResult result = withholding[i];
+            bool isPast = files.IsPast(result);
+            if (!isPast && !files.IsPreviousGood(result, spec.OwnApprovalSuffices)) continue;
             withholding.RemoveAt(i);
+            ResultFile? file = files.Edit(result.Id);
             if (!isPast)
             {
-                foreach (ResultApproval approval in file.Withheld) Approve(file, approval, into);
+                foreach (ResultApproval approval in file!.Withheld) Approve(file, approval, into);
             }
 
-            file.Withheld.Clear();
+            file?.Withheld = [];
             i = -1;
         }
     }

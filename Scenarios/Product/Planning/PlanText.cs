@@ -275,12 +275,20 @@ public static class LikelyTime
     {
         PlannedRun[] each = [.. runs.DistinctBy(run => run.Id, StringComparer.Ordinal)];
         int atOnce = Math.Min(workers, each.Sum(run => run.Weight));
-        double seconds = OfProcess + Math.Max(Seconds(each) / atOnce, each.Max(Seconds));
-        string time = seconds < 60 ? "less than a minute"
-            : seconds < 90 * 60 ? FormattableString.Invariant($"about {Math.Ceiling(seconds / 60)} min")
-            : FormattableString.Invariant($"about {Math.Ceiling(seconds / 3600)} h");
-        return FormattableString.Invariant($"{time} with {atOnce} {(atOnce == 1 ? "worker" : "workers")}: estimated ")
-            + "from nodes and views; many timeouts or a busy machine can multiply this, and cached runs take no time";
+        string time = Time(Seconds);
+        string halted = Time(run => Seconds(run) * (1 + OutageCost.Views(run) / run.Set.Timeline.PlannedViews));
+        return $"{time} with {Words.Count(atOnce, "worker")}"
+            + (halted.Equals(time, StringComparison.Ordinal) ? "" : $", or {halted} if every run needs a recovery")
+            + ": estimated from nodes and views; many timeouts or a busy machine can multiply this, and cached runs "
+            + "take no time";
+
+        string Time(Func<PlannedRun, double> of)
+        {
+            double seconds = OfProcess + Math.Max(each.Sum(run => run.Weight * of(run)) / atOnce, each.Max(of));
+            return seconds < 60 ? "less than a minute"
+                : seconds < 90 * 60 ? FormattableString.Invariant($"about {Math.Ceiling(seconds / 60)} min")
+                : FormattableString.Invariant($"about {Math.Ceiling(seconds / 3600)} h");
+        }
     }
 
     /// <summary>Estimated CPU time of the runs.</summary>

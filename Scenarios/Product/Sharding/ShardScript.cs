@@ -6,9 +6,6 @@ namespace FlowSim.Scenarios.Sharding;
 /// <param name="Text">Writes the script.</param>
 public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
 {
-    /// <summary>The memory requested per shard: more than the largest measured scenario needs.</summary>
-    private const string Memory = "1G";
-
     /// <summary>All schedulers, the most common first.</summary>
     public static IReadOnlyList<ShardScript> All { get; } =
     [
@@ -26,7 +23,7 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
         #SBATCH --job-name=flowsim
         #SBATCH --array=1-{study.Parts}
         #SBATCH --cpus-per-task=1
-        #SBATCH --mem={Memory}
+        #SBATCH --mem={study.Gibibytes}G
         #SBATCH --open-mode=append
         #SBATCH --output=%x-%a.log
         exec {study.Command("$SLURM_ARRAY_TASK_ID")}
@@ -96,7 +93,9 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
                   args:
                     - |
                       exec {{KubernetesCommand(study)}}
-                  resources: { requests: { cpu: "1", memory: {{Memory}}i }, limits: { memory: {{Memory}}i } }
+                  resources:
+                    requests: { cpu: "1", memory: {{study.Gibibytes}}Gi }
+                    limits: { memory: {{study.Gibibytes}}Gi }
                   volumeMounts: [{ name: study, mountPath: /flowsim/study }]
               volumes:
                 - name: study

@@ -52,6 +52,10 @@ public sealed class ShardedStudy
 
     internal IndexedPlan Plan { get; }
 
+    /// <summary>The memory to request per shard: 1 GiB, unless a long outage may need more.</summary>
+    internal string Gibibytes =>
+        FormattableString.Invariant($"{Math.Ceiling(Sample.Max(OutageCost.Bytes) / (1 << 30))}");
+
     /// <summary>
     /// The command that job scripts start: <c>flowsim</c>, or the program with the user's custom rules.
     /// </summary>
