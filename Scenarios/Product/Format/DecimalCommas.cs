@@ -22,7 +22,7 @@ internal static class DecimalCommas
         select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
             + $"comma, write {pair.Whole.Text}.{pair.Decimals.Text}; if not, write a space after the comma";
 
-    private static bool IsValid(YamlNode scenario)
+    public static bool IsValid(YamlNode scenario)
     {
         try
         {

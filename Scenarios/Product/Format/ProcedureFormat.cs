@@ -15,6 +15,9 @@ internal sealed record StudyProcedure
 
     public bool HasWrittenRestarts { get; init; }
 
+    /// <summary>The warning for a restart period of which only one end is written; otherwise null.</summary>
+    public string? OpenEnd { get; init; }
+
     /// <summary>The nodes that run the new image before the height; null for none.</summary>
     public NodeCounts? Early { get; init; }
 
@@ -57,7 +60,12 @@ internal static class ProcedureFormat
     private static readonly Field<(SimDuration, SimDuration)> Restarts = new("verifier-restarts",
         new Section<(SimDuration, SimDuration)>("the restarts of verification nodes", [Before, After],
             at => (at.Or(Before, Usual), at.Or(After, Usual)))
-        { Advice = KeyHints.Empty },
+        {
+            Advice = node => node is YamlScalar time && Before.Shape.Takes(time)
+                && Scalars.Short(GoDuration.Format(TypedDuration.Parse(time.Text))) is var length
+                ? $"write '{{ before: 0s, after: {length} }}' or '{{ before: {length}, after: 0s }}'"
+                : KeyHints.Empty(node) ?? "write both ends, as in '{ before: 0s, after: 10s }'",
+        },
         "With 'verifiers: by-operator', each verification node restarts with the new image at a random time in this "
             + "period. It is real time, and never compressed.")
     {
@@ -96,11 +104,19 @@ internal static class ProcedureFormat
             ByOperatorAt = study.Or(Verifiers, false) ? study.Node(Verifiers)!.At : null,
             Restarts = study.Or(Restarts, (Usual, Usual)),
             HasWrittenRestarts = study.Has(Restarts),
+            OpenEnd = OpenEndOf(study.Node(Restarts)),
             Early = early,
             EarlyBy = early is null ? SimDuration.Zero : by,
             Outdated = study.Or(Outdated, null),
         };
     }
+
+    private static string? OpenEndOf(YamlNode? period) => period is YamlMapping ends
+        && Array.FindAll([Before.Key, After.Key], key => ends.Find(key) is null) is [var end]
+        && Scalars.Short(GoDuration.Format(Usual)) is var usual
+            ? $"'verifier-restarts' has no '{end}', so verification nodes restart up to {usual} {end} the height, "
+                + $"which can halt sealing; write '{end}: 0s', or '{end}: {usual}' if you mean that"
+            : null;
 
     private static NodeCounts? CountsOf(Values at) => at.Or(Execution, 0) + at.Or(Verification, 0) == 0
         ? null

@@ -72,7 +72,7 @@ internal static class RestoreFormat
     }
 
     private static SimDuration AgeOf(string text) =>
-        TypedDuration.Parse(text) is var age && age >= SimDuration.Zero && age <= Longest
+        TypedDuration.ParseLong(text) is var age && age >= SimDuration.Zero && age <= Longest
             ? age
             : throw new FormatException($"a backup's age is between 0s and {GoDuration.Format(Longest)}, not {text}");
 }

@@ -105,7 +105,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             WrittenScenario extended = text with
             {
                 Seeds = [.. Extended(text.Seeds, leastSeeds).Union(moreSeeds ?? [])],
-                CommaNotes = [.. DecimalCommas.Notes(text.Source!)],
+                CommaNotes = [.. DecimalCommas.Notes(text.Source!), .. JoinedValues.Notes(text.Source!)],
             };
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];

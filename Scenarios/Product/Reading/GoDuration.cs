@@ -110,8 +110,7 @@ public static class GoDuration
             "s" => 1_000_000_000,
             "m" => 60_000_000_000,
             "h" => 3_600_000_000_000,
-            "" => throw new FormatException($"'{text}' has no unit; write "
-                + (text.Contains('.', StringComparison.Ordinal) ? $"{text}s" : $"{text}ms or {text}s")),
+            "" => throw NoUnit(text),
             _ => throw new FormatException($"'{unit}' in '{text}' is not a time unit; "
                 + (Meant(unit) is { } meant
                     ? $"write {text.Replace(unit, meant, StringComparison.Ordinal)}"
@@ -146,6 +145,16 @@ public static class GoDuration
         string digits = (unit + size % unit).ToString(CultureInfo.InvariantCulture)[1..].TrimEnd('0');
         return digits.Length == 0 ? whole : $"{whole}.{digits}";
     }
+
+    /// <summary>The error for a last number without a unit. After another unit, it suggests the next smaller.</summary>
+    internal static FormatException NoUnit(string text) => new($"'{text}' has no unit; write "
+        + Regex.Match(text, @"(\p{L}+)\P{L}*\z").Groups[1].Value switch
+        {
+            "" => text.Contains('.', StringComparison.Ordinal) ? $"{text}s" : $"{text}ms or {text}s",
+            ['w' or 'W', ..] => $"{text}d",
+            ['d' or 'D', ..] => $"{text}h",
+            var unit => text + Meant(unit) switch { "h" => "m", "m" => "s", "s" => "ms", "ms" => "us", _ => "ns" },
+        });
 
     private static FormatException NoDuration(string text) =>
         new($"'{text}' is not a duration; write a number and a unit, such as 800ms or 1m30s");
@@ -196,8 +205,20 @@ public static class TypedDuration
             read += part.Length;
         }
 
+        if (parts.Length > 1 && Numeral.IsPlain(typed[read..])) throw GoDuration.NoUnit(typed);
         return GoDuration.Parse(read == typed.Length ? parts.ToString() : typed);
     }
+
+    /// <summary>Parses a duration that is seconds to days long, so that no error suggests milliseconds.</summary>
+    internal static SimDuration ParseLong(string text) =>
+        Numeral.Plain(text)?.AsSpan().ContainsAnyInRange('1', '9') is true
+            ? throw new FormatException($"'{text}' has no unit; write {text}s, {text}m, {text}h or {text}d")
+            : Parse(text);
+
+    /// <summary>The terms that a duration adds up, each with the length of its unit.</summary>
+    /// <exception cref="FormatException">A term has no unit of time.</exception>
+    internal static (string Text, SimDuration Unit)[] Terms(string text) => [.. Part.Matches(Keyboard.Typed(text))
+        .Select(part => ($"{part.Groups[1]}{part.Groups[2]}", Parse($"1{part.Groups[2]}")))];
 
     /// <summary>The usual number of days in a month or a year; null for any other unit.</summary>
     private static int? DaysIn(string name) => name.ToLowerInvariant() switch

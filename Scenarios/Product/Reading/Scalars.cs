@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Reading;
 public static class Scalars
 {
     public static ScalarShape<SimDuration> Duration(SimDuration least, SimDuration most) => new(
-        "a duration such as 800ms", text => InRange(text, Typed(text, least, most), least, most),
+        "a duration such as 800ms", text => InRange(text, Typed(text, most), least, most),
         () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
@@ -298,14 +298,8 @@ public static class Scalars
         return name.ToString();
     }
 
-    /// <summary>
-    /// Parses a duration. For a key that ranges from seconds to a week or more, the error for a missing unit suggests
-    /// s, m, h or d instead of ms.
-    /// </summary>
-    private static SimDuration Typed(string text, SimDuration least, SimDuration most) =>
-        least >= SimDuration.FromSeconds(1) && most >= SimDuration.FromSeconds(7 * 86_400) && Plain(text) > 0
-            ? throw new FormatException($"'{text}' has no unit; write {text}s, {text}m, {text}h or {text}d")
-            : TypedDuration.Parse(text);
+    private static SimDuration Typed(string text, SimDuration most) =>
+        most >= SimDuration.FromSeconds(7 * 86_400) ? TypedDuration.ParseLong(text) : TypedDuration.Parse(text);
 
     private static SimDuration InRange(string text, SimDuration value, SimDuration least, SimDuration most)
     {

@@ -44,7 +44,7 @@ public sealed class GoDurationTests
     [TestCase("1245 ms", "' ms' in '1245 ms' is not a time unit; write 1245ms")]
     [TestCase("800", "'800' has no unit; write 800ms or 800s")]
     [TestCase("0.8", "'0.8' has no unit; write 0.8s")]
-    [TestCase("1h2", "'1h2' has no unit; write 1h2ms or 1h2s")]
+    [TestCase("1h2", "'1h2' has no unit; write 1h2m")]
     [TestCase("800msec", "'msec' in '800msec' is not a time unit; write 800ms")]
     [TestCase("5min", "'min' in '5min' is not a time unit; write 5m")]
     [TestCase("1d", "'d' in '1d' is not a time unit; allowed: s, m, h, ms, us, ns (did you mean 's'?)")]

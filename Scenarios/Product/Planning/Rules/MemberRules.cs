@@ -10,6 +10,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that every epoch has enough nodes of each role.</summary>
 internal static class MemberRules
 {
+    private const string EndSooner = "the fault outlasts the run, so write an earlier end, or a longer run";
+
     /// <summary>
     /// The number of execution nodes whose receipts a seal needs (flow-go's incorporated_result_seals.go).
     /// </summary>
@@ -132,8 +134,8 @@ internal static class MemberRules
     /// <summary>Warns if permanent faults and vote-withholding nodes leave no quorum.</summary>
     public static IEnumerable<Note> NoQuorum(PlannedRun run)
     {
-        NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => fault.During.Until >= run.Spec.Stop.Time)];
-        LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => fault.During.Until >= run.Spec.Stop.Time)];
+        NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => Lasts(fault.During, run))];
+        LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => Lasts(fault.During, run))];
         Liar[] silent = [.. run.Spec.Liars.Where(liar => liar.WithholdsVotes)];
         IEnumerable<SimTime> begins = atNodes.Select(fault => fault.During.From)
             .Concat(onLinks.Select(fault => fault.During.From)).Concat(silent.Select(_ => SimTime.Zero))
@@ -154,12 +156,19 @@ internal static class MemberRules
                 + "together, and a QC needs more than two thirds: finalization halts; "
                 + (silent.Length > 0
                     ? "write fewer vote-withholders, or fewer nodes with faults"
+                    : away.Select(fault => fault.During).Concat(cuts.Select(fault => fault.During))
+                        .Any(during => during.Until != SimTime.Never) ? EndSooner
                     : $"write an end for the fault, as in 'during: {PlannedLength.Format(since)}.."
                         + $"{PlannedLength.Format(since + SimDuration.FromSeconds(60))}', or fewer nodes"))];
         }
 
         return [];
     }
+
+    /// <summary>Whether a fault outlasts the run, which continues during an outage if it has a runbook.</summary>
+    private static bool Lasts(Window during, PlannedRun run) => during.Until == SimTime.Never
+        || (during.Until >= run.Spec.Stop.Time && (run.Spec.Upgrade?.Runbook is null
+            || during.Until - run.Spec.Stop.Time >= Upgrades.Runbook.LongestExtension));
 
     /// <summary>The effective voting weights for each possible leader. A vote withholder votes only for its own block.
     /// </summary>
@@ -175,13 +184,15 @@ internal static class MemberRules
     /// <summary>Warns if permanent crashes or pauses leave too few nodes to execute, verify and seal.</summary>
     public static IEnumerable<Note> NoSeals(PlannedRun run)
     {
-        const string Advice = "write an end for the fault, or fewer nodes";
         if (run.Spec.Pipeline is not { } pipeline) return [];
         NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway
-            && fault.During.From < run.End && fault.During.Until >= run.Spec.Stop.Time)];
+            && fault.During.From < run.End && Lasts(fault.During, run))];
         foreach (SimTime since in lasting.Select(fault => fault.During.From).Distinct().Order())
         {
             NodeFault[] begun = [.. lasting.Where(fault => fault.During.From <= since)];
+            string advice = begun.All(fault => fault.During.Until == SimTime.Never)
+                ? "write an end for the fault, or fewer nodes"
+                : EndSooner;
             bool IsAway(int node) => begun.Any(fault => fault.Nodes.Contains(node));
             string from = $"from {PlannedLength.Format(since)} to the end of the run ";
             int[] executors = MembersAt(run, Role.Execution, since);
@@ -192,7 +203,7 @@ internal static class MemberRules
                     + FormattableString.Invariant($"{executors.Length} execution nodes are online, and a seal needs ")
                     + "receipts from "
                     + FormattableString.Invariant($"{pipeline.Sealing.RequiredExecutors}: sealing halts; ")
-                    + Advice)];
+                    + advice)];
             }
 
             if (pipeline.Sealing.EmergencySealing || pipeline.EmergencySealers is not null) continue;
@@ -206,7 +217,7 @@ internal static class MemberRules
                 : FormattableString.Invariant($"one chunk in {chunks:0}");
             return [new Note("too few to verify", from + FormattableString.Invariant($"{away} of {verifiers.Length} ")
                 + $"verification nodes are offline, including {(required > 1 ? "too many" : "all")} verifiers of "
-                + $"{which}: sealing halts at the first such chunk; {Advice}")];
+                + $"{which}: sealing halts at the first such chunk; {advice}")];
         }
 
         return [];

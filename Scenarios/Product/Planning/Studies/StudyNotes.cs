@@ -13,7 +13,7 @@ internal static class StudyNotes
         .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.World.Notes, .. one.Waves.Notes]),
         .. variants[0].Period.Notes,
         .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
-            .. FewAffectedChunks(one), .. NeverReady(one)]),
+            .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study)]),
         .. IdleKeys([.. variants[0].All]),
     ];
 
@@ -80,6 +80,9 @@ internal static class StudyNotes
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
     }
+
+    private static IEnumerable<Note> OpenEnd(WrittenStudy study) =>
+        study is { SwapsVerifiers: true, Procedure.OpenEnd: { } text } ? [new Note(text, text)] : [];
 
     private static IEnumerable<Note> NeverReady(RealStudy real)
     {

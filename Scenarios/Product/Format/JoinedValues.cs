@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+using FlowSim.Kernel;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Warns about values that are read as one, but may be several: <c>[1.5s 2s]</c>, <c>[100 200]</c>.</summary>
+internal static class JoinedValues
+{
+    /// <summary>The maximum number of values examined, since each one reparses the scenario.</summary>
+    private const int Most = 20;
+
+    /// <remarks>A value gets no note if its key takes any text, or splits it into a list.</remarks>
+    public static IEnumerable<string> Notes(YamlMapping scenario) =>
+        from doubt in In(scenario, false, node => node, new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
+            .Take(Most)
+        where !DecimalCommas.IsValid(doubt.Replaced(doubt.Value with { Text = "text" }))
+            && !(doubt.Value.Text.Contains(", ", StringComparison.Ordinal)
+                && DecimalCommas.IsValid(doubt.Replaced(Yaml.List(doubt.Value.Text.Split(", ")))))
+        select $"{doubt.Value.At}: '{doubt.Value.Text}' is read as one value, {doubt.Read}; write that, or "
+            + (doubt.IsInList ? "a comma between the values" : "list several values in brackets, as under 'sweep'");
+
+    private static IEnumerable<Doubt> In(
+        YamlNode node, bool isInList, Func<YamlNode, YamlNode> replaced, HashSet<YamlNode> seen) => node switch
+        {
+            YamlScalar value => Joined(value.Text, isInList) is { } read ? [new(value, read, isInList, replaced)] : [],
+            _ when !seen.Add(node) => [],
+            YamlMapping mapping => mapping.Entries.SelectMany(entry =>
+                In(entry.Value, false, other => replaced(mapping.With(entry.Key.Text, other)), seen)),
+            YamlList list => list.Items.SelectMany((item, i) => In(item, true, other =>
+                replaced(list with { Items = [.. list.Items.Take(i), other, .. list.Items.Skip(i + 1)] }), seen)),
+            _ => [],
+        };
+
+    /// <summary>How a doubtful value is read; otherwise null. Outside a list, <c>1h 30m</c> leaves no doubt.</summary>
+    private static string? Joined(string text, bool isInList)
+    {
+        if (text is not [>= '0' and <= '9' or '.', ..] || !Regex.IsMatch(text, @"[\s,]\.?[0-9]")) return null;
+        if (isInList && Regex.IsMatch(text, @"^[0-9]{1,3}( [1-9][0-9]{2})+ ?\p{L}*\z"))
+            return text.Replace(" ", "", StringComparison.Ordinal);
+        try
+        {
+            (string Text, SimDuration Unit)[] terms = TypedDuration.Terms(text);
+            return terms.Zip(terms.Skip(1)).Any(pair => isInList || pair.Second.Unit >= pair.First.Unit
+                || TypedDuration.Parse(pair.Second.Text) >= pair.First.Unit)
+                ? Scalars.Short(GoDuration.Format(TypedDuration.Parse(text)))
+                : null;
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A value that may be several.</summary>
+    /// <param name="Replaced">Gives the scenario with another node in the value's place.</param>
+    private sealed record Doubt(YamlScalar Value, string Read, bool IsInList, Func<YamlNode, YamlNode> Replaced);
+}
