@@ -117,6 +117,7 @@ public sealed class RunObserver : IProbe
             LatencyQuantiles = arrivals.LatencyQuantiles,
             FinalizedBlocks = pipeline is null ? arrivals.Blocks : null,
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
+            Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
     }
 }

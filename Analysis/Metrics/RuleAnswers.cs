@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>
 /// Hashes each result of user-written protocol rules, so that a repeated run can locate the first non-deterministic
-/// result.
+/// result. Also counts the results that were clamped.
 /// </summary>
 public sealed class RuleAnswers : IMeter, IProbe
 {
@@ -29,6 +29,8 @@ public sealed class RuleAnswers : IMeter, IProbe
     private ulong hash;
     private View newest;
     private Block? withoutVote;
+    private ClampCount viewTimes;
+    private ClampCount viewTimeouts;
 
     private RuleAnswers(RunSpec spec, byte[]? earlier)
     {
@@ -41,6 +43,8 @@ public sealed class RuleAnswers : IMeter, IProbe
             string.Join(" or ", spec.AllRules.Select(of).OfType<UserRule>().Select(rule => $"'{rule.Name}'")
                 .Distinct(StringComparer.Ordinal)) is { Length: > 0 } names ? $"the {kind} rule {names}" : null;
     }
+
+    internal RuleClamps Clamps => new(viewTimes, viewTimeouts);
 
     internal string Text => Convert.ToBase64String([.. hashes]);
 
@@ -62,9 +66,13 @@ public sealed class RuleAnswers : IMeter, IProbe
         {
             case Notice.ControllerUpdated { Observation: var seen }:
                 Add(controller, entry.Node, seen.View, seen.Unconstrained.Nanoseconds);
+                // During a rollout, some nodes run flow-go's controller. Only that has PID terms.
+                if (double.IsNaN(seen.IntegralSeconds))
+                    viewTimes = viewTimes.With(seen.Unconstrained.Nanoseconds.CompareTo(seen.Target.Nanoseconds));
                 break;
             case Notice.EnteredView entered:
                 Add(timeouts, entry.Node, entered.View, entered.Timeout.Nanoseconds);
+                if (entered.RuleClamp is { } clamp) viewTimeouts = viewTimeouts.With(clamp);
                 if (entered.View <= newest) break;
                 newest = entered.View;
                 Add(leaders, entry.Node, newest, directory.LeaderOf(newest)?.Index ?? -1);

@@ -147,6 +147,9 @@ public static class FindingCatalogue
             "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
         new("few-outages", Warning, StudyFindings.FewOutages, text => text.Each(),
             "Fewer than five seeds had one of the scenario's random node `outages`."),
+        new("rule-clamped", Note, RuleFindings.Clamped, text => text.Each(),
+            "Your own `controller` or `timeout` [rule](../try-your-own-rule.md) (the `cause`) returned times outside "
+            + "the set's limits. `value` is their share of its calls, over all nodes and runs."),
         new("missing-runs", Note, StudyFindings.MissingRuns, text => text.Each(),
             "Some planned runs have no result, for example because a command selected one seed."),
         new("not-stored", Note, StudyFindings.NotStored, text => text.Each(all: true),

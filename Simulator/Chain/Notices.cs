@@ -17,6 +17,10 @@ public abstract partial record Notice
     /// <param name="Timeout">The view's local timeout.</param>
     public sealed record EnteredView(View View, View From, bool ByTc, SimDuration Timeout) : Notice
     {
+        /// <summary>Negative if a user's rule asked for less than the minimum timeout, positive if for more than the
+        /// maximum, and otherwise 0. Null without such a rule.</summary>
+        internal int? RuleClamp { get; init; }
+
         public override void Into(TraceDigest digest) => digest.Add(1, View.Value, From.Value,
             unchecked((ulong)Timeout.Nanoseconds << 1) | (ByTc ? 1UL : 0UL));
     }

@@ -43,10 +43,10 @@ internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node
     public double Seconds<TInput>(View view, TInput input, Func<TRule, TInput, double> ask)
     {
         double seconds = Ask(view, input, ask);
-        return double.IsFinite(seconds) && seconds >= 0
-            ? double.Min(seconds, MostSeconds)
+        return double.IsFinite(seconds)
+            ? double.Clamp(seconds, -MostSeconds, MostSeconds)
             : throw Error(view,
-                FormattableString.Invariant($"it returned {seconds}; return a finite number of seconds, 0 or more"));
+                FormattableString.Invariant($"it returned {seconds}; return a finite number of seconds"));
     }
 
     public RuleException Error(View view, string what, Exception? cause = null) =>

@@ -343,9 +343,11 @@ public sealed class Replica : ICore
             entered = entered with { Timeout = userTimeouts.Enter(now, entered, inForce.Pacemaker) };
         }
 
+        Notice.EnteredView notice = into.Common.Entered(entered);
+        if (userTimeouts is not null) notice = notice with { RuleClamp = userTimeouts.LastClamp };
         if (!ReferenceEquals(rules, implemented)) AdoptRules(now);
         cruise.Enter(entered.To, into);
-        into.Report(into.Common.Entered(entered));
+        into.Report(notice);
         into.SetTimer(now + entered.Timeout);
         timeouts.PruneBelow(entered.To);
         return true;

@@ -4,7 +4,7 @@ namespace FlowSim.HotStuff;
 public interface IViewTimeRule
 {
     /// <summary>Called for each block that the controller observes.</summary>
-    /// <returns>Seconds from this block to the next proposal, 0 or more. The configured limits then apply.</returns>
+    /// <returns>Seconds from this block to the next proposal. The configured limits then apply.</returns>
     double ViewTime(ViewTimeInput input);
 }
 
@@ -18,7 +18,7 @@ public readonly record struct ViewTimeInput(double ErrorSeconds, double TargetSe
 public interface ITimeoutRule
 {
     /// <summary>Called at each view change. The view in which a process starts has the minimum timeout.</summary>
-    /// <returns>The new view's timeout in seconds, 0 or more. The configured limits then apply.</returns>
+    /// <returns>The new view's timeout in seconds. The configured limits then apply.</returns>
     double Timeout(TimeoutInput input);
 }
 

@@ -10,6 +10,9 @@ internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt
 {
     private readonly GuardedRule<ITimeoutRule> guarded = new("timeout", rule, node);
 
+    /// <inheritdoc cref="Chain.Notice.EnteredView.RuleClamp"/>
+    public int LastClamp { get; private set; }
+
     /// <summary>The timeout of a view that the node enters now.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="change">The view change, with flow-go's timeout.</param>
@@ -23,6 +26,7 @@ internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt
         // Round to nanoseconds before truncating to milliseconds: as a double, 1.045 s is just below 1,045 ms.
         var asked = new SimDuration(GoMath.ToInt64(seconds * SimDuration.NanosecondsPerSecond + 0.5));
         SimDuration limited = SimDuration.Min(SimDuration.Max(asked, config.MinTimeout), config.MaxTimeout);
+        LastClamp = asked.Nanoseconds.CompareTo(limited.Nanoseconds);
         return SimDuration.FromMilliseconds(limited.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
     }
 }

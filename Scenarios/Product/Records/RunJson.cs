@@ -37,6 +37,7 @@ internal sealed class RunJson
     public JsonElement? Gossip { get; init; }
     public long? FinalizedBlocks { get; init; }
     public string? RuleAnswers { get; init; }
+    public IReadOnlyList<long>? Clamps { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -70,6 +71,7 @@ internal sealed class RunJson
             Gossip = Element(GossipJson.Of(run)),
             FinalizedBlocks = run.FinalizedBlocks,
             RuleAnswers = run.RuleAnswers,
+            Clamps = run.Clamps?.Numbers,
         };
     }
 
@@ -93,6 +95,7 @@ internal sealed class RunJson
             Oversized = GossipJson.Message(Gossip),
             FinalizedBlocks = FinalizedBlocks,
             RuleAnswers = RuleAnswers,
+            Clamps = RuleClamps.Of(Clamps),
         });
 
     /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>

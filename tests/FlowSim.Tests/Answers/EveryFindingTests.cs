@@ -57,6 +57,7 @@ public sealed partial class EveryFindingTests
         ["split-mesh"] = () => With(ProblemKind.MeshSplit),
         ["low-headroom"] = Tuned,
         ["few-outages"] = () => Plain() with { SeedsWithOutage = 4 },
+        ["rule-clamped"] = () => Plain(run => run with { Clamps = new(new(10, 2, 1), default) }),
         ["missing-runs"] = () => Plain() with { PlannedRuns = 11 },
         ["not-stored"] = () => Plain() with { NotStored = [NotStored.Views] },
     };

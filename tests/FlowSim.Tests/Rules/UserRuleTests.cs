@@ -67,7 +67,6 @@ public sealed class UserRuleTests
     [
         Bad(rules => rules.Timeouts<Throwing>("mine"), "timeouts", "it threw InvalidOperationException: no idea"),
         Bad(rules => rules.Controller<Unbuildable>("mine"), "controller", "it threw NotSupportedException: never"),
-        Bad(rules => rules.Controller<Negative>("mine"), "controller", "it returned -0.5; return a finite number"),
         Bad(rules => rules.Timeouts<NotANumber>("mine"), "timeouts", "it returned NaN; return a finite number"),
         Bad(rules => rules.Leaders<Outside>("mine"), "leaders", "it returned 7, which is outside the committee"),
         Bad(rules => rules.Timeouts<Counting>("mine"), "timeouts", "remove clocks, random numbers and static fields"),
@@ -187,7 +186,7 @@ public sealed class UserRuleTests
             double before = average;
             average += 1.0 / config.EwmaSamples * (error - average);
             integral = error + (1 - 1.0 / config.IntegratorSamples) * integral;
-            return Math.Max(0, target - (average * config.Kp + integral * config.Ki + (average - before) * config.Kd));
+            return target - (average * config.Kp + integral * config.Ki + (average - before) * config.Kd);
         }
     }
 
@@ -221,11 +220,6 @@ public sealed class UserRuleTests
         public Unbuildable() => throw new NotSupportedException("never");
 
         public double ViewTime(ViewTimeInput input) => 1;
-    }
-
-    private sealed class Negative : IViewTimeRule
-    {
-        public double ViewTime(ViewTimeInput input) => -0.5;
     }
 
     private sealed class NotANumber : ITimeoutRule

@@ -1,0 +1,36 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detects that the limits, not a user's rule, decided some view times or timeouts.</summary>
+internal static class RuleFindings
+{
+    public static IEnumerable<Occurrence> Clamped(ScenarioResult result) =>
+    [
+        .. Of(result, "controller", "view duration", clamps => clamps.Controller),
+        .. Of(result, "timeout", "timeout", clamps => clamps.Timeouts),
+    ];
+
+    private static IEnumerable<Occurrence> Of(
+        ScenarioResult result, string rule, string limit, Func<RuleClamps, ClampCount> of)
+    {
+        foreach (ScopedRuns sample in result.Samples)
+        {
+            ClampCount[] runs = [.. sample.Runs.Select(run => run.Clamps).OfType<RuleClamps>().Select(of)];
+            int affected = runs.Count(run => run.Raised + run.Lowered > 0);
+            if (affected == 0) continue;
+            double calls = runs.Sum(run => run.Calls);
+            (string End, double Share)[] ends =
+                [("minimum", runs.Sum(run => run.Raised) / calls), ("maximum", runs.Sum(run => run.Lowered) / calls)];
+            yield return new Occurrence(sample.Scope,
+                new FindingEvidence(affected, sample.Runs.Count) { Cause = rule, Value = ends.Sum(one => one.Share) })
+            {
+                Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + string.Join(" and ",
+                    ends.Where(one => one.Share > 0).Select(one =>
+                        $"to the {one.End} {limit} in {DivergenceTable.Percent(one.Share)}%"))
+                    + $" of its calls{FindingText.Where(result, sample.Scope)}.",
+            };
+        }
+    }
+}
