@@ -46,5 +46,6 @@ internal static class HaltCensoring
         value.Bound is Bound.None || !OfWindow.TryGetValue(metric, out MetricDefinition? known) ? value.Value
         : known.Unit is "share" ? 1
         : known == WindowMetrics.Downtime ? value.High
+        : known == WindowMetrics.Actions ? value.Value + run.Extent?.Nodes ?? value.High
         : Math.Max(value.Value, (known.Unit is "s" ? run.Extent?.Seconds : run.Extent?.Nodes) ?? value.High);
 }

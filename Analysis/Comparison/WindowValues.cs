@@ -35,6 +35,8 @@ public static class WindowValues
             sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
         sheet.Put(WindowMetrics.Operators, run.Starts.Count(start => start.EndedBy == StopCause.Outdated
             && start.StartedAtSeconds <= window.Until.TotalSeconds));
+        sheet.Put(WindowMetrics.Actions,
+            run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal).Sum(node => ActionsAt([.. node])));
         if (compression?.Withheld.Contains(TimedFigure.Stalls) != true)
         {
             sheet.Put(WindowMetrics.Paused, run.Upgrade!.Layers.Where(layer => layer.Name is "execution")
@@ -59,6 +61,17 @@ public static class WindowValues
         int Nodes(Func<WindowedCase, bool> isSo) =>
             cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
     }
+
+    /// <summary>
+    /// Counts the stops of one node that needed its operator. A failed process restarts automatically, so a failure
+    /// counts only if the next process has another image or a repaired state.
+    /// </summary>
+    private static int ActionsAt(ProcessStart[] starts) =>
+        starts.Count(start => start.EndedBy is StopCause.Plan or StopCause.Outdated)
+        + starts.Zip(starts.Skip(1)).Count(pair => pair.First.EndedBy is not (StopCause.Plan or StopCause.Outdated)
+            && (!pair.First.Image.Equals(pair.Second.Image, StringComparison.Ordinal)
+                || (pair is { First: { EndedBy: StopCause.Failure, IsManifest: true }, Second.IsManifest: false }
+                    && pair.First.RepairedAtSeconds >= pair.Second.StartedAtSeconds)));
 
     /// <summary>Adds the downtime to a run that has its other window metrics.</summary>
     public static Measurement WithDowntime(Measurement run, RunSpec plan) =>

@@ -5,8 +5,8 @@ using static FlowSim.Analysis.Measures.MarginReasons;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>
-/// The metrics that rank the alternatives in an upgrade study. All but <c>Downtime</c> count only within the study's
-/// observation window.
+/// The metrics that rank the alternatives in an upgrade study. All but <c>Downtime</c> and <c>Actions</c> count only
+/// within the study's observation window.
 /// </summary>
 public static class WindowMetrics
 {
@@ -42,8 +42,12 @@ public static class WindowMetrics
         + "weighted sum with the base case. It covers the whole run, and is measured only if some set has "
         + "`recovery: runbook`, or if the scenario names it.", Absolute(Good.Lower, 10, TenViews));
 
+    internal static readonly MetricDefinition Actions = Of("operator-actions", "actions", "operator actions",
+        "How often an operator had to attend to a node: image swaps, planned restarts, restores and repairs. All work "
+        + "during one stop counts once. It covers the whole run.", Absolute(Good.Lower, 0.5, Chosen));
+
     public static readonly IReadOnlyList<MetricDefinition> All =
-        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime];
+        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime, Actions];
 
     /// <summary>
     /// The default primary metrics of a study without a recovery runbook, unless <c>PrimaryOfRules</c> applies.

@@ -13,7 +13,7 @@ internal static class ArmTable
     private static readonly (string Metric, string Heading)[] Usual =
     [
         (WindowMetrics.Diverged.Name, "diverged"), (WindowMetrics.Halted.Name, "halted"),
-        (WindowMetrics.Paused.Name, "paused"), (WindowMetrics.Operators.Name, "operator"),
+        (WindowMetrics.Paused.Name, "paused"), (WindowMetrics.Actions.Name, "operator"),
     ];
 
     /// <summary>Builds the table.</summary>

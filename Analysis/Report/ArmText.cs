@@ -237,9 +237,9 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (sweep is null && HasRowsByCondition(isShort))
         {
-            yield return "Paused: the longest stall of execution that ended. Operator: how often a node stopped "
-                + "until its image was changed. A node that gets the new image too early lowers both. A difference "
-                + "without a verdict is inconclusive.";
+            yield return "Paused: the longest stall of execution that ended. Operator: image swaps, restarts, "
+                + "restores and repairs by operators. A node that gets the new image too early does not pause. A "
+                + "difference without a verdict is inconclusive.";
         }
         else if (sweep is { HasLowerBounds: true }) yield return DivergenceTable.Censored;
         if (result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)

@@ -39,7 +39,9 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     public static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
     [
         .. Contrast.Between(worlds, set, reference, judged =>
-                judged.Metrics.Where((metric, i) => i < judged.Decisive || judged.IsShown(metric.Metric)))
+                judged.Metrics.Where((metric, i) => i < judged.Decisive
+                    // Interventions are only a part of the operators' actions.
+                    || (judged.IsShown(metric.Metric) && metric.Metric != WindowMetrics.Operators)))
             .Select(contrast => KindOf(contrast) is { } kind ? new Drawback(kind, contrast) : null).OfType<Drawback>()
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
             .ThenByDescending(one => one.Contrast.Size)

@@ -90,7 +90,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         if (own is [{ Factors: [] } only])
         {
             Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
-            string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Operators.Name;
+            string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Actions.Name;
             return ((string[])[metric, WindowMetrics.Halted.Name, price]).Distinct(StringComparer.Ordinal)
                 .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
         }
@@ -188,7 +188,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         : result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
         result.PrimaryMetrics);
 
-    private Intervals Price() => Paired("Price", "Price", [WindowMetrics.Paused.Name, WindowMetrics.Operators.Name]);
+    private Intervals Price() => Paired("Price", "Price", [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name]);
 
     private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
         $"{title} vs {Arms[0].Label} "
