@@ -74,11 +74,16 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     /// The typical paired difference: the median, or the mean for metrics of an upgrade's observation window. Failure
     /// counts also use the mean, because their median is mostly 0.
     /// </summary>
-    public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
+    public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences) =>
+        TypicalOf(metric, differences, ceiling: 1);
+
+    /// <inheritdoc cref="TypicalOf(MetricDefinition, IReadOnlyList{Bounded})"/>
+    /// <param name="ceiling">For a metric of the window, the size of a rare difference that no seed showed.</param>
+    internal static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences, double ceiling)
     {
         if (!metric.IsOfWindow)
             return metric.CountsCases ? Estimate.OfMean(differences, metric.Unit) : Median.Of(differences, metric.Unit);
-        double largest = differences.Select(one => Math.Abs(one.Value)).Append(1).Max();
+        double largest = differences.Select(one => Math.Abs(one.Value)).Append(ceiling).Max();
         Estimate? mean = BoundedMean.Of([.. differences.Select(one => one.Value)], -largest, largest, metric.Unit);
         Bound bound = Bounded.OfSum(differences);
         return mean is null || bound is Bound.None ? mean : mean with

@@ -33,8 +33,12 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
     private Estimate? Moved(IReadOnlyList<Measurement> assumed, IReadOnlyList<Measurement> there)
     {
         Dictionary<ulong, Bounded> before = BySeed(assumed);
+        double ceiling = !Metric.IsOfWindow || there.Count == 0 ? 1
+            : SetOfRuns.Group(assumed).Concat(SetOfRuns.Group(there))
+                .Where(set => IsCalled(set.Name, Set) || IsCalled(set.Name, Baseline ?? Set))
+                .Select(set => set.Ceiling(Metric)).Append(1).Max();
         return Differences.TypicalOf(Metric, [.. BySeed(there).Where(run => before.ContainsKey(run.Key))
-            .Select(run => run.Value.Less(before[run.Key]))]);
+            .Select(run => run.Value.Less(before[run.Key]))], ceiling);
     }
 
     private Dictionary<ulong, Bounded> BySeed(IReadOnlyList<Measurement> runs)

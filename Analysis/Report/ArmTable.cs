@@ -32,7 +32,7 @@ internal static class ArmTable
         string level = MetricCatalogue.Named(main).IsOfWindow ? "95%" : "90%";
         return new SummaryTable(
             (main.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal)
-                ? "Means per upgrade; expected downtime with its 95% CI"
+                ? $"Means per upgrade{Digits.Under(null, result, main)}; expected downtime with its 95% CI"
                 : "Execution nodes that diverged, runs that halted, and the mean price per upgrade")
                 + (result.PrimaryMetrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? ""
                     : "; other metrics are medians"),

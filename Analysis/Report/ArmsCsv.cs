@@ -1,6 +1,7 @@
 using System.IO;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -23,7 +24,8 @@ public static class ArmsCsv
         new("statistic", "`share`, `mean` or `median`.",
             row => row.Of.Estimate is { } estimate ? DivergenceText.NameOf(estimate.Statistic) : null),
         new("runs", "Runs in which it was measured.", row => row.Of.Estimate?.Runs ?? 0),
-        new("value", "The estimate.", row => row.Of.Estimate?.Value),
+        new("value", "The estimate. With chances, `expected-downtime` is the weighted sum, in the row of `calm`.",
+            row => row.Of.Estimate?.Value),
         new("low", "Lower end of its confidence interval.", row => row.Of.Estimate?.Low),
         new("high", "Upper end, with the values that halts cut short at their worst.", row => row.Of.Estimate?.High),
         new("level", "The confidence level.", row => row.Of.Estimate?.Level),
@@ -32,6 +34,17 @@ public static class ArmsCsv
         new("difference-high", "Upper end.", row => row.Of.VersusBaseline?.Difference?.High),
         new("verdict", "The verdict on that difference, as in result.json.",
             row => row.Of.VersusBaseline is { } contrast ? DivergenceText.NameOf(contrast.Verdict) : null),
+    ];
+
+    /// <summary>The columns that follow all others.</summary>
+    internal static readonly IReadOnlyList<Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>> Last =
+    [
+        new("chance", "The condition's weight in `expected-downtime`; empty without one.",
+            row => TermOf(row.Study, row.Of) is { } term ? row.Study.Downtime!.Chances[term].Chance : (double?)null),
+        new("condition-downtime [s]", "In the rows of a weighted `expected-downtime`, the mean under this condition "
+            + "alone.", row => Digits.IsWeighted(row.Study, row.Of.Metric) && TermOf(row.Study, row.Of) is { } term
+                && row.Study.Downtime!.Arms.FirstOrDefault(arm => arm.Set.Equals(row.Of.Set, StringComparison.Ordinal))
+                    is { } own ? new Bounded(own.MeanSeconds[term], own.CensoringOf(term)) : (Bounded?)null),
     ];
 
     public static void Write(TextWriter text, ScenarioResult result) =>
@@ -43,5 +56,8 @@ public static class ArmsCsv
         ], released: null,
         result.Estimates.Select(estimate => (result, ArmText.ArmOf(result, estimate.Set), estimate)),
         row => new Estimated(row.Of.Set, row.Of.Condition, row.Of.Estimate?.Censoring,
-            MetricCatalogue.Named(row.Of.Metric)), row => row.Of.VersusBaseline?.Difference?.Censoring);
+            MetricCatalogue.Named(row.Of.Metric)), row => row.Of.VersusBaseline?.Difference?.Censoring, Last);
+
+    private static int? TermOf(ScenarioResult study, MetricEstimate of) => study.Downtime?.Chances.ToList()
+        .FindIndex(one => one.Condition.Equals(of.Condition, StringComparison.Ordinal)) is >= 0 and var at ? at : null;
 }

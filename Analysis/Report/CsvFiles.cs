@@ -62,9 +62,10 @@ public static class CsvFormat
     /// <param name="released">The number of columns before <c>file</c>, and before <c>time-compression</c>.</param>
     /// <param name="about">Identifies a row's estimate.</param>
     /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
+    /// <param name="last">Columns that are newer than the qualifiers.</param>
     internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
         (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> rows, Func<TRow, Estimated> about,
-        Func<TRow, Bound?>? difference = null)
+        Func<TRow, Bound?>? difference = null, IReadOnlyList<Column<TRow>>? last = null)
     {
         var report = text as ReportText;
         Column<TRow> own = new("qualifiers", "", row => Names(Of(about(row))));
@@ -72,6 +73,7 @@ public static class CsvFormat
             [
                 .. columns, own, .. difference is null ? (Column<TRow>[])[]
                     : [new("difference-qualifiers", "", row => Names(Qualification.Of(difference(row))))],
+                .. last ?? [],
             ], released?.BeforeOrigin ?? columns.Count, released?.BeforeClock ?? columns.Count, rows);
 
         Qualifier[] Of(Estimated one)

@@ -148,10 +148,14 @@ internal sealed class Digits
         : $" under {condition}";
 
     /// <summary>
-    /// The phrase that names a value's condition. Empty for expected downtime, which averages over conditions.
+    /// The phrase that names a value's condition. Empty for expected downtime, which averages over conditions. The
+    /// downtime under a condition that is run alone names it, as that is not the downtime of every upgrade.
     /// </summary>
     public static string Under(string? condition, ScenarioResult result, string metric) =>
-        IsWeighted(result, metric) && condition is JudgedThere.Calm ? "" : Under(condition, result);
+        IsWeighted(result, metric) && condition is JudgedThere.Calm ? ""
+        : result.Conditions is [not JudgedThere.Calm and var only] && Under(condition, result).Length == 0
+            && metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal) ? $" under condition '{only}'"
+        : Under(condition, result);
 
     public static string Under(Contrast contrast, ScenarioResult result) =>
         Under(contrast.Condition, result, contrast.Metric);

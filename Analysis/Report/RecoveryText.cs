@@ -27,8 +27,9 @@ internal static class RecoveryText
     public static double Minutes(double seconds) => Bounded.Printed(seconds / 60, Math.Abs(seconds) < 597 ? 1 : 0);
 
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook.</summary>
-    public static string? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only }]
-        ? $"Sealing was down for {Length(only.MeanDowntime)} per upgrade on average. "
+    public static string? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
+        ? $"Sealing was down for {Length(only.MeanDowntime)} per upgrade on average"
+            + (arm.Scenario.Split('@', 2) is [_, var variant] ? $" under '{variant}'. " : ". ")
             + Invariant($"{only.Outages.Count} of {DivergenceText.Count(only.Downtime.Count, "run")} had an outage ")
             + "that needed a recovery."
         : null;

@@ -78,7 +78,15 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
 {
     internal static ArmDowntime Of(SetOfRuns set) => new(set.Name,
         [.. set.Runs[0].Terms.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
-        Bounded.OfSum([.. set.Runs.SelectMany(run => run.Terms).Select(term => term.Downtime()!.Value)]));
+        Bounded.OfSum([.. set.Runs.SelectMany(run => run.Terms).Select(term => term.Downtime()!.Value)]))
+    {
+        Bounds = [.. set.Runs[0].Terms.Select((_, i) =>
+            Bounded.OfSum([.. set.Runs.Select(run => run.Terms[i].Downtime()!.Value)]))],
+    };
+
+    private Bound[]? Bounds { get; init; }
+
+    internal Bound CensoringOf(int condition) => Bounds?[condition] ?? Censoring;
 
     internal static double SecondsOf(Measurement run, int condition) => run.Terms[condition].Downtime()!.Value.Value;
 }

@@ -28,7 +28,8 @@ internal static class FilesPage
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
         Write(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
-            + "a sweep follows, with durations in seconds and shares from 0 to 1.", ArmsCsv.Columns);
+            + "a sweep follows `verdict`, with durations in seconds and shares from 0 to 1.",
+            [.. ArmsCsv.Columns, .. ArmsCsv.Last]);
         Write(OrderingsCsv.File, "One row per mechanism and [ordering](../orderings.md).", OrderingsCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
         Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "

@@ -19,6 +19,13 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
            select (condition.Name.Text, condition.Chance!.Value.Share, condition.Chance.Value.At),
     ]);
 
+    /// <summary>A condition's chance for a plan; null if no condition has one.</summary>
+    public string? TextOf(string condition) => All.Count == 0 ? null
+        : condition is JudgedThere.Calm ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
+        : All.Where(one => one.Condition.Equals(condition, StringComparison.Ordinal))
+            .Select(one => $"{Scalars.Percent.TextOf(one.Share)} for '{condition}'")
+            .FirstOrDefault("none, so the expected downtime leaves this condition out");
+
     /// <summary>
     /// Names the variants that combine <c>world</c> with each condition of <c>All</c>, in order. Their runs are needed
     /// to compute the expected downtime in <c>world</c>. Empty if <c>world</c> already includes a condition.

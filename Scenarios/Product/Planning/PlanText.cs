@@ -76,6 +76,7 @@ public static class PlanText
         int count = runs.Sum(run => run.Weight);
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
+        if (scenario.Chances.TextOf(scenario.Condition) is { } chance) to.Write($"  chance: {chance}\n");
         foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario))
             .Concat(Analysis.Report.JoinerText.Lines(scenario.Joiners))
             .Concat(StudyEstimates.Of(scenario).Lines(runs.Select(run => run.Set.Name))))
