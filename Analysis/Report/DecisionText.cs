@@ -230,6 +230,7 @@ internal static class DecisionText
     private static string Undecided(ScenarioResult result)
     {
         string[] differing = [.. result.Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
+            .OrderByDescending(one => one.VersusBaseline!.Size)
             .Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
         return (differing.Length == 0
             ? $"With {Count(result.Seeds, "seed")}, no headline metric differs significantly."

@@ -31,10 +31,36 @@ internal static class ResultTables
     public static IReadOnlyList<SummaryTable> Of(ScenarioResult result, bool isShort)
     {
         if (result.Sets.Count <= 2) return [ByMetric(result)];
-        IReadOnlyList<string> metrics = result.PrimaryMetrics.Count > 0
-            ? result.PrimaryMetrics
-            : [result.Estimates[0].Metric];
-        return [.. metrics.Select(metric => BySet(result, metric, isShort))];
+        if (result.PrimaryMetrics.Count > 0)
+            return [.. result.PrimaryMetrics.Select(metric => BySet(result, metric, isShort))];
+        string first = result.Estimates[0].Metric;
+        SummaryTable others = Ranges(result, first);
+        return [BySet(result, first, isShort), .. others.Rows.Count > 0 ? [others] : (SummaryTable[])[]];
+    }
+
+    /// <summary>The other metrics in which some set is furthest from the baseline, with their extreme sets.</summary>
+    private static SummaryTable Ranges(ScenarioResult result, string except)
+    {
+        MetricEstimate[][] metrics = [.. result.Estimates
+            .Where(one => one.Estimate is not null && !Same(one.Metric, except)
+                && Same(one.Condition, result.Conditions[0]))
+            .GroupBy(one => one.Metric, one => AsCompared(one)!, StringComparer.Ordinal).Select(sets => sets.ToArray())
+            .Where(sets => Size(sets) > 1).OrderByDescending(Size).Take(MostRows)];
+        return new SummaryTable(
+            $"Largest differences in other metrics{Digits.Under(result.Conditions[0], result)}: medians",
+            ["", result.Sets[0], "lowest", "set", "highest", "set"], [.. metrics.Select(Row)], []);
+
+        static double Size(MetricEstimate[] sets) => sets.Max(one => one.VersusBaseline?.Size ?? 0);
+
+        string[] Row(MetricEstimate[] sets)
+        {
+            Digits amounts = new(sets[0].Metric, sets.Select(one => one.Estimate?.Value));
+            MetricEstimate low = sets.MinBy(one => one.Estimate!.Value)!;
+            MetricEstimate high = sets.MaxBy(one => one.Estimate!.Value)!;
+            return [amounts.ComparedLabel, Value(sets[0]), Value(low), low.Set, Value(high), high.Set];
+
+            string Value(MetricEstimate one) => Cell(result, amounts, one, hasInterval: false);
+        }
     }
 
     private static SummaryTable ByMetric(ScenarioResult result)
