@@ -67,8 +67,11 @@ internal static class SensitivityStatement
         return halt.Condition is null ? $"{start} even with the assumed model." : $"{start} with {halt.Condition}.";
     }
 
-    public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) => assumptions.Count == 0 ? []
-        : [$"Not varied, because the scenario sets or does not use them: {string.Join(", ", assumptions)}."];
+    public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) =>
+        from names in assumptions.GroupBy(name => name.Contains('=', StringComparison.Ordinal))
+        select "Not varied, because "
+            + (names.Key ? "they do not fit this network" : "the scenario sets or does not use them")
+            + $": {string.Join(", ", names)}.";
 
     /// <summary>How the model's assumptions affect one metric of one set, in at most 25 words.</summary>
     public static string Answer(SensitivityAnswer answer, bool isSeveral)

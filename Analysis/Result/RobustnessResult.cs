@@ -19,7 +19,8 @@ public sealed record RobustnessResult(
     /// <summary>The tested sets that lose no case.</summary>
     internal IReadOnlyList<string> Unbeaten => [.. Tested.Where(set => !LossesOf(set).Any())];
 
-    /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
+    /// <summary>Assumptions that were not varied, because the scenario sets their values itself. Also the variants of a
+    /// built-in profile that do not fit the network, as <c>ASSUMPTION=ALTERNATIVE</c>.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
     /// <summary>The cases that a set loses, those closest to the base case first.</summary>

@@ -12,7 +12,8 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     /// <summary>The decision under each model variant; empty for one set.</summary>
     public IReadOnlyList<VariantDecision> Decisions { get; init; } = [];
 
-    /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
+    /// <summary>Assumptions that were not varied, because the scenario sets their values itself. Also the variants of a
+    /// built-in profile that do not fit the network, as <c>ASSUMPTION=ALTERNATIVE</c>.</summary>
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
     /// <summary>The variants that change several assumptions at once.</summary>

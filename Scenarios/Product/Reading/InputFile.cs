@@ -96,6 +96,9 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         return Of($"{file} (built in)", copy.ToArray());
     }
 
+    /// <summary>Whether a file's name in messages is that of a built-in file.</summary>
+    internal static bool IsBuiltIn(string name) => name.EndsWith(" (built in)", StringComparison.Ordinal);
+
     public static string OneLine(string message) => message.ReplaceLineEndings(" ").Trim().TrimEnd('.');
 
     /// <summary>A file's bytes, or null if it exceeds the limit.</summary>

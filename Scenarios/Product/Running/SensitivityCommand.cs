@@ -5,6 +5,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using static System.StringComparison;
 
@@ -142,13 +143,16 @@ internal sealed class VariedWorlds
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
         worlds.AddRange(Of(scenario.Assumed).Concat(more));
+        string[] unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
+            .Select(world => world.Name).Where(world => !Fits(file, scenario, world))];
+        worlds.RemoveAll(world => unfit.Contains(world.Name, StringComparer.Ordinal));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied)
             .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
         bool IsSame(string world) =>
             runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name], StringComparer.Ordinal);
         NotVaried = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
-            .Distinct(StringComparer.Ordinal)];
+            .Distinct(StringComparer.Ordinal), .. unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
         worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
             one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, world.Name), Ordinal)));
@@ -182,6 +186,27 @@ internal sealed class VariedWorlds
                         .. inputs.Result.Simulated.Select(name => new SkippedVariant(name, wrong.Problem))],
                 },
             };
+        }
+    }
+
+    /// <summary>
+    /// Whether a built-in profile's variant applies to a scenario and its conditions. A share of a small network may be
+    /// less than one node, for example, and the user cannot edit the profile.
+    /// </summary>
+    private static bool Fits(ScenarioFile file, Scenario scenario, string world)
+    {
+        WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario.NameInFile));
+        try
+        {
+            foreach (string name in text.Conditions.Where(one => one.World.Entries.Count > 0)
+                .Select(one => $"{one.Name.Text},{world}").Prepend(world))
+                ScenarioFile.Resolve(text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, file.Files, name);
+            return true;
+        }
+        catch (ScenarioException wrong)
+        {
+            // An error in the user's own file is reported when the variant is planned.
+            return wrong.At is not var (name, _, _) || !InputFile.IsBuiltIn(name);
         }
     }
 
