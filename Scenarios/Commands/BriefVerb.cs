@@ -54,6 +54,11 @@ internal static class BriefVerb
         {
             Description = "With hcu: the share of chunks whose result the release changes, as in 1% (default: 0.01%).",
         };
+        Option<string?> procedure = new("--procedure")
+        {
+            Description = "With hcu: prescribe this timing of the verification nodes' restarts (spread, together or "
+                + "at-height), and skip the comparison, which takes most of the time.",
+        };
         Option<string?> announced = new("--announced")
         {
             Description = "The channel or address of the announcement, for the runbook.",
@@ -90,7 +95,7 @@ internal static class BriefVerb
             """)
         {
             nodes, to, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt, placement,
-            affected, seeds, making.Results, making.Workers,
+            affected, procedure, seeds, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -114,6 +119,7 @@ internal static class BriefVerb
                     : throw new ScenarioException($"{affected.Name} requires --strategy hcu");
             }
 
+            if (parsed.GetValue(procedure) is { } name) order = order with { Chosen = TimingOf(order, name) };
             order = order.Checked();
             if (order.At?.AddSeconds(order.Playbook.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
@@ -146,6 +152,15 @@ internal static class BriefVerb
         Playbook.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal))
             ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
                 + Nearest.Allowed(name, [.. Playbook.All.Select(one => one.Name)]));
+
+    private static VerifierTiming TimingOf(BriefOrder order, string name)
+    {
+        if (order.Playbook is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
+        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
+        return all.FirstOrDefault(one => Nearest.IsSame(one.Name, name))
+            ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
+                + Nearest.Allowed(name, [.. all.Select(one => one.Name)]));
+    }
 
     private static string ProfileOf(string name)
     {

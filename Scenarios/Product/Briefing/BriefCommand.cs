@@ -18,6 +18,11 @@ namespace FlowSim.Scenarios.Briefing;
 public sealed class BriefCommand(
     BriefOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
+    private const string Page = "brief";
+
+    /// <summary>Where an unfinished runbook goes if it would replace a finished one.</summary>
+    private const string DraftPage = "brief-draft";
+
     private readonly TextWriter error = TextWriter.Synchronized(error);
     private readonly BriefOrder asked = order.Checked();
 
@@ -36,13 +41,15 @@ public sealed class BriefCommand(
         {
             Sheet done = BriefSheet.Done(order);
             output.Write($"{done.Title}\n\n{done.Parts[0].Question} {done.Parts[0].Answer}\n"
-                + $"{string.Join('\n', done.Small)}\n\nRunbook: {folder.Write(file, done, "brief")}\n");
+                + $"{string.Join('\n', done.Small)}\n\nRunbook: {folder.Write(file, done, Page)}\n");
             return ExitCode.Ok;
         }
 
-        WriteFirst(order with { IsTimingOpen = order.Playbook is ByHeight }, file, folder);
+        bool compares = order is { Playbook: ByHeight, Chosen: null };
+        string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
+        WriteFirst(order with { IsTimingOpen = compares }, file, folder, unfinished);
         Made? compared = null;
-        if (order.Playbook is ByHeight)
+        if (compares)
         {
             order = order with
             {
@@ -79,7 +86,9 @@ public sealed class BriefCommand(
             order is { Plan.Boundary: not null, Height: null } ? "--height" : null,
         ]).OfType<string>()];
         if (blanks.Length > 0) output.Write($"\nThe runbook has blanks to fill in; use {Words.List(blanks)}.\n");
-        output.Write($"\nRunbook: {made.Folder.Write(file, sheet, "brief")} (as Markdown: brief.md)\n"
+        string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
+        if (page is Page) made.Folder.Remove(file, DraftPage);
+        output.Write($"\nRunbook: {made.Folder.Write(file, sheet, page)} (as Markdown: {page}.md)\n"
             + $"Simulation report: {made.Page}\nScenarios: {file}\n"
             + (compared is null ? "" : $"Comparison of procedures: {compared.Page}\n"));
         return made.Code;
@@ -89,7 +98,7 @@ public sealed class BriefCommand(
     /// Prints the operators' tasks and writes a preliminary runbook before simulating, in case they are needed
     /// urgently.
     /// </summary>
-    private void WriteFirst(BriefOrder order, string file, ResultsFolder folder)
+    private void WriteFirst(BriefOrder order, string file, ResultsFolder folder, string page)
     {
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
         output.Write($"{sheet.Title}\n\n{order.Playbook.Told(order)}\n"
@@ -99,8 +108,14 @@ public sealed class BriefCommand(
         foreach (string line in Duties.Lines(order)) output.Write($"{line}\n");
         foreach (SheetPart part in sheet.Parts.Where(part => part.Question.Equals(LateNodes.MaySet,
             StringComparison.Ordinal))) output.Write($"\n{part.Question} {part.Answer}\n");
-        output.Write($"\nRunbook: {folder.Write(file, sheet, "brief")} (simulation results will be added)\n\n");
+        output.Write($"\nRunbook: {folder.Write(file, sheet, page)} "
+            + (page is Page ? "(simulation results will be added)" : $"(will replace {Page}.html when finished)")
+            + "\n\n");
     }
+
+    private static bool HasFinishedPage(ResultsFolder folder, string file) =>
+        Path.Combine(folder.FolderOf(file), $"{Page}.html") is var path && File.Exists(path)
+        && !File.ReadAllText(path).Contains(BriefSheet.Draft, StringComparison.Ordinal);
 
     private Made Rehearse(BriefOrder order, string file, string command, IReadOnlyList<Rehearsal> rehearsals,
         bool isContinued, CancellationToken cancel)

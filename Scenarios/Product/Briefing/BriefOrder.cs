@@ -42,8 +42,15 @@ public sealed partial record BriefOrder(
     /// </summary>
     internal bool IsTimingOpen { get; init; }
 
+    /// <summary>The HCU procedure that the user chose, so that none are compared; otherwise null.</summary>
+    internal VerifierTiming? Chosen { get; init; }
+
     /// <summary>When verification nodes restart in an HCU.</summary>
-    internal VerifierTiming Timing { get => field ?? Comparison?.Best ?? VerifierTiming.Spread(Window); init; }
+    internal VerifierTiming Timing
+    {
+        get => field ?? Chosen ?? Comparison?.Best ?? VerifierTiming.Spread(Window);
+        init;
+    }
 
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Playbook.PlanFor(this);

@@ -19,7 +19,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     /// <summary>A blank to fill in by hand.</summary>
     private const string Blank = "________________";
 
-    private const string Draft = "Draft: wait for the simulation to finish, and reload before you send this. ";
+    internal const string Draft = "Draft: wait for the simulation to finish, and send the finished runbook. ";
 
     private readonly Inventory inventory = order.Inventory;
     private readonly FleetSchedule plan = order.Plan;
@@ -59,6 +59,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 $"Assumed: {order.TransactionRate} transactions per second. A higher load makes more chunks, and so "
                     + "more halts.",
             ] : [],
+            .. order is { Playbook: ByHeight, Chosen.Name: var chosen }
+                ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
+                : (string[])[],
             .. order.Comparison is null ? (string[])[] :
             [
                 "The compared procedures differ only in when verification nodes restart. They run with the list's "
@@ -151,8 +154,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         ],
     ];
 
+    private HaltRisk? Risk => order is { Playbook: ByHeight, Chosen: not null }
+        ? HaltRisk.OfWhole(order.ChunksAffected, Planned.Halts)
+        : order.Comparison?.Risk(Planned);
+
     private SheetPart Halt() => new(MayHalt, HarmText.Inserted(
-        order.Comparison?.Risk(Planned).Text ?? (order.IsShort
+        Risk?.Text ?? (order.IsShort
             ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
             : new LongAnswer(order, Planned, checks).Text), Planned.OtherHarms))
     {

@@ -18,6 +18,9 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
     /// </summary>
     public Bounded? Outage { get; init; }
 
+    /// <summary>The risk from the runs on the whole node list alone, if no procedures were compared.</summary>
+    public static HaltRisk OfWhole(long asked, Frequency whole) => new(asked, Simulated: 0, whole, whole);
+
     /// <summary>The answer to "Will the network halt?".</summary>
     public string Text
     {
@@ -53,7 +56,7 @@ internal sealed record HaltRisk(long Asked, long Simulated, Frequency Compared, 
     {
         // If all runs halted, the upper confidence limit scales to 100% at any share, so use the lower limit.
         double limit = Compared.Events == Compared.Total ? Compared.Rate!.Low : Compared.Rate!.High;
-        if (Asked > Simulated || Whole.Rate!.Low > Scaled(limit, Simulated, Asked))
+        if (Simulated == 0 || Asked > Simulated || Whole.Rate!.Low > Scaled(limit, Simulated, Asked))
             return Rate(Whole, share => share, $"{Runs(Whole)} with all nodes");
         return Asked == Simulated ? Rate(Compared, share => share, $"{Runs(Compared)} that compare procedures")
             : Rate(Compared, share => Scaled(share, Simulated, Asked), $"scaled from {Runs(Compared)} at "

@@ -106,6 +106,17 @@ public sealed partial class ResultsFolder
         return Path.Combine(place.Newest, $"{name}.html");
     }
 
+    /// <summary>Removes both formats of a document, if it exists.</summary>
+    internal void Remove(string scenarioFile, string name)
+    {
+        ReportPlace place = PlaceOf(scenarioFile);
+        foreach (string folder in ((string[])[place.Own, place.Newest]).Where(Directory.Exists))
+        {
+            File.Delete(Path.Combine(folder, $"{name}.html"));
+            File.Delete(Path.Combine(folder, $"{name}.md"));
+        }
+    }
+
     /// <summary>Writes a file into the folder of a scenario file.</summary>
     public void Write(string scenarioFile, string name, Action<Stream> write)
     {
