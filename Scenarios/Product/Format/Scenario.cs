@@ -46,11 +46,8 @@ public sealed record Scenario
     /// <summary>The scenario's YAML after expanding its <c>upgrade-study</c>; null without one.</summary>
     internal YamlMapping? Expansion { get; init; }
 
-    /// <summary>
-    /// The source position of the first condition or assumption that overrides <c>upgrade-study</c> keys; null if none
-    /// does.
-    /// </summary>
-    internal Place? StudyOverrideAt { get; init; }
+    /// <summary>This variant's conditions and assumptions, which rank below and above the scenario's keys.</summary>
+    internal (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) VariantLayers { get; init; } = ([], []);
 
     /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
     internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];

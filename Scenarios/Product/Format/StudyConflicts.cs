@@ -16,9 +16,6 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
     public bool ChangesOnlyRules { get; init; }
 
-    /// <inheritdoc cref="Scenario.StudyOverrideAt"/>
-    public Place? OverrideAt { get; init; }
-
     /// <inheritdoc cref="Scenario.ArmMechanisms"/>
     public IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 

@@ -226,7 +226,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             CommaNotes = commas,
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
-            StudyOverrideAt = text.Expanded?.OverrideAt,
+            VariantLayers = (below, above),
             StudyActivation = text.Expanded?.Activation,
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],

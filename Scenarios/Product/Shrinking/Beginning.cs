@@ -17,20 +17,18 @@ public static class Beginning
 
     /// <summary>Builds a standalone scenario that reproduces a run with an identical trace.</summary>
     /// <param name="question">The question of its report.</param>
-    /// <exception cref="ScenarioException">The run is a cell of a map or a grid, or belongs to a variant.</exception>
+    /// <exception cref="ScenarioException">The run is a cell of a map or a grid.</exception>
     public static YamlMapping Of(InputFile file, PlannedRun run, string question)
     {
         Scenario scenario = run.Scenario;
         if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
-        if (scenario.World is not null)
-            throw new ScenarioException($"{scenario.Name} is a variant of another scenario; copy its condition or "
-                + "assumption into a scenario of its own and shrink that");
         StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
-        YamlMapping written = arm is null ? LoneScenario.Of(file, scenario.Name) : Alone(scenario.Expansion!, arm);
-        WrittenSet set = ScenarioFormat.Section.Read(written).Sets
-            .First(set => arm is not null || Is(set.Name, run.Set.Name));
+        YamlMapping written = LoneVariant.Of(file, scenario);
+        if (arm is not null) written = Alone(written, arm);
+        WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(written).Sets
+            .First(set => arm is not null || Is(set.Name, run.Set.Name)), scenario.VariantLayers.Above);
         foreach (string key in OfReports) written = written.With(key, null);
         return written
             .With("question", question)

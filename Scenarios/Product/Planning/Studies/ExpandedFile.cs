@@ -14,17 +14,65 @@ public static class ExpandedFile
         Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile, StringComparer.Ordinal)];
         if (Array.Find(wanted, scenario => scenario.Strata is not null) is { Strata.Cause.At: var cause })
             throw cause.Error("--expand: an ordinary scenario cannot weight screened seeds; remove 'rare-cause' first");
-        if (Array.Find(wanted, scenario => scenario.StudyOverrideAt is not null) is { StudyOverrideAt: { } at })
-            throw at.Error("--expand: in an ordinary scenario, a condition or an assumption cannot change the upgrade; "
-                + "move these keys to a set first");
         StringBuilder text = new();
-        foreach (Scenario study in wanted.Where(scenario => scenario.Expansion is not null))
+        List<YamlMapping> written = [];
+        HashSet<string> names = new(file.Scenarios.Select(scenario => scenario.NameInFile), StringComparer.Ordinal);
+        foreach (Scenario study in wanted)
         {
+            if (study.Expansion is null)
+            {
+                written.Add(LoneScenario.Of(file.Files.Root, study.NameInFile));
+                continue;
+            }
+
             text.Append($"# {study.NameInFile} is an expanded upgrade study.\n");
             foreach (string sentence in study.StudyAssumptions) text.Append($"# {sentence}\n");
+            Assumption[] ofStudy = [.. study.Assumed.Where(one => one.Instead.Any(ChangesUpgrade))];
+            if (ofStudy.Length > 0)
+                text.Append("# Assumptions that change the upgrade are left out; expand one with --scenario "
+                    + $"{study.NameInFile}@{ofStudy[0].Name.Text}={ofStudy[0].Instead[0].Name.Text}.\n");
+            written.AddRange(ScenariosOf(file, study, names, text).Select(one => one.With("assumed",
+                one.Find("assumed")?.Each.OfType<YamlMapping>()
+                    .Where(entry => !ofStudy.Any(left => left.Name.At == entry.Find("name")?.At)))));
         }
 
-        return text + BlockText.Of(Yaml.Mapping(("format", wanted[0].Format.Number), ("scenarios",
-            wanted.Select(scenario => scenario.Expansion ?? LoneScenario.Of(file.Files.Root, scenario.NameInFile)))));
+        return text + BlockText.Of(Yaml.Mapping(("format", wanted[0].Format.Number), ("scenarios", written)));
+    }
+
+    private static bool ChangesUpgrade(OtherWorld variant) => variant is { Study: not null, IsInput: false };
+
+    /// <summary>
+    /// A study as one scenario, or as one for each variant if it needs more than ordinary conditions, which have no
+    /// chances and cannot change the upgrade.
+    /// </summary>
+    /// <param name="names">The scenario names that are taken.</param>
+    /// <param name="comments">Receives what the scenarios stand for.</param>
+    private static List<YamlMapping> ScenariosOf(
+        ScenarioFile file, Scenario study, HashSet<string> names, StringBuilder comments)
+    {
+        Scenario[] all =
+            [.. file.Scenarios.Where(one => one.NameInFile.Equals(study.NameInFile, StringComparison.Ordinal))];
+        if (study.Chances.All.Count == 0 && !all.Any(one => one.VariantLayers.Above.Any(ChangesUpgrade)))
+            return [study.Expansion!];
+        List<YamlMapping> written = [];
+        foreach (Scenario variant in study.World is null ? all : [study])
+        {
+            YamlMapping own = LoneVariant.Of(file.Files.Root, variant);
+            if (variant.World is not null)
+            {
+                string name = LoneVariant.NameOf(variant);
+                for (int number = 2; !names.Add(name); number++)
+                    name = FormattableString.Invariant($"{LoneVariant.NameOf(variant)}-{number}");
+                comments.Append($"# {name} has the runs of {variant.Name}.\n");
+                // Expectations apply only to the base case.
+                own = own.With("name", name).With("expect", null);
+            }
+
+            written.Add(own);
+        }
+
+        if (study.Chances.All.Count > 0)
+            comments.Append("# The chances are lost: each scenario reports its own downtime, unweighted.\n");
+        return written;
     }
 }

@@ -52,7 +52,6 @@ internal static class StudyExpansion
             {
                 Arms = arms,
                 ChangesOnlyRules = isOfRules,
-                OverrideAt = text.StudyOverrides.FirstOrDefault()?.Study!.At,
                 ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 EstimatedArms = [.. Enumerable.Range(0, planned.Length).Where(arm =>
                     period.CoversUpgrade && ScheduleEstimator.Covers(planned[arm].Variant, planned[arm].Strategy))],

@@ -1,0 +1,47 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Writes a scenario under one condition or model variant as an ordinary scenario with the same runs.
+/// </summary>
+internal static class LoneVariant
+{
+    /// <summary>Leaves room for a number within the limits on a name's letters and bytes.</summary>
+    private const int LongestName = 60;
+
+    /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
+    /// <remarks>Only a study's sets get the values of <c>overrides-sets</c>, as others may come from a sweep.</remarks>
+    public static YamlMapping Of(InputFile file, Scenario scenario)
+    {
+        YamlMapping written = scenario.Expansion ?? LoneScenario.Of(file, scenario.NameInFile);
+        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
+        YamlMapping[] layers = [.. below.Select(one => one.World), written, .. above.Select(one => one.World)];
+        foreach (Field field in WorldFormat.Assumable)
+        {
+            // A network of consensus nodes ignores the profile's pipeline, and so the profile's variants of it.
+            if (field == WorldFormat.Pipeline && scenario.Pipeline is null) continue;
+            YamlNode[] values = [.. layers.Select(layer => layer.Find(field.Key)).OfType<YamlNode>()];
+            if (values.Length > 0) written = written.With(field.Key, Layers.Merged(field.Shape, written.At, values));
+        }
+
+        foreach (YamlEntry added in below.Concat(above).SelectMany(one => one.Additions))
+            written = written.With(added.Key.Text, Entries(written.Find(added.Key.Text)).Concat(Entries(added.Value)));
+        if (scenario.Expansion is not null && above.Any(one => one.OverridesSets))
+            written = written.With("sets", Entries(written.Find("sets"))
+                .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Sections)));
+        return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
+            // The default warm-up depends on the faults of all conditions.
+            .With("warmup-views", scenario.WarmupViews)
+            .With("limits", Entries(written.Find("limits")).Zip(scenario.Limits)
+                .Where(limit => limit.Second.AsSetLimit.HoldsIn(scenario.Condition))
+                .Select(limit => limit.First.With("in", null)));
+    }
+
+    /// <summary>A valid name for the scenario: <c>study@early</c> becomes <c>study-early</c>.</summary>
+    public static string NameOf(Scenario scenario) => scenario.World is null ? scenario.Name
+        : string.Join('-', string.Concat(scenario.Name.EnumerateRunes().Take(LongestName))
+            .Split(['@', '=', ',', '%', '-', '.', ' '], StringSplitOptions.RemoveEmptyEntries));
+
+    private static IEnumerable<YamlMapping> Entries(YamlNode? list) => (list?.Each ?? []).OfType<YamlMapping>();
+}
