@@ -14,7 +14,7 @@ internal static class JoinedValues
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, false, node => node, new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
             .Take(Most)
-        where !DecimalCommas.IsValid(doubt.Replaced(doubt.Value with { Text = "text" }))
+        where !DecimalCommas.IsValid(doubt.Replaced(doubt.Value with { Text = "1 word" }))
             && !(doubt.Value.Text.Contains(", ", StringComparison.Ordinal)
                 && DecimalCommas.IsValid(doubt.Replaced(Yaml.List(doubt.Value.Text.Split(", ")))))
         select $"{doubt.Value.At}: '{doubt.Value.Text}' is read as one value, {doubt.Read}; write that, or "

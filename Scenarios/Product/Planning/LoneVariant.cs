@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -35,6 +36,8 @@ internal static class LoneVariant
             .With("warmup-views", scenario.WarmupViews)
             .With("limits", Entries(written.Find("limits")).Zip(scenario.Limits)
                 .Where(limit => limit.Second.AsSetLimit.HoldsIn(scenario.Condition))
+                // A limit on the weighted sum says nothing about one of its terms.
+                .Where(limit => scenario.Chances.All.Count == 0 || limit.Second.Limit.Metric != WindowMetrics.Downtime)
                 .Select(limit => limit.First.With("in", null)));
     }
 

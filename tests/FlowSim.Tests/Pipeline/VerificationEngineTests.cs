@@ -139,6 +139,18 @@ public sealed class VerificationEngineTests
     }
 
     [Test]
+    public void A_saved_disk_shares_its_records_but_does_not_change_with_them()
+    {
+        Driven node = Verifier(Busy).Finalize(Executing, First);
+        var backup = (VerificationDisk)node.Engine.Saved!;
+        Driven restored = Verifier(Busy, written: backup);
+        Assert.That(((VerificationDisk)restored.Engine.Saved!).Files.Single(), Is.SameAs(backup.Files.Single()));
+        Assert.That(node.Serve().Said<Notice.Approved>(), Is.Not.Empty);
+        Assert.That(restored.Serve().Said<Notice.Approved>(), Is.Not.Empty);
+        Assert.That(backup.Files.Single().Approvals, Is.Empty);
+    }
+
+    [Test]
     public void Unfinished_chunks_and_given_approvals_survive_a_restart()
     {
         Driven first = Verifier(Busy).Finalize(Executing, First);

@@ -1,3 +1,5 @@
+using System.Threading;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The verb <c>brief</c>: from a node list to a page for operators.</summary>
@@ -317,6 +319,28 @@ public sealed class BriefTests
         Assert.That(day.Text(SimDuration.FromSeconds(3 * 86_400)), Is.EqualTo("at 2027-01-16 14:00"));
         Assert.That((day.Text(SimDuration.Zero), any.Text(SimDuration.Zero), any.Text(minute)),
             Is.EqualTo(("at 14:00", "at the height", "1 min after the height")));
+    }
+
+    [Test, Long]
+    public void A_chosen_procedure_is_not_compared_and_its_page_survives_an_interrupted_repeat()
+    {
+        using Written files = new Written().With("nodes.csv", Nodes);
+        string[] options = ["--strategy", "hcu", "--procedure", "at-height", "--window", "1m", "--seeds", "1"];
+        (int code, string output, string error) = Brief(files, options);
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(output, Does.Not.Contain("Pilot").And.Contain("Will the network halt? It can."));
+        string path = files.PathOf("results/nodes-hcu/brief.md"), page = File.ReadAllText(path);
+        Assert.That(page, Does.Contain("'at-height' was set with").And.Not.Contain("To be determined"));
+
+        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("hcu"),
+            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);
+        RunOptions run = new(files.PathOf("nodes.csv"), new(null, null, null), files.PathOf("results"), 1, false, true);
+        Assert.That(new BriefCommand(order, run, TextWriter.Null, TextWriter.Null, null)
+            .Run("flowsim brief", new CancellationToken(canceled: true)), Is.EqualTo(ExitCode.Interrupted));
+        Assert.That(File.ReadAllText(path), Is.EqualTo(page));
+        Assert.That(files.PathOf("results/nodes-hcu/brief-draft.md"), Does.Exist);
+        Brief(files, options);
+        Assert.That(files.PathOf("results/nodes-hcu/brief-draft.md"), Does.Not.Exist);
     }
 
     private static (int Code, string Output, string Error) Brief(Written files, params string[] more)

@@ -146,6 +146,29 @@ public sealed class ProcessTests
         Assert.That((string?)JsonNode.Parse(output)!["status"], Is.EqualTo("incomplete"));
     }
 
+    /// <remarks>With a copy of every verifier's records for each disk, this outage needs over 80 MiB.</remarks>
+    [Test]
+    [Long]
+    public void A_long_outage_fits_a_small_heap()
+    {
+        using Tiny tiny = new(Sharding.LongOutageTests.Study("40m"));
+        (int code, _, string error) = Start("export DOTNET_GCHeapHardLimit=0x5000000;",
+            "run s.yaml --out results --shard 1/1 --workers 1", tiny);
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
+    }
+
+    [Test]
+    [Long]
+    [Platform("Linux")]
+    public void An_outage_that_exceeds_the_limit_on_data_is_named()
+    {
+        using Tiny tiny = new(Sharding.LongOutageTests.Study("400m"));
+        (int code, _, string error) = Start("ulimit -s 2048 -d 140000;",
+            "run s.yaml --out results --shard 1/1 --workers 1", tiny);
+        Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure), error);
+        Assert.That(error, Does.Contain("out of memory"));
+    }
+
     [Test]
     [Long]
     public void Watch_serves_its_page_as_localhost_too()

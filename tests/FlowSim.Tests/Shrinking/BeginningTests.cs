@@ -13,7 +13,7 @@ public sealed class BeginningTests
         var file = ScenarioFile.Of("s.yaml", Repository.Text(path));
         PlannedRun[] runs =
         [
-            .. Plan.Of(file).Where(run => run.Scenario is { World: null, Map: null, Grid: null })
+            .. Plan.Of(file).Where(run => run.Scenario is { Map: null, Grid: null })
                 .DistinctBy(run => (run.Scenario, run.Set)),
         ];
         Assert.That(runs, Is.Not.Empty);
