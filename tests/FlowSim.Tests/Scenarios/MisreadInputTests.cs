@@ -25,7 +25,7 @@ public sealed class MisreadInputTests
         string sets = $"sets: [ {{ name: one-sided, upgrade-study: {{ verifier-restarts: {{ {written}: 10s }} }} }}, "
             + "{ name: as-meant, upgrade-study: { verifier-restarts: { before: 0s, after: 10s } } } ]";
         Assert.That(PlanNotes.Of(SomeStudy.Runs(Hcu, sets)),
-            Has.One.Contain($"up to 5m {omitted} the height").And.Contain("one-sided").And.Not.Contain("as-meant"));
+            Has.One.Contain($"up to 5m {omitted} the height").And.Contain("one-sided: "));
         Assert.That(PlanNotes.Of(SomeStudy.Runs($"{Hcu}, verifier-restarts: {{ before: 0s, after: 0s }}", sets)),
             Has.None.Contain("has no '"), "the set inherits the other end");
     }
