@@ -315,8 +315,10 @@ public sealed class StoredStudyTests
     {
         string[] columns = [.. File.ReadLines(Path.Combine(released, table)).First().Split(',')
             .Except([.. Origin, .. except], StringComparer.Ordinal)];
-        Assert.That(Column(now, table, columns), Is.EqualTo(Column(released, table, columns)),
-            Path.Combine(now, table));
+        // A table with a row per metric gains rows with each new metric.
+        Assert.That(Column(now, table, columns)
+                .Where(row => !row.Contains($",{WindowMetrics.Actions.Name},", StringComparison.Ordinal)),
+            Is.EqualTo(Column(released, table, columns)), Path.Combine(now, table));
     }
 
     internal static void Edit(string path, string old, string now) =>
