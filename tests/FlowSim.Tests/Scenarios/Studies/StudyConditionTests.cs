@@ -58,6 +58,21 @@ public sealed class StudyConditionTests
         }
     }
 
+    [Test]
+    [Long]
+    public void Every_variant_of_a_sensitivity_analysis_can_stand_alone()
+    {
+        ScenarioFile file = Written.Load(Early.Replace("1..3", "[1]", StringComparison.Ordinal));
+        Scenario study = file.Scenarios[0];
+        file = file.With(study, VariedWorlds.Of(file, study, InputSensitivity.Of(file, study)).Names);
+        Assert.That(file.Scenarios, Has.Count.GreaterThan(40));
+        foreach (PlannedRun run in Plan.Of(file))
+        {
+            string alone = LoneScenario.TextOf(Beginning.Of(file.Files.Root, run, "Why?"));
+            Assert.That(Plan.Of(Written.Load(alone)).Single().Id, Is.EqualTo(run.Id), run.Name);
+        }
+    }
+
     [TestCaseSource(nameof(Shipped))]
     [Long]
     public void Every_shipped_study_expands_to_the_same_runs(string path)
