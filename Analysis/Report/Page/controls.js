@@ -11,6 +11,7 @@
  * @property {number} position
  * @property {string[]} choices Check boxes instead of a field, if there are any.
  * @property {boolean} isSwitch One check box instead of a field.
+ * @property {boolean} [isMenu] A menu of the stops instead of a field.
  * @property {boolean} isDisabled
  * @property {string | null} hint
  * @property {string | null} error
@@ -91,6 +92,25 @@ const buildSwitch = (control, box, set) => {
  * @param {(value: string) => void} set
  * @returns {(now: Control) => void}
  */
+const buildMenu = (control, box, set) => {
+  const menu = element('select', { id: `${control.id}-field`, 'aria-describedby': `${control.id}-error` });
+  menu.addEventListener('change', () => set(menu.value));
+  box.classList.add('plain');
+  box.append(element('div', { class: 'row' }, element('label', { for: menu.id }, control.label), menu));
+  return now => {
+    const words = [...new Set([...now.stops, now.value])];
+    if (menu.textContent !== words.join('')) menu.replaceChildren(...words.map(word => element('option', {}, word)));
+    menu.value = now.value;
+    menu.disabled = now.isDisabled;
+  };
+};
+
+/**
+ * @param {Control} control
+ * @param {HTMLElement} box
+ * @param {(value: string) => void} set
+ * @returns {(now: Control) => void}
+ */
 const buildField = (control, box, set) => {
   const described = { 'aria-describedby': `${control.id}-error ${control.id}-hint` };
   const field = element('input', {
@@ -134,7 +154,8 @@ const buildField = (control, box, set) => {
  */
 const buildControl = (control, set) => {
   const box = element('div', { class: 'control' });
-  const show = (control.isSwitch ? buildSwitch : control.choices.length > 0 ? buildChoices : buildField)(
+  const buildValue = control.isMenu ? buildMenu : buildField;
+  const show = (control.isSwitch ? buildSwitch : control.choices.length > 0 ? buildChoices : buildValue)(
     control, box, set);
   const error = element('p', { class: 'error', id: `${control.id}-error`, role: 'alert' });
   const hint = element('p', { class: 'hint', id: `${control.id}-hint` });

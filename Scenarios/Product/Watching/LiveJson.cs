@@ -73,6 +73,7 @@ internal static class LiveJson
                 stops),
             ["choices"] = Texts(control.Choices),
             ["isSwitch"] = control.IsSwitch,
+            ["isMenu"] = stops.Count > 0 && !stops.Any(stop => stop.Any(char.IsAsciiDigit)),
             ["isDisabled"] = typed is null && control.Disabled(draft.Start) is not null,
             ["hint"] = control.Disabled(draft.Start) ?? control.Caveat(draft.Start),
             ["error"] = ReferenceEquals(state.Error?.Control, control) ? state.Error!.Message : null,

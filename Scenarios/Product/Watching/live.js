@@ -141,7 +141,7 @@ const triedText = panel => {
 /** @param {Panel} panel @param {State} now */
 const showPanel = (panel, now) => {
   const wanted = JSON.stringify([panel.scenario, panel.controls.map(one => [one.id, one.isSwitch, one.choices,
-    one.stops.length > 0])]);
+    one.isMenu, one.stops.length > 0])]);
   if (wanted !== layout) byId('controls').replaceChildren(...panel.controls.map(addControl));
   layout = wanted;
   for (const control of panel.controls) updaters.get(control.id)?.(control);

@@ -104,6 +104,13 @@ public sealed class InputTests
         Is.EqualTo([("today+rate=2", false, 2_000L), ("emergency+rate=2", true, 2_000L)]));
 
     [Test]
+    [Long]
+    public void A_sweep_of_words_marks_the_level_that_flow_go_lacks() => Assert.That(
+        ResultText.Of(Simulate.Yaml(Study("sweep: { upgrade-study.verifiers: [by-operator, like-execution] }")
+            .Replace("1..2", "[1]", StringComparison.Ordinal)).Scenarios[0]).Tables[0].Rows.Select(row => row[0]),
+        Is.EqualTo(["verifiers=by-operator", "verifiers=like-execution (not in flow-go)"]));
+
+    [Test]
     public void The_shared_schedule_allows_for_the_pipeline_of_every_set()
     {
         const string Slow = "pipeline: { switches: { ledger: in-process } }";
