@@ -36,6 +36,7 @@ internal static class OverrideText
         Answer(result) is not { } answer ? statement : statement with
         {
             Answer = answer,
+            Favoured = [],
             Changes = null,
             Details =
             [

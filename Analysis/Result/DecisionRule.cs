@@ -38,7 +38,8 @@ internal sealed class DecisionRule
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)];
         disqualified =
-            [.. sets.Where(set => harms.SealsMoreIncorrectly(set, [.. sets.Where(other => !Same(other, set))]))];
+            [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
+                [.. sets.Where(other => !Same(other, set) && !IsUntested(other))]))];
         foreach (string set in sets.Where(set => !disqualified.Contains(set)))
         {
             foreach (string other in sets)
@@ -149,7 +150,9 @@ internal sealed class DecisionRule
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
-    private bool FailsMore(string set, string other) => harms.FailsMore(set, other).Any();
+    private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
+
+    private bool IsUntested(string set) => worlds.Any(there => there.Judged.IsUntested(set));
 
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);
@@ -195,13 +198,13 @@ internal sealed class DecisionRule
         ?? sets.Prepend(baseline).FirstOrDefault(other => !Same(other, set));
 
     private Contrast[] Aims(string set, string other) =>
-        worlds.Any(there => there.Judged.IsUntested(set) || there.Judged.IsUntested(other)) ? [] :
+        IsUntested(set) || IsUntested(other) ? [] :
         [.. Contrast.Between(worlds, set, other, judged => judged.Metrics.Take(judged.Decisive))];
 
     /// <summary>Why a set is not eligible; null if it is.</summary>
     public SetPlace? Exclusion(string set)
     {
-        if (worlds.Any(there => there.Judged.IsUntested(set))) return SetPlace.MissingRuns;
+        if (IsUntested(set)) return SetPlace.MissingRuns;
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
         if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;

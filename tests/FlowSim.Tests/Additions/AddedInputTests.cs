@@ -60,8 +60,14 @@ public sealed class AddedInputTests
                 address = Array.Find(line.Split(' '), word => word.StartsWith("http:", StringComparison.Ordinal));
             using SocketsHttpHandler direct = new() { UseProxy = false };
             using HttpClient client = new(direct);
-            string state = await client.GetStringAsync(new Uri(new Uri(address!), "live/state")).ConfigureAwait(false);
-            JsonNode control = JsonNode.Parse(state)!["panel"]!["controls"]!.AsArray()
+            JsonNode? state = null;
+            while ((state?["panel"] ?? state?["error"]) is null)
+            {
+                Uri next = new(new Uri(address!), $"live/state?after={state?["revision"]}");
+                state = JsonNode.Parse(await client.GetStringAsync(next).ConfigureAwait(false));
+            }
+
+            JsonNode control = state!["panel"]!["controls"]!.AsArray()
                 .Single(one => (string?)one!["label"] is "Wait for sign-off")!;
             Assert.That(((string?)control["value"], control["stops"]!.AsArray().Count), Is.EqualTo(("3s", 3)));
         }

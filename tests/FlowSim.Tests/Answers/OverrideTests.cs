@@ -25,6 +25,8 @@ public sealed class OverrideTests
         ["processing: { persist: 2ms }", "processing: { persist: { exponential: 9ms } }", "processing: { cores: 1 }"],
         ["pipeline: { switches: { emergency-sealing: false } }", "pipeline: { workload: { rate: 2 } }",
             "pipeline: { switches: { emergency-sealing: { share: 50% } } }"],
+        ["flags: --emergency-sealing-active=false", "pipeline: { workload: { rate: 2 } }",
+            "pipeline: { switches: { emergency-sealing: true } }"],
     ];
 
     public static string Consensus(string set, params string[] keys) => $$"""
