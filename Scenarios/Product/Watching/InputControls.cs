@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
@@ -15,6 +16,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private static readonly string Study = StudyFormat.Key.Key;
     private static readonly decimal[] Factors = [0.1m, 0.2m, 0.5m, 1, 1.5m, 2, 3, 5, 10];
 
+    private readonly ConditionalWeakTable<ControlSource, YamlMapping> shown = [];
     private readonly bool isStudy = written.Find(Study) is not null;
     private readonly YamlMapping[] layers = [.. sets.Select(set => set.Keys), Overrides.AsSet(written)];
 
@@ -41,7 +43,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         string parameters = WorldFormat.Parameters.Key;
         bool isSwept = isStudy && scenario.Arms[0].Factors.Select(level => InputPath.Called(level.Factor)!)
             .Any(factor => factor.Contains(input) || input.Contains(factor));
-        LiveControl control = Of(input, layers, at => at.Own.Keys);
+        LiveControl control = Of(input, layers, Shown);
         return control with
         {
             IsOfSet = true,
@@ -60,7 +62,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl OfCondition(InputPath input, int index)
     {
         YamlMapping Keys(YamlMapping all) => Overrides.AsSet((YamlMapping)all.Find(Conditions)!.Each[index]);
-        LiveControl control = Of(input, [Keys(written)], at => Keys(at.Written));
+        LiveControl control = Of(input, [Keys(written)], at => Effective(at.Scenario, at.Written, Keys(at.Written)));
         return control with
         {
             Id = $"{scenario.Conditions[index]}@{control.Id}",
@@ -70,7 +72,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         };
     }
 
-    private LiveControl Of(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> top)
+    private LiveControl Of(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
     {
         string[] values = [.. writers.Where(one => IsIn(input, one)).Select(one => Text(input, input.WrittenIn(one)))];
         string[] stops = input.Field.Stops?.Split(' ', StringSplitOptions.RemoveEmptyEntries) is { } declared
@@ -79,7 +81,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         // A set cannot unset what the scenario writes.
         if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
         return new LiveControl(input.Names[0], input.Label,
-            at => Text(input, input.ValueIn(Effective(at.Scenario, at.Written, Flags.AsKeys(top(at)), top(at)))),
+            at => Text(input, input.ValueIn(effective(at))),
             (keys, value) => input.Put(keys, value is Automatic ? null : Yaml.Word(value.Trim('[', ']'))))
         {
             IsSwitch = stops is ["false", "true"],
@@ -114,13 +116,13 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// <summary>The canaries. A number goes under <c>count</c> or <c>share</c>, to keep the file's soak time.</summary>
     private LiveControl Canaries(InputPath input) => OfSet(input) with
     {
-        Read = at => StudyOf(Effective(at.Scenario, at.Written, at.Own.Keys)).Rollout.Canary is not { } canary
+        Read = at => StudyOf(Shown(at)).Rollout.Canary is not { } canary
             ? Field.None
             : canary.Share > 0 ? Scalars.Percent.TextOf(canary.Share) : FormattableString.Invariant($"{canary.Count}"),
         Write = (keys, value) => input.Put(keys, NumberOf(value) is null ? Yaml.Word(value)
             : Yaml.Mapping((value.All(char.IsAsciiDigit) ? "count" : "share", value),
                 ("soak", (input.WrittenIn(keys) as YamlMapping)?.Find("soak")))),
-        Stops = at => StudyOf(Effective(at.Scenario, at.Written, at.Own.Keys)).Rollout.Canary is { Share: > 0 }
+        Stops = at => StudyOf(Shown(at)).Rollout.Canary is { Share: > 0 }
             ? [Field.None, .. Steps(5, 50, 5, "%")]
             : input.Field.Stops!.Split(' '),
     };
@@ -139,6 +141,10 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
                 : null,
         };
     }
+
+    /// <summary>The values of the set that the controls show. Cached, as each update of the page reads all.</summary>
+    private YamlMapping Shown(ControlSource at) =>
+        shown.GetValue(at, _ => Effective(at.Scenario, at.Written, Flags.AsKeys(at.Own.Keys), at.Own.Keys));
 
     private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top) =>
         Overrides.Merged([now.Inherited.With(Study, keys.Find(Study)), .. top]) is var all && all.Find(Study) is null
