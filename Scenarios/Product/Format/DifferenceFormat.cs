@@ -14,6 +14,7 @@ public static class DifferenceFormat
         + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "
         + "the chunk data lacks, so it approves.", "state")
     {
+        AppliesToOrderings = true,
         Synonyms = ["differs", "differs-in", "divergence"],
     };
 

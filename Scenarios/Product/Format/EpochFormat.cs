@@ -44,7 +44,7 @@ public static class EpochFormat
     public static readonly Field<SimDuration> TargetViewTime = new("target-view-time",
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(3600)),
         "Target view time (τ0). The target epoch duration, views × τ0, must be a whole number of seconds.")
-    { Label = "Target view time" };
+    { Label = "Target view time", Stops = ParameterFormat.ViewStops };
 
     private static readonly Field<SimDuration> TargetDuration = new("target-duration",
         Scalars.Duration(SimDuration.FromSeconds(1), Year),

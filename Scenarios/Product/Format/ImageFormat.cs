@@ -121,12 +121,14 @@ public static class ImageFormat
 
     internal static readonly Field<ImageCosts> Costs = new("processing", ImageCosts.Section,
         "Processing times of nodes that run this image: a factor such as 1.5x multiplies the scenario's time, and a "
-        + "duration replaces it. Default the scenario's times.");
+        + "duration replaces it. Default the scenario's times.")
+    { NoEstimateIf = costs => costs.Written.Entries.Count > 0 };
 
     internal static readonly Field<Quantiles> StartUp = new("start-up", Distributions.OfLongDurations,
         "Time that a node with this image stays offline at every restart, in addition to the operator's downtime. "
         + "Drawn once per node.", "0s")
     {
+        NoEstimateIf = _ => true,
         Synonyms = ["startup", "start-up-time", "startup-time"],
     };
 

@@ -32,6 +32,8 @@ internal sealed class InputPath(Field[] chain, bool isBare)
 
     public bool IsOfStudy => Root == StudyFormat.InSet;
 
+    public bool AppliesToOrderings => IsOfStudy && chain.Skip(1).All(one => one.AppliesToOrderings);
+
     /// <summary>Why the input cannot be varied by a single value; null if it can.</summary>
     public string? Refusal => chain.Select(one => one.SharedBecause is { } why
             ? $"it cannot differ between sets, as {why}; write a scenario for each value"

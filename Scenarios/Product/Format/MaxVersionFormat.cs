@@ -52,7 +52,13 @@ internal static class MaxVersionFormat
         "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
         + "operator runs the old image up to the boundary. true compares the major and minor number; exact also "
         + $"covers patch releases, but {Price}. Other strategies ignore it. Not implemented in flow-go.", "false")
-    { Alias = "max-version", Label = "Maximum version (not in flow-go)", Stops = "false true" };
+    {
+        Alias = "max-version",
+        Label = "Maximum version (not in flow-go)",
+        Stops = "false true",
+        AppliesToOrderings = true,
+        NoEstimateIf = cap => cap != VersionCap.None,
+    };
 
     public static readonly Field<string> Initial = new("initial-max-version",
         new ScalarShape<string>($"{Expected}, or {Exact}", Version, () => Schema("string", "number")),

@@ -16,11 +16,13 @@ internal static class OrderingFormat
     private static readonly Field<bool> Knowledge = new("knowledge",
         Choices.Of("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
-            + "(memory-only, which is hypothetical). Default snapshot.");
+            + "(memory-only, which is hypothetical).", "snapshot")
+    { AppliesToOrderings = true };
 
     private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, ProcedureFormat.Ways,
         "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "
-            + "stop, and their operators swap them while execution pauses. Default the study's 'verifiers'.");
+            + "stop, and their operators swap them while execution pauses. Default the study's 'verifiers'.")
+    { AppliesToOrderings = true };
 
     public static readonly Field<WrittenOrderings> Key = new("orderings", new EitherShape<WrittenOrderings>(Expected,
             new MappedShape<string, WrittenOrderings>(
@@ -32,5 +34,5 @@ internal static class OrderingFormat
         "Instead of sampling, simulates every ordering of one node's upgrade, restart, restore, copy or join on a "
             + "small fixed network, with all chunks affected. Each set and strategy is a column of the limitations "
             + "table.", "none")
-    { OnlyInSets = "write one of 'sets' for each value" };
+    { OnlyInSets = "write one of 'sets' for each value", OnWord = "all", AppliesToOrderings = true };
 }

@@ -11,6 +11,8 @@ namespace FlowSim.Scenarios.Format;
 /// they are not mistaken for flags. Validation reuses the controllers' own checks and messages.</remarks>
 public static class ParameterFormat
 {
+    internal const string ViewStops = "10..2000/10ms";
+
     private static readonly SimDuration Day = SimDuration.FromSeconds(86_400);
     private static readonly ScalarShape<SimDuration> Limit = Scalars.Duration(SimDuration.Zero, Day);
     private static readonly RelativeDuration Relative = new(SimDuration.Zero, Day);
@@ -32,7 +34,7 @@ public static class ParameterFormat
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
         OfPacemaker("hotstuff-min-timeout", Relative, "View timeout on the happy path.",
-            p => p.MinTimeout, (p, value) => p with { MinTimeout = value }, "Min timeout"),
+            p => p.MinTimeout, (p, value) => p with { MinTimeout = value }, "Min timeout", "10..4000/10ms"),
         OfPacemaker("hotstuff-timeout-adjustment-factor", Scalars.Real(0, 1_000),
             "Factor by which each further failed view increases the timeout, once the happy-path limit is exceeded.",
             p => p.AdjustmentFactor, (p, value) => p with { AdjustmentFactor = value }),
@@ -41,9 +43,9 @@ public static class ParameterFormat
             p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
         Switch,
         OfCruise("cruise-ctl-min-view-duration", Relative, "Lower limit on the view duration that cruise control sets.",
-            c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration"),
+            c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration", ViewStops),
         OfCruise("cruise-ctl-max-view-duration", Relative, "Upper limit on the view duration that cruise control sets.",
-            c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }, "Max view duration"),
+            c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }, "Max view duration", ViewStops),
         Fallback,
     ];
 
@@ -51,9 +53,11 @@ public static class ParameterFormat
     public static readonly IReadOnlyList<Setting<Parameters>> ConstantSettings =
     [
         OfCruise("KP", Scalars.Real(-1_000, 1_000), "Proportional gain.",
-            c => c.Kp, (c, value) => c with { Kp = value }),
-        OfCruise("KI", Scalars.Real(-1_000, 1_000), "Integral gain.", c => c.Ki, (c, value) => c with { Ki = value }),
-        OfCruise("KD", Scalars.Real(-1_000, 1_000), "Derivative gain.", c => c.Kd, (c, value) => c with { Kd = value }),
+            c => c.Kp, (c, value) => c with { Kp = value }, stops: "0..6/0.1"),
+        OfCruise("KI", Scalars.Real(-1_000, 1_000), "Integral gain.",
+            c => c.Ki, (c, value) => c with { Ki = value }, stops: "0..0.19/0.01 0.2..2/0.05"),
+        OfCruise("KD", Scalars.Real(-1_000, 1_000), "Derivative gain.",
+            c => c.Kd, (c, value) => c with { Kd = value }, stops: "0..8/0.1"),
         OfCruise("N_ewma", Scalars.Whole(1, 1_000_000),
             "Number of samples in the exponentially weighted moving average of the error.",
             c => c.EwmaSamples, (c, value) => c with { EwmaSamples = (uint)value }),
@@ -158,15 +162,17 @@ public static class ParameterFormat
     }
 
     private static Setting<Parameters, T> OfPacemaker<T>(string key, Shape<T> shape, string description,
-        Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set, string? label = null) =>
+        Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set,
+        string? label = null, string? stops = null) =>
         Settings.Of(key, shape, description, parameters => get(parameters.Pacemaker),
-            (parameters, value) => parameters with { Pacemaker = set(parameters.Pacemaker, value) }, label);
+            (parameters, value) => parameters with { Pacemaker = set(parameters.Pacemaker, value) }, label, stops);
 
     private static Setting<Parameters, T> OfCruise<T>(string key, Shape<T> shape, string description,
         Func<CruiseControlConfig, T> get, Func<CruiseControlConfig, T, CruiseControlConfig> set,
-        string? label = null) =>
+        string? label = null, string? stops = null) =>
         Settings.Of(key, shape, description, parameters => get(parameters.CruiseControl),
-            (parameters, value) => parameters with { CruiseControl = set(parameters.CruiseControl, value) }, label);
+            (parameters, value) => parameters with { CruiseControl = set(parameters.CruiseControl, value) },
+            label, stops, isOfCruiseControl: true);
 }
 
 /// <summary>A duration that may be written relative to another parameter: <c>target-view-time + 110ms</c>.</summary>

@@ -46,7 +46,8 @@ internal static class ProcedureFormat
     public static readonly Field<bool> Verifiers = new("verifiers", Ways,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
             + "around the height. like-execution: they stop at the height, which needs a change to flow-go.",
-        "like-execution");
+        "like-execution")
+    { AppliesToOrderings = true };
 
     private static readonly SimDuration Usual = SimDuration.FromSeconds(300);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
@@ -79,20 +80,22 @@ internal static class ProcedureFormat
     private static readonly Field<long> Verification = new("verification", Scalars.Whole(0, 10_000),
         "This many verification nodes.", "0");
 
-    private static readonly Field<SimDuration> EarlyBy = new("before",
-        Scalars.Duration(SimDuration.FromSeconds(1), Month),
-        "How long before the upgrade height they are up with the new image.", "5m");
+    private static readonly Field<SimDuration> EarlyBy = new("before", Scalars.Duration(SimDuration.Zero, Month),
+        "How long before the upgrade height they are up with the new image.", "5m")
+    { CompressedDownTo = SimDuration.Zero };
 
-    private static readonly Field<(NodeCounts?, SimDuration)> Early = new("early",
+    private static readonly Field<(NodeCounts? Nodes, SimDuration)> Early = new("early",
         StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
             [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, Usual)))),
-        "Under hcu, nodes that run the new image before the upgrade height.", "none");
+        "Under hcu, nodes that run the new image before the upgrade height.", "none")
+    { NoEstimateIf = early => early.Nodes is not null };
 
     private static readonly Field<NodeCounts?> Outdated = new("outdated",
         StudyFormat.OrNone("{ verification: 1 }",
             new Section<NodeCounts?>("the outdated nodes", [Execution, Verification], CountsOf)),
         "Nodes that run an older release, and get the new image only if they stop. That release differs from the "
-            + "current one as the new one does, so it approves the results of early nodes.", "none");
+            + "current one as the new one does, so it approves the results of early nodes.", "none")
+    { NoEstimateIf = nodes => nodes is not null };
 
     public static readonly IReadOnlyList<Field> Keys = [Verifiers, Restarts, Early, Outdated];
 

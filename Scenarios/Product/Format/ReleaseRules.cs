@@ -7,7 +7,8 @@ internal static class ReleaseRules
 {
     public static readonly Field<YamlNode> Key = new(RulesFormat.Key.Key, new UnreadShape(RulesFormat.Key.Shape),
         "Consensus rules that the release adds. With them, 'chunks-affected' defaults to 0%, and 'strategies' to "
-        + "rolling and protocol-version.");
+        + "rolling and protocol-version.")
+    { NoEstimateIf = rules => rules is YamlMapping { Entries.Count: > 0 } };
 
     public static readonly IReadOnlyList<StrategySetup> UsualStrategies =
         [StrategySetup.Rolling, StrategySetup.ProtocolVersion];

@@ -40,7 +40,7 @@ internal static class RunbookFormat
         "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run goes on "
             + "until the network is back, for up to a day longer. A mapping does the same with other times. Default "
             + "none: a halt never ends.")
-    { Default = Field.None, OnWord = Word };
+    { Default = Field.None, OnWord = Word, NoEstimateIf = runbook => runbook is not null };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
     public static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(

@@ -14,7 +14,6 @@ internal static class StudyFormat
     private const string Shares = "0.01% 0.03% 0.1% 0.3% 0.5% 1% 2% 3% 5% 10% 20% 30% 50% 100%";
     private const string Intervals = "1m 2m 3m 5m 10m 15m 20m 30m 1h 2h 4h 8h 24h 168h 720h none";
     private const string Times = "1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 15m 20m 30m 1h 2h 4h 8h 24h";
-    private const string UpToHalf = "5% 10% 15% 20% 25% 30% 35% 40% 45% 50%";
     private const long Percent = Everything / 100;
     private const string Switchover = "epoch-switchover";
 
@@ -46,6 +45,7 @@ internal static class StudyFormat
             + "spork.", "[hcu, protocol-version, rolling]")
     {
         Alias = "strategies",
+        AppliesToOrderings = true,
         OnlyInSets = "list them under 'strategies' in 'upgrade-study'",
         Synonyms = ["strategy"],
     };
@@ -77,11 +77,13 @@ internal static class StudyFormat
         new Section<StudyBug?>("a bug in the release", [Triggered, Effect, DifferenceFormat.Key],
             at => new StudyBug(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]),
                 DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash")))),
-        "A bug in the new image.", "none");
+        "A bug in the new image.", "none")
+    { NoEstimateIf = bug => bug is not null };
 
-    internal static readonly Field<bool> Release = new("release",
+    private static readonly Field<bool> Release = new("release",
         Choices.Of("a kind of release", [("minor", false), ("patch", true)]),
-        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.", "minor");
+        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.", "minor")
+    { AppliesToOrderings = true };
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
         [Changed, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys, ReleaseRules.Key],
@@ -93,7 +95,8 @@ internal static class StudyFormat
             IsPatch = at.Or(Release, false),
         })
     { Advice = KeyHints.Empty },
-        "What the release changes.");
+        "What the release changes.")
+    { AppliesToOrderings = true };
 
     private static readonly Field<IReadOnlyList<long>> Waves = new("waves", StudyWaveFormat.Shape,
         "The share of each role that each wave adds, or a number of equal waves.", "[25%, 40%, rest]")
@@ -111,7 +114,7 @@ internal static class StudyFormat
 
     private static readonly Field<long> Never = new("never", Share,
         "Probability that a node misses its wave and still runs the old image at activation.", "0%")
-    { Alias = "never", Label = "Miss their wave", Stops = $"0% 1% 2% 3% 4% {UpToHalf}" };
+    { Alias = "never", Label = "Miss their wave", Stops = "0..4/1% 5..50/5%" };
 
     private static readonly Field<SimDuration> Staged = new("staged", Scalars.Duration(SimDuration.Zero, Month),
         "How long before activation the new image is put on the disk of every node, so that a restart or a restore "
@@ -179,7 +182,7 @@ internal static class StudyFormat
         "Share of each role's nodes that join during the run, at most 50%; at least one node per role.", "10%")
     {
         Label = "Joining nodes",
-        Stops = $"none {UpToHalf}",
+        Stops = "none 5..50/5%",
         Range = new("joiners", "the number of joiners", 2, Order: 6, RangeKind.Joiners),
     };
 
@@ -195,10 +198,18 @@ internal static class StudyFormat
     [
         new Field<Quantiles>("downtime", Distributions.OfLongDurations,
             "How long a node is offline for an upgrade, restart or restore.", "10s")
-        { Label = "Node downtime", Range = new("downtime", "the downtime", 3, Order: 8) },
+        {
+            Label = "Node downtime",
+            Range = new("downtime", "the downtime", 3, Order: 8),
+            CompressedDownTo = SimDuration.FromSeconds(10),
+        },
         new Field<Quantiles>("swap-delay", Distributions.OfLongDurations,
             "From the exit of a node that is too old to its start with the new image.", "20s")
-        { Label = "Swap delay", Range = new("swap-delay", "the swap delay", 3, Order: 9) },
+        {
+            Label = "Swap delay",
+            Range = new("swap-delay", "the swap delay", 3, Order: 9),
+            CompressedDownTo = SimDuration.FromSeconds(20),
+        },
     ];
 
     private static readonly Field<YamlMapping> Operators = new("operators",
@@ -213,7 +224,8 @@ internal static class StudyFormat
         Choices.Of("a stop", [("at-activation", false), ("one-block-later", true)]),
         "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
             + "version. one-block-later: it can still execute that block, under the old rules, like a flow-go build "
-            + "that can create the version but not decode it.", "at-activation");
+            + "that can create the version but not decode it.", "at-activation")
+    { AppliesToOrderings = true };
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,

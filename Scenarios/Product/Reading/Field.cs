@@ -43,7 +43,7 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>The key's name on axes and sliders; null to derive it from the path.</summary>
     internal string? Label { get; init; }
 
-    /// <summary>Slider positions, separated by spaces. With them, every study has the key's control.</summary>
+    /// <summary>Slider positions, such as <c>none 1% 5..50/5%</c>. With them, the key always has a control.</summary>
     internal string? Stops { get; init; }
 
     /// <summary>How <c>sensitivity</c> varies this key of a study; null if it does not.</summary>
@@ -51,6 +51,14 @@ public abstract class Field(string key, Shape shape, string description, bool is
 
     /// <summary>Names an interval that time compression divides, and that limits its factor.</summary>
     internal string? CompressedAs { get; init; }
+
+    /// <summary>For a delay that compression divides without limiting its factor: the lowest median.</summary>
+    internal SimDuration? CompressedDownTo { get; init; }
+
+    /// <summary>Whether a study with <c>orderings</c> takes this key.</summary>
+    internal bool AppliesToOrderings { get; init; }
+
+    internal bool IsOfCruiseControl { get; init; }
 
     /// <summary>Why all sets and conditions must share this key; null if they need not.</summary>
     internal string? SharedBecause { get; init; }
@@ -70,6 +78,8 @@ public abstract class Field(string key, Shape shape, string description, bool is
     internal bool IsSetIn(YamlNode? section) => (section as YamlMapping)?.Find(key) is { } value && !IsUnsetBy(value);
 
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
+
+    internal virtual bool PreventsEstimate(YamlNode value) => false;
 }
 
 /// <summary>A key with a typed value.</summary>
@@ -79,6 +89,11 @@ public sealed class Field<T>(string key, Shape<T> shape, string description, boo
     /// <summary>An optional key, whose description ends with its default.</summary>
     internal Field(string key, Shape<T> shape, string description, string usual)
         : this(key, shape, $"{description} Default {usual}.") => Default = usual;
+
+    /// <summary>The values with which a study's divergence cannot be estimated from its schedule.</summary>
+    internal Predicate<T>? NoEstimateIf { get; init; }
+
+    internal override bool PreventsEstimate(YamlNode value) => NoEstimateIf?.Invoke(Read(value)) is true;
 
     public T Read(YamlNode node) => shape.Read(node);
 

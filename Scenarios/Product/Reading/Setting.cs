@@ -38,8 +38,9 @@ public sealed class Settings<TSpec>(TSpec usual)
         Func<TSpec, T, TSpec> set) => Of(key, shape, description, get, set, label: null);
 
     internal Setting<TSpec, T> Of<T>(string key, Shape<T> shape, string description, Func<TSpec, T> get,
-        Func<TSpec, T, TSpec> set, string? label) =>
-        new(new Field<T>(key, shape, description, Scalars.Short(shape.TextOf(get(usual)))) { Label = label }, get, set);
+        Func<TSpec, T, TSpec> set, string? label, string? stops = null, bool isOfCruiseControl = false) =>
+        new(new Field<T>(key, shape, description, Scalars.Short(shape.TextOf(get(usual))))
+        { Label = label, Stops = stops, IsOfCruiseControl = isOfCruiseControl }, get, set);
 
     /// <summary>A required key.</summary>
     public Setting<TSpec, T> Needed<T>(string key, Shape<T> shape, string description, Func<TSpec, T> get,

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Scenarios.Watching.LiveControl;
 
@@ -17,15 +18,17 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private static readonly decimal[] Factors = [0.1m, 0.2m, 0.5m, 1, 1.5m, 2, 3, 5, 10];
 
     private readonly ConditionalWeakTable<ControlSource, YamlMapping> shown = [];
-    private readonly bool isStudy = written.Find(Study) is not null;
+    private readonly bool isStudy = written.Find(Study) is not null, hasOrderings = scenario.OrderingArms.Count > 0;
     private readonly YamlMapping[] layers = [.. sets.Select(set => set.Keys), Overrides.AsSet(written)];
 
     /// <summary>The controls in display order; a study begins with what its sets vary.</summary>
     public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All).Concat(
         from input in InputPath.All
-        where layers.Any(layer => IsIn(input, layer)) || (isStudy && input.Field.Stops is not null)
+        where layers.Any(layer => IsIn(input, layer)) || (isStudy && input.IsOfStudy && CanVary(input)
+            && (hasOrderings ? input.Field.Default : input.Field.Stops) is not null)
         orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
-        select input.Field == CanaryFormat.Key ? Canaries(input) : OfSet(input)).Concat(
+        select input.Field == CanaryFormat.Key ? Canaries(input)
+            : isStudy && input.Root == WorldFormat.Epoch ? Target(input) : OfSet(input)).Concat(
         from condition in Entries(written.Find(Conditions)).OfType<YamlMapping>().Index()
         from input in InputPath.All
         where IsIn(input, condition.Item)
@@ -34,14 +37,39 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
     private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false }
-        && input.Refusal is null && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
-        && !input.Parts.Any(part => part.WrittenIn(layer) is not null)
-        && !(isStudy && (input.Root == WorldFormat.Epoch || input.Field == ParameterFormat.Enabled));
+        && CanVary(input) && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
+        && !input.Parts.Any(part => part.WrittenIn(layer) is not null);
+
+    private bool CanVary(InputPath input) => !hasOrderings ? input.Refusal is null
+        : input.AppliesToOrderings && input.Field.Shape.Forms.All(form => form.Fields.Count == 0)
+            && input.Field.OnlyInSets is null;
+
+    /// <summary>A study's target view time, which its sets share.</summary>
+    private LiveControl Target(InputPath input)
+    {
+        string[] stops = [.. StopsOf(input.Field).Where(stop => stop is [.., '0' or '5', '0', 'm', 's']
+            && sets.All(set => Holds(Effective(scenario, written, set.Keys), GoDuration.Parse(stop))))];
+        return Of(input, layers, at => at.Written) with { Label = $"{input.Label}, in all sets", Stops = _ => stops };
+    }
+
+    /// <summary>Whether a set's cruise control can hold a target view time, as a study requires.</summary>
+    private static bool Holds(YamlMapping set, SimDuration target)
+    {
+        try
+        {
+            return StudyRules.CanHold(ParameterFormat.Section.Read(
+                RelativeDuration.In(new Values(set).Only(ParameterFormat.FlagFields), target)).CruiseControl, target);
+        }
+        catch (ScenarioException)
+        {
+            return false;
+        }
+    }
 
     private LiveControl OfSet(InputPath input)
     {
         string parameters = WorldFormat.Parameters.Key;
-        bool isSwept = isStudy && scenario.Arms[0].Factors.Select(level => InputPath.Called(level.Factor)!)
+        bool isSwept = scenario.Arms is [var arm, ..] && arm.Factors.Select(level => InputPath.Called(level.Factor)!)
             .Any(factor => factor.Contains(input) || input.Contains(factor));
         LiveControl control = Of(input, layers, Shown);
         return control with
@@ -52,7 +80,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
                 : (keys, value) => keys.With(parameters,
                     control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)
                         .With("flags", Flags.Remaining(keys.Find(parameters)))),
-            Disabled = _ => isSwept ? "The sweep varies this." : null,
+            Disabled = _ => isSwept ? "The sweep varies this."
+                : isStudy && input.Field == ParameterFormat.Enabled ? "A study's schedule needs cruise control." : null,
             Caveat = at => control.Read(at) is Field.None && !control.Stops(at).Any(stop => stop is Field.None)
                 && input.Path.Split('.') is [.., var section, _] ? $"A value turns '{section}' on." : null,
         };
@@ -75,8 +104,9 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl Of(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
     {
         string[] values = [.. writers.Where(one => IsIn(input, one)).Select(one => Text(input, input.WrittenIn(one)))];
-        string[] stops = input.Field.Stops?.Split(' ', StringSplitOptions.RemoveEmptyEntries) is { } declared
-            ? [.. declared.Union(Words(input).Intersect(values, StringComparer.Ordinal), StringComparer.Ordinal)]
+        string[] stops = hasOrderings ? Words(input)
+            : input is { IsOfStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
+                .Union(Words(input).Intersect(values, StringComparer.Ordinal), StringComparer.Ordinal)]
             : [.. Around(input, values).Where(stop => Fits(input, writers.First(one => IsIn(input, one)), stop))];
         // A set cannot unset what the scenario writes.
         if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
@@ -109,7 +139,9 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     /// <summary>Whether the input's whole section is valid with a value.</summary>
     private bool Fits(InputPath input, YamlMapping layer, string value) => value.Length > 0
-        && input.Put(Effective(scenario, written, layer), Yaml.Word(value)).Find(input.Root.Key) is { } section
+        && input.Put(Effective(scenario, written, layer), Yaml.Word(value)) is var keys
+        && (!isStudy || !input.Field.IsOfCruiseControl || Holds(keys, scenario.Sets[0].Epoch.TargetView))
+        && keys.Find(input.Root.Key) is { } section
         && !(input.Root.Shape is UnreadShape { Inner: [var shape] } ? shape : input.Root.Shape)
             .Mistakes(section, isComplete: true).Any();
 
@@ -124,7 +156,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
                 ("soak", (input.WrittenIn(keys) as YamlMapping)?.Find("soak")))),
         Stops = at => StudyOf(Shown(at)).Rollout.Canary is { Share: > 0 }
             ? [Field.None, .. Steps(5, 50, 5, "%")]
-            : input.Field.Stops!.Split(' '),
+            : StopsOf(input.Field),
     };
 
     private LiveControl Strategies()

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -66,6 +67,12 @@ internal sealed record LiveControl(
 
     /// <summary>Parses a control's value as a number; null if it is not numeric.</summary>
     public static decimal? NumberOf(string value) => TuneFormat.NumberOf(value.TrimEnd('%'));
+
+    /// <summary>A key's declared positions, with each <c>FIRST..LAST/STEP</c> written out.</summary>
+    public static string[] StopsOf(Field key) => [.. key.Stops!.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        .SelectMany(stop => Regex.Split(stop, @"\.\.|/([0-9.]+)") is [var first, var last, var step, var unit]
+            ? Steps(NumberOf(first)!.Value, NumberOf(last)!.Value, NumberOf(step)!.Value, unit)
+            : [stop])];
 
     /// <summary>Evenly spaced slider positions, both ends included.</summary>
     public static IEnumerable<string> Steps(decimal first, decimal last, decimal step, string unit = "") =>

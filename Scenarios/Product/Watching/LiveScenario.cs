@@ -36,10 +36,10 @@ internal sealed class LiveScenario
         WrittenScenario text =
             ScenarioFormat.Section.Read(IsStudy ? written.With(SweepFormat.Sweep.Key, null) : written);
         WrittenSeeds = text.Seeds;
-        AddsSets = text.Study is { } study ? study.RareCause is null && !HasOrderings
+        AddsSets = text.Study is { } study ? study.RareCause is null
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
         sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections)))];
-        controls = new(() => HasOrderings ? [] : [.. new InputControls(written, scenario, sets, AddsSets).All]);
+        controls = new(() => [.. new InputControls(written, scenario, sets, AddsSets).All]);
     }
 
     public string Name => scenario.Name;
@@ -58,18 +58,15 @@ internal sealed class LiveScenario
 
     public IReadOnlyList<LiveControl> Controls => controls.Value;
 
-    private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
-
     /// <summary>
     /// Whether edits on the page add a parameter set for comparison. False if the scenario has only one set: a
-    /// <c>grid</c>, or a <c>map</c> without a sets axis. Also false for <c>orderings</c>, which has no controls, and
-    /// for <c>rare-cause</c>, whose stratified seeds allow no paired comparison.
+    /// <c>grid</c>, or a <c>map</c> without a sets axis. Also false for <c>rare-cause</c>, whose stratified seeds
+    /// allow no paired comparison.
     /// </summary>
     public bool AddsSets { get; }
 
     /// <summary>A note for the live page on how the controls apply, or null.</summary>
-    public string? Remark => HasOrderings ? "'orderings' simulates fixed events, so there is nothing to control."
-        : IsStudy && !AddsSets
+    public string? Remark => IsStudy && !AddsSets
         ? "'rare-cause' allows no paired verdict. The controls change the study itself, so there is nothing to pin."
         : !AddsSets ? $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
             + "so there is nothing to pin."

@@ -19,9 +19,7 @@ internal static class ParameterControls
     /// <summary>All controls, in display order.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
-        Gain("KP", [.. Steps(0, 6, 0.1m)]),
-        Gain("KI", [.. Steps(0, 0.19m, 0.01m), .. Steps(0.2m, 2, 0.05m)]),
-        Gain("KD", [.. Steps(0, 8, 0.1m)]),
+        .. Declared(ParameterFormat.ConstantSettings),
         new(EpochFormat.TargetViewTime.Key, EpochFormat.TargetViewTime.Label!,
             at => GoDuration.FormatFlag(at.Set.Epoch.TargetView),
             (set, value) => set.Put(null, "epoch", "target-duration").Put(Yaml.Word(value), "epoch",
@@ -30,16 +28,14 @@ internal static class ParameterControls
             IsOfSet = true,
             Most = LongestView,
             // Choose the slider's step so that the epoch's target duration is whole seconds, as required.
-            Stops = at => Milliseconds(at.Set.Epoch.TargetView, 2_000,
+            Stops = at => Milliseconds(at.Set.Epoch.TargetView, StopsOf(EpochFormat.TargetViewTime),
                 1_000 / (long)BigInteger.GreatestCommonDivisor(at.Set.Epoch.Views, 100)),
             Caveat = at => ((string[])["target-view-time", "target-duration"])
                 .Any(key => Mentions(at.Written.Find("conditions"), key))
                 ? "This also overrides the target that a condition sets."
                 : null,
         },
-        Flag("cruise-ctl-min-view-duration", 2_000) with { Disabled = WithoutCruiseControl },
-        Flag("cruise-ctl-max-view-duration", 2_000) with { Disabled = WithoutCruiseControl },
-        Flag("hotstuff-min-timeout", 4_000),
+        .. Declared(ParameterFormat.FlagSettings.OrderBy(setting => !setting.Field.IsOfCruiseControl)),
         new("offline", "Nodes offline", at => Invariant($"{OfflineIn(at)}"), WithOffline)
         {
             Stops = at => Steps(0, ConsensusNodes(at) / 2, 1),
@@ -68,44 +64,36 @@ internal static class ParameterControls
             !setting.TextIn(set.Parameters).Equals(setting.TextIn(Parameters.Shipped), StringComparison.Ordinal);
     }
 
-    private static LiveControl Gain(string key, string[] stops) =>
-        new(key, key, ValueOf(key), (set, value) => InputPath.Called(key)!.Put(set, Yaml.Word(value)))
+    private static IEnumerable<LiveControl> Declared(IEnumerable<Setting<Parameters>> settings) =>
+        from setting in settings
+        where setting.Field.Stops is not null
+        let input = InputPath.Called(setting.Field.Key)!
+        let stops = StopsOf(setting.Field)
+        let time = setting as Setting<Parameters, SimDuration>
+        select new LiveControl(input.Names[0], input.Label, at => setting.TextIn(at.Set.Parameters),
+            (set, value) => input.Put(set, Yaml.Word(value)))
         {
             IsOfSet = true,
-            Stops = _ => stops,
-            Disabled = WithoutCruiseControl,
-            Caveat = at => Overridden(at, key),
+            Most = time is null ? null : LongestView,
+            Stops = at => time is null ? stops : Milliseconds(time.In(at.Set.Parameters), stops),
+            Disabled = at => setting.Field.IsOfCruiseControl && !at.Set.Parameters.CruiseControl.Enabled
+                ? "Cruise control is disabled in this set."
+                : null,
+            Caveat = at => Overridden(at, setting.Field.Key),
         };
-
-    private static LiveControl Flag(string key, long milliseconds) =>
-        new(key, InputPath.Called(key)!.Label, ValueOf(key), (set, value) => set.With(key, Yaml.Word(value)))
-        {
-            IsOfSet = true,
-            Most = LongestView,
-            Stops = at => Milliseconds(GoDuration.Parse(ValueOf(key)(at)), milliseconds, 10),
-            Caveat = at => Overridden(at, key),
-        };
-
-    private static Func<ControlSource, string> ValueOf(string key)
-    {
-        Setting<Parameters> setting = ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings)
-            .Single(one => one.Field.Key.Equals(key, StringComparison.Ordinal));
-        return at => setting.TextIn(at.Set.Parameters);
-    }
 
     /// <summary>
-    /// Slider positions: about 200 multiples of a step, up to the usual maximum or twice the current value.
+    /// Slider positions: about 200 multiples of a step, up to the declared maximum or twice the current value.
     /// </summary>
-    private static IEnumerable<string> Milliseconds(SimDuration present, long usual, long step)
+    private static IEnumerable<string> Milliseconds(SimDuration present, string[] declared, long multipleOf = 1)
     {
+        long usual = GoDuration.Parse(declared[^1]).Nanoseconds / SimDuration.NanosecondsPerMillisecond;
+        long step = Math.Max(multipleOf, usual / declared.Length);
         long last = Math.Clamp(2 * present.Nanoseconds / SimDuration.NanosecondsPerMillisecond, usual, 60_000);
         step *= Math.Max(1, last / (200 * step));
         return Enumerable.Range(1, (int)(last / step))
             .Select(i => GoDuration.FormatFlag(SimDuration.FromMilliseconds(i * step)));
     }
-
-    private static string? WithoutCruiseControl(ControlSource at) =>
-        at.Set.Parameters.CruiseControl.Enabled ? null : "Cruise control is disabled in this set.";
 
     private static string? Overridden(ControlSource at, string key) =>
         ((string[])["upgrade", "protocol", "grid"]).Any(section => Mentions(at.Written.Find(section), key))

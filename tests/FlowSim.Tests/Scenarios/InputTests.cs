@@ -61,6 +61,19 @@ public sealed class InputTests
         }
     }
 
+    [TestCase("max-version: no, early: { execution: 0 }, outdated: none, recovery: none", true)]
+    [TestCase("change: { bug: none, rules: {}, processing: {}, start-up: }", true)]
+    [TestCase("change: { bug: { chunks-affected: 1% } }", false)]
+    [TestCase("change: { processing: { build: 2x } }", false)]
+    [TestCase("change: { start-up: 5s }", false)]
+    [TestCase("max-version: exact", false)]
+    [TestCase("early: { execution: 1 }", false)]
+    [TestCase("outdated: { execution: 1 }", false)]
+    [TestCase("recovery: {}", false)]
+    public void A_key_declares_which_values_prevent_an_estimate(string keys, bool isEstimated) => Assert.That(
+        FileOf("", $"upgrade-study: {{ strategies: [hcu], {keys} }}").Scenarios[0].EstimatedArms.Any(),
+        Is.EqualTo(isEstimated));
+
     [Test]
     public void Names_are_unique() => Assert.That(
         InputPath.All.SelectMany(input => input.Names).Select(name => name.Replace('.', '-')), Is.Unique.IgnoreCase);

@@ -16,6 +16,14 @@ public sealed class LiveInputTests
             "processing: { build: { lognormal: { median: 20ms } } }").Replace("1..10", "[1]", StringComparison.Ordinal),
         Study().Replace("[hcu]", "[rolling]", StringComparison.Ordinal)
             .Replace("chunks-affected: 3%", "rules: { finalize-on-qc: true }", StringComparison.Ordinal),
+        Study("epoch: { target-view-time: 800ms }",
+            "parameters: { cruise-ctl-enabled: true, cruise-ctl-max-view-duration: 1s }"),
+        """
+        format: 2
+        scenarios:
+          - { name: s, question: q, profile: mainnet-2026, seeds: [1],
+              upgrade-study: { strategies: [hcu], orderings: all, restores: none } }
+        """,
     ];
 
     [TestCase(0, "diagnosis", "2m", "10m")]
@@ -31,6 +39,10 @@ public sealed class LiveInputTests
     [TestCase(1, "processing.build.lognormal.median", "20ms", "40ms")]
     [TestCase(2, "upgrade-study.change.rules.finalize-on-qc", "true", "false")]
     [TestCase(2, "chunks-affected", "0%", "1%")]
+    [TestCase(3, "target-view-time", "800ms", "650ms")]
+    [TestCase(3, "cruise-ctl-max-view-duration", "1s", "2s")]
+    [TestCase(4, "max-version", "false", "exact", Category = "Long")]
+    [TestCase(4, "upgrade-study.orderings.knowledge", "snapshot", "memory-only", Category = "Long")]
     public void A_key_of_the_file_has_a_control_that_changes_runs(int file, string id, string start, string value)
     {
         using LiveSession session = Open(Files[file]);
@@ -48,13 +60,14 @@ public sealed class LiveInputTests
 
     [Test]
     [Long]
-    public void No_position_gives_an_error_that_no_other_control_undoes([Range(0, 2)] int file)
+    public void No_position_gives_an_error_that_no_other_control_undoes([Range(0, 4)] int file)
     {
         using LiveSession session = Open(Files[file]);
         LiveScenario scenario = session.State.Scenario!;
         ControlValue[] moves =
         [
             .. from control in scenario.Controls
+               where control.Disabled(Valid(session).Start) is null
                let all = Positions(control, Valid(session))
                from value in all.Count > 5 ? [all[0], all[1], all[^2], all[^1]] : all
                select new ControlValue(control, value),

@@ -11,9 +11,6 @@ internal static class OrderingExpansion
 {
     private static readonly string[] ScenarioKeys = ["name", "question", "profile", "seeds", "sets", "upgrade-study"];
 
-    private static readonly string[] StudyKeys =
-        ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
-
     /// <summary>
     /// The grid rows simulated for every strategy: the orders of upgrade events, <c>as-planned</c> and
     /// <c>other-roles-old</c>.
@@ -73,8 +70,7 @@ internal static class OrderingExpansion
     private static IEnumerable<(string, OrderingArm)> ArmsOf(WrittenScenario text, WrittenSet set)
     {
         YamlNode merged = Overrides.Study(text, set);
-        RefuseOthers(merged, StudyKeys);
-        RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key, StudyFormat.Release.Key]);
+        RefuseOthers(merged, StudyFormat.Key);
         WrittenStudy study = StudyFormat.Key.Read(merged);
         if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RefuseCappedSwaps(study);
         if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
@@ -102,6 +98,13 @@ internal static class OrderingExpansion
             yield return "A verification node that does not stop by itself is swapped while execution pauses.";
         if (arms.Any(arm => !arm.Strategy.HasActivation))
             yield return "Under rolling, activation is the moment at which all other nodes restart together.";
+    }
+
+    private static void RefuseOthers(YamlNode? section, Field of)
+    {
+        Field[] allowed = [.. of.Shape.Forms.SelectMany(form => form.Fields).Where(one => one.AppliesToOrderings)];
+        RefuseOthers(section, [.. allowed.Select(one => one.Key)]);
+        foreach (Field inner in allowed) RefuseOthers((section as YamlMapping)?.Find(inner.Key), inner);
     }
 
     private static void RefuseOthers(YamlNode? section, string[] allowed)

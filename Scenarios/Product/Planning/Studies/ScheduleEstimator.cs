@@ -46,12 +46,8 @@ internal sealed class ScheduleEstimator
     /// <summary>Whether divergence under this strategy and study depends only on the operator schedule.</summary>
     /// <param name="variant">The study in one set, in simulated time.</param>
     public static bool Covers(StudyVariant variant, StrategySetup strategy) => strategy == StrategySetup.Hcu
-        && variant.Study is
-        {
-            Cap: VersionCap.None, Runbook: null, Change: { Bug: null, Rules: null },
-            Procedure: { Early: null, Outdated: null },
-        } study
-        && study.Change.Costs == ReleaseCosts.None
+        && variant.Study is var study && !InputPath.All.Any(input =>
+            input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value))
         // No estimate if backups are so old that the observation window would miss their restores.
         && (variant.Real.Study.RestoreRate?.OldestBackup is not { } age
             || StudyClock.FollowedAge(age, variant.Real.Waves.Length) == age)

@@ -28,8 +28,7 @@ internal sealed class StudyClock
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
     /// <summary>Compression does not take the median downtime and image swap delay below these values.</summary>
-    private readonly SimDuration leastDowntime = SimDuration.FromSeconds(10);
-    private readonly SimDuration leastSwapDelay = SimDuration.FromSeconds(20);
+    private readonly SimDuration leastDowntime, leastSwapDelay;
 
     private readonly IReadOnlyList<StudyVariant> variants;
     private readonly (int Factor, Place At)? written;
@@ -44,10 +43,8 @@ internal sealed class StudyClock
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         (this.variants, written) = (variants, text.Study!.Compression);
-        // With a recovery runbook, downtimes and swap delays stay uncompressed, because outages are measured in real
-        // time.
-        if (variants.Any(one => one.Study.Runbook is not null))
-            leastDowntime = leastSwapDelay = SimDuration.FromSeconds(366 * 86_400);
+        (leastDowntime, leastSwapDelay) =
+            (Least(InputPath.Called("downtime")!), Least(InputPath.Called("swap-delay")!));
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
         IsOfRelease020 = text.IsOfRelease020;
@@ -162,17 +159,15 @@ internal sealed class StudyClock
     {
         (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
         if (Factor == 1) return study;
-        OperatorSpec operators = OperatorsOf(study);
-        YamlMapping shortened = study.Operators
-            .With("downtime", Shortened(study.Operators.Find("downtime")!, operators.Downtime, leastDowntime))
-            .With("swap-delay", Shortened(study.Operators.Find("swap-delay")!, operators.SwapDelay, leastSwapDelay));
+        WrittenStudy shortened = StudyFormat.Key.Read(InputPath.All.Where(one => one.Field.CompressedDownTo is not null)
+            .Aggregate(study.Keys, Shortened).Find(StudyFormat.Key.Key)!);
         SimDuration over = Simulated(waves.Length);
-        SimDuration least = (StudyWorld.Long(OperatorFormat.Section.Read(shortened).Spec.Downtime)
-            + variant.World.StartUp).Times(waves.Batches * study.Rollout.Due.Count);
+        SimDuration least = (StudyWorld.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)
+            .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
-        WrittenStudy divided = StudyFormat.Key.Read(Intervals(study).Aggregate(study.Keys, (keys, one) =>
+        WrittenStudy divided = StudyFormat.Key.Read(Intervals(study).Aggregate(shortened.Keys, (keys, one) =>
             InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
                 ? one.Input.Put(keys, Yaml.At(study.At, value))
                 : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
@@ -181,8 +176,6 @@ internal sealed class StudyClock
         {
             Strategies = study.Strategies,
             Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) },
-            Operators = shortened,
-            Procedure = study.Procedure with { EarlyBy = Simulated(study.Procedure.EarlyBy) },
         };
     }
 
@@ -256,8 +249,18 @@ internal sealed class StudyClock
     }
 
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
-    private YamlNode Shortened(YamlNode node, Quantiles time, SimDuration least) => Median(time) <= least ? node
-        : InputPath.Scaled(node, one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least))));
+    private YamlMapping Shortened(YamlMapping keys, InputPath delay) =>
+        delay.ValueIn(keys) is { } node and not YamlScalar { Text: Field.None }
+        && Distributions.OfLongDurations.Read(node) is var time && Least(delay) is var least && Median(time) > least
+            ? delay.Put(keys, InputPath.Scaled(node,
+                one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least)))))
+            : keys;
+
+    /// <summary>A delay's minimum median. With a runbook, downtimes stay, as outages count in real time.</summary>
+    private SimDuration Least(InputPath delay) =>
+        delay.Field.CompressedDownTo > SimDuration.Zero && variants.Any(one => one.Study.Runbook is not null)
+            ? SimDuration.FromSeconds(366 * 86_400)
+            : delay.Field.CompressedDownTo!.Value;
 
     /// <summary>The study's values of the inputs that compression divides.</summary>
     private static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(WrittenStudy study) =>

@@ -10,6 +10,9 @@ internal static class StudyRules
     /// <summary>The minimum target view time, about twice what a mainnet-size, multi-region network needs.</summary>
     private static readonly SimDuration ShortestView = SimDuration.FromMilliseconds(500);
 
+    public static bool CanHold(CruiseControlConfig cruise, SimDuration target) =>
+        target >= SimDuration.Max(ShortestView, cruise.MinViewDuration) && target <= cruise.MaxViewDuration;
+
     /// <summary>Requires an achievable target view time, because waves are planned in seconds but epochs and activation
     /// in views.</summary>
     public static void ViewTime((WrittenScenario Text, ParameterSet Set) read)
@@ -25,7 +28,7 @@ internal static class StudyRules
             throw at.Error($"{Why}, which only cruise control maintains; write 'cruise-ctl-enabled: true'");
         SimDuration target = read.Set.Epoch.TargetView;
         SimDuration least = SimDuration.Max(ShortestView, cruise.MinViewDuration);
-        if (target < least || target > cruise.MaxViewDuration)
+        if (!CanHold(cruise, target))
             throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot meet a target of "
                 + $"{StudyText.Of(target)} here; write a 'target-view-time' of at least {StudyText.Of(least)} and at "
                 + $"most 'cruise-ctl-max-view-duration', which is {StudyText.Of(cruise.MaxViewDuration)}");
