@@ -26,7 +26,23 @@ internal static class Overrides
     /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
     public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<OtherWorld> variants) =>
         Layers.Merged(StudyFormat.Key.Shape, text.At,
-            [text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(one => one.Study), Under(set, variants).Study]);
+        [
+            text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(one => one.Study),
+            Under(set, variants.Select(one => WithImplied(text, one))).Study,
+        ]);
+
+    /// <summary>A variant with the default that it changes for some set: with rules, no chunk is affected.</summary>
+    public static OtherWorld WithImplied(WrittenScenario text, OtherWorld variant)
+    {
+        InputPath chunks = InputPath.Called("chunks-affected")!;
+        bool HasRules(YamlMapping keys) =>
+            InputPath.Called("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 };
+        bool Omits(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
+        return HasRules(variant.Keys) && Omits(variant.Keys) && Omits(text.Source!) && !HasRules(text.Source!)
+            && text.Sets.Any(set => Omits(set.Sections) && !HasRules(set.Sections))
+            ? variant with { Study = chunks.Put(variant.Keys, Yaml.Word("0%")).Find(StudyFormat.Key.Key) }
+            : variant;
+    }
 
     /// <summary>The sets that replace a value of a variant with their own.</summary>
     /// <param name="scenario">The scenario's keys if they also take precedence, as over a profile's variant.</param>

@@ -52,7 +52,8 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     internal IEnumerable<CancelledOverride> CancelledIn(string? world, IReadOnlyList<WrittenSet> sets) =>
         from part in world?.Split(',') ?? []
         let variant = Variant(part, world)
-        from cancelled in Overrides.Cancelled(part, variant, sets, IsBelow(variant) ? scenario.World : null)
+        from cancelled in Overrides.Cancelled(
+            part, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.World : null)
         select cancelled;
 
     /// <summary>The names of the variants that the scenario itself defines or lists.</summary>

@@ -80,6 +80,22 @@ public sealed class OverrideTests
         }
     }
 
+    [TestCase("1%", "", true)]
+    [TestCase("1%", Reversed, false)]
+    [TestCase("0%", "", false)]
+    public void A_set_can_cancel_the_default_that_a_condition_implies(string share, string order, bool isCancelled)
+    {
+        var file = ScenarioFile.Of("s.yaml", Study("sets:", "- { name: a }",
+                $"- {{ name: b, upgrade-study: {{ change: {{ chunks-affected: {share} }} }} }}", "conditions:",
+                $"- {{ name: c, {order}upgrade-study: {{ change: {{ rules: {{ broadcast-qc: true }} }} }} }}")
+            .Replace("[hcu]", "[rolling]", StringComparison.Ordinal)
+            .Replace("chunks-affected: 3%", "release: minor", StringComparison.Ordinal));
+        Assert.That(file.Scenarios[1].Cancelled.Select(one => (one.Set, one.Keys)),
+            isCancelled ? Is.EqualTo([("b", "upgrade-study.change.chunks-affected")]) : Is.Empty);
+        Assert.That(Plan.Of(file).Where(run => run is { Spec.Seed: 1, Scenario.World: "c" })
+            .DistinctBy(run => run.Id, StringComparer.Ordinal).Count(), Is.EqualTo(isCancelled ? 2 : 1));
+    }
+
     [Test]
     [Long]
     public void A_restating_set_is_never_better_or_worse([Range(0, 11)] int seed)

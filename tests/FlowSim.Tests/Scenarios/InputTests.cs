@@ -30,8 +30,7 @@ public sealed class InputTests
             {
                 if (InputPath.Called(path)!.Refusal is { } why)
                     Assert.That(() => Ids(path, $"sweep: {{ {path}: [1] }}"), Throws.Exception.Message.EndsWith(why));
-                // The profile's nodes have no operators to select.
-                else if (!path.EndsWith(".operator", StringComparison.Ordinal)) swept.Add(Swept(path, schema));
+                else swept.Add(Swept(path, schema));
             }
         }
 
@@ -197,7 +196,16 @@ public sealed class InputTests
             scenario = scenario.Put(Yaml.Word(need.Value), need.Path.Split('.'));
         if (path.Split('.') is [.., "lognormal", _] inner)
             scenario = scenario.Put(Parsed("median: 5ms, sigma: 0.1"), inner.AsSpan(..^1));
-        return ScenarioFile.Of("s.yaml", $"format: 2\nscenarios: [ {FlowText.Inner(scenario.With(Parsed(keys)))} ]");
+        if (!path.EndsWith(".operator", StringComparison.Ordinal)) return ScenarioFile.Of("s.yaml", Text());
+
+        // Only the nodes of a list have operators.
+        scenario = scenario.With("nodes", "nodes.csv");
+        using Tiny tiny = new(Text());
+        File.WriteAllLines(tiny.PathOf("nodes.csv"), ["id,role,weight,region,operator",
+            .. from role in NodesFormat.Roles from i in "1234" select $"{role.Name}{i},{role.Name},100,us-east-1,{i}"]);
+        return ScenarioFile.Load(tiny.Scenario);
+
+        string Text() => $"format: 2\nscenarios: [ {FlowText.Inner(scenario.With(Parsed(keys)))} ]";
     }
 
     private static YamlMapping Parsed(string keys) =>
