@@ -40,23 +40,25 @@ public static class ArmsCsv
     internal static readonly IReadOnlyList<Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>> Last =
     [
         new("chance", "The condition's weight in `expected-downtime`; empty without one.",
-            row => TermOf(row.Study, row.Of) is { } term ? row.Study.Downtime!.Chances[term].Chance : (double?)null),
+            row => TermOf(row.Study, row.Of) is { } term ? row.Study.Downtime!.Chances[term].Chance : (double?)null)
+        { IsAfter040 = true },
         new("condition-downtime [s]", "In the rows of a weighted `expected-downtime`, the mean under this condition "
             + "alone.", row => Digits.IsWeighted(row.Study, row.Of.Metric) && TermOf(row.Study, row.Of) is { } term
                 && row.Study.Downtime!.Arms.FirstOrDefault(arm => arm.Set.Equals(row.Of.Set, StringComparison.Ordinal))
-                    is { } own ? new Bounded(own.MeanSeconds[term], own.CensoringOf(term)) : (Bounded?)null),
+                    is { } own ? new Bounded(own.MeanSeconds[term], own.CensoringOf(term)) : (Bounded?)null)
+        { IsAfter040 = true },
     ];
 
     public static void Write(TextWriter text, ScenarioResult result) =>
         CsvFormat.WriteQualified<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>(text,
         [
-            .. Columns, .. result.Arms[0].Factors.Select((level, i) =>
+            .. Columns, .. Last, .. result.Arms[0].Factors.Select((level, i) =>
                 new Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>(level.Factor, "", row =>
                     row.Arm.Factors[i] is { Value: { } value } ? CsvFormat.Figure(value) : row.Arm.Factors[i].Text)),
         ], released: null,
         result.Estimates.Select(estimate => (result, ArmText.ArmOf(result, estimate.Set), estimate)),
         row => new Estimated(row.Of.Set, row.Of.Condition, row.Of.Estimate?.Censoring,
-            MetricCatalogue.Named(row.Of.Metric)), row => row.Of.VersusBaseline?.Difference?.Censoring, Last);
+            MetricCatalogue.Named(row.Of.Metric)), row => row.Of.VersusBaseline?.Difference?.Censoring);
 
     private static int? TermOf(ScenarioResult study, MetricEstimate of) => study.Downtime?.Chances.ToList()
         .FindIndex(one => one.Condition.Equals(of.Condition, StringComparison.Ordinal)) is >= 0 and var at ? at : null;

@@ -51,21 +51,20 @@ public static class CsvFormat
     /// <param name="beforeClock">How many columns precede <c>time-compression</c>: those of 0.2.0.</param>
     internal static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, int beforeOrigin,
         int beforeClock, IEnumerable<TRow> rows) =>
-        WriteBare(text,
+        WriteBare(text, Column<TRow>.NewestLast(
             [
                 .. columns.Take(beforeOrigin), .. (text as ReportText)?.Origin<TRow>() ?? [],
                 .. columns.Take(beforeOrigin..beforeClock), .. (text as ReportText)?.Clock<TRow>() ?? [],
                 .. columns.Skip(beforeClock), .. (text as ReportText)?.Gaps<TRow>() ?? [],
-            ], rows);
+            ]), rows);
 
     /// <summary>Writes a table of estimates, followed by their qualifier columns.</summary>
     /// <param name="released">The number of columns before <c>file</c>, and before <c>time-compression</c>.</param>
     /// <param name="about">Identifies a row's estimate.</param>
     /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
-    /// <param name="last">Columns that are newer than the qualifiers.</param>
     internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
         (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> rows, Func<TRow, Estimated> about,
-        Func<TRow, Bound?>? difference = null, IReadOnlyList<Column<TRow>>? last = null)
+        Func<TRow, Bound?>? difference = null)
     {
         var report = text as ReportText;
         Column<TRow> own = new("qualifiers", "", row => Names(Of(about(row))));
@@ -73,7 +72,6 @@ public static class CsvFormat
             [
                 .. columns, own, .. difference is null ? (Column<TRow>[])[]
                     : [new("difference-qualifiers", "", row => Names(Qualification.Of(difference(row))))],
-                .. last ?? [],
             ], released?.BeforeOrigin ?? columns.Count, released?.BeforeClock ?? columns.Count, rows);
 
         Qualifier[] Of(Estimated one)
@@ -182,6 +180,11 @@ public sealed class Column<TRow>
 
     /// <summary>A row's measurement or its censored bound; null for text and integer columns.</summary>
     public Func<TRow, double?>? Figure { get; }
+
+    /// <summary>Whether the column is newer than 0.4.0. It then follows even those that a writer appends.</summary>
+    internal bool IsAfter040 { get; init; }
+
+    internal static Column<TRow>[] NewestLast(IEnumerable<Column<TRow>> all) => [.. all.OrderBy(one => one.IsAfter040)];
 
     /// <summary>The columns that identify a row's run.</summary>
     public static IReadOnlyList<Column<TRow>> OfRun(Func<TRow, RunKey> key) =>

@@ -34,7 +34,8 @@ public static class RunsCsv
     [
         .. First,
         .. MetricCatalogue.All.Except(Appended).Concat(Appended).Select(metric =>
-            new Column<Measurement>(metric.Heading, metric.Meaning, run => run.Find(metric.Name))),
+            new Column<Measurement>(metric.Heading, metric.Meaning, run => run.Find(metric.Name))
+            { IsAfter040 = Array.IndexOf(Appended, metric) > Array.IndexOf(Appended, LeaderDispute.Kind.Metric) }),
     ];
 
     /// <summary>How many columns precede <c>file</c> and <c>program</c>. Newer metrics follow those two.</summary>

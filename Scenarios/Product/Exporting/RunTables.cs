@@ -10,14 +10,14 @@ namespace FlowSim.Scenarios.Exporting;
 public static class RunTables
 {
     /// <summary>One row per run. Censored values are plain numbers; the column <c>bounds</c> lists them.</summary>
-    public static readonly ParquetTable<Measurement> Runs = new("runs",
+    public static readonly ParquetTable<Measurement> Runs = new("runs", Column<Measurement>.NewestLast(
     [
         .. WithWorld([.. RunsCsv.Columns.Take(RunsCsv.ColumnsOf020)], run => run.Key),
         new("bounds", "The censored columns of this row (the run ended first): the true value is "
             + "at least (>=) or at most (<=) the one given, or unknown (?).", BoundsOf),
         .. RunsCsv.Columns.Skip(RunsCsv.ColumnsOf020),
         Compression<Measurement>(run => run),
-    ]);
+    ]));
 
     /// <summary>A row for each view of a run.</summary>
     public static readonly ParquetTable<(Measurement Run, ViewRow View)> Views = new("views",
