@@ -72,6 +72,11 @@ public static class PipelineMetrics
         Criterion.NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "emergency seals" };
 
+    internal static readonly MetricDefinition UnverifiedSeals = new("unverified-seals", "blocks",
+        "Blocks sealed with `required-construction-seal-approvals: 0`. Not measured if seals need approvals.",
+        Criterion.NoneIsBest, Unfinished.Nothing, 2)
+    { IsOccasional = true, Label = "unverified seals" };
+
     public static readonly MetricDefinition Throughput = new("tx-throughput", "1/s",
         "Transactions per second in the collections of finalized blocks, from the first finalized block after the "
         + "warm-up to the end of the run.",
@@ -129,7 +134,7 @@ public static class PipelineMetrics
         .. ToldExecuted, .. ToldSealed,
         .. StageLoads.All, SealAfterExecution, SealingLag, SealingLagMax, Throughput, Unsealed, Refused, ExecutionForks,
         SealPoolCrashes,
-        DivergedExecutors, ChunkFaults, EmergencySeals,
+        DivergedExecutors, ChunkFaults, EmergencySeals, UnverifiedSeals,
         MessagesPerBlock, .. ByKind, CollectionWatch.Longest, CollectionWatch.Start,
     ];
 

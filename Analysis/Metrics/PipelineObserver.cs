@@ -19,6 +19,10 @@ public sealed class PipelineObserver : IMeter
     private readonly SealingWatch sealing = new();
     private readonly CollectionWatch collections;
     private int emergencySeals;
+
+    /// <summary>Null if seals need approvals.</summary>
+    private int? unverifiedSeals;
+
     private ulong newestFinal;
     private long blocks;
     private long countedBlocks;
@@ -36,6 +40,7 @@ public sealed class PipelineObserver : IMeter
     {
         committee = new ObservedCommittee(new NodeDirectory(spec), warmupViews);
         transactions = new TransactionTimes(loads);
+        unverifiedSeals = spec.Pipeline?.Sealing.RequiredApprovals is 0 ? 0 : null;
         collections = spec.Pipeline?.Clusters is { } clusters && spec.Nodes.Any(node => node.Role is Role.Collection)
             ? new CollectionWatch(clusters.Count, clusters.TransactionExpiry - clusters.IngestExpiryBuffer)
             : new CollectionWatch(0, 0);
@@ -63,6 +68,7 @@ public sealed class PipelineObserver : IMeter
         sheet.Put(PipelineMetrics.DivergedExecutors, diverged.Count);
         sheet.Put(PipelineMetrics.ChunkFaults, faults);
         sheet.Put(PipelineMetrics.EmergencySeals, emergencySeals);
+        if (unverifiedSeals is { } unverified) sheet.Put(PipelineMetrics.UnverifiedSeals, unverified);
         if (countedBlocks > 0)
         {
             sheet.Put(PipelineMetrics.SealingLag, lagSum / countedBlocks);
@@ -134,6 +140,7 @@ public sealed class PipelineObserver : IMeter
         sealing.Finalized(payload.LastSeal.Height, at);
         collections.Finalized(block.Height, at);
         emergencySeals += payload.Seals.Count(seal => seal.IsEmergency);
+        unverifiedSeals += payload.Seals.Count;
         if (block.View.Value < committee.FirstCounted) return;
         ulong lag = block.Height.Value - payload.LastSeal.Height.Value;
         lagSum += lag;

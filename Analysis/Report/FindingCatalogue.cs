@@ -95,9 +95,9 @@ public static class FindingCatalogue
             "A node [computed an incorrect result](../divergence.md). Scenarios without an upgrade report only what "
             + "nodes detect. It is a note if the answer is about divergence.") { Concern = Concern.Divergence },
         new(RunFindings.UnapprovedSeals, Warning, HaltFindings.UnapprovedSeals,
-            text => text.InRuns("Blocks were sealed without the required approvals of verification nodes"),
-            "Emergency sealing sealed blocks without the required approvals. `value` is their mean number in the "
-            + "affected runs."),
+            text => text.InRuns("Blocks were sealed without the approvals of verification nodes"),
+            "Blocks were sealed without approvals, by emergency sealing or because none are required. `value` is their "
+            + "mean number in the affected runs."),
         new("overload", Warning, ProblemFindings.Overloads, text => text.Each(),
             "A stage of the transaction pipeline cannot keep up, so latencies grow with the length of the run."),
         new("leader-only-finality", Warning, StudyFindings.LeaderOnlyFinality, text => text.Each(),

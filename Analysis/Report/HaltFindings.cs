@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -92,7 +93,8 @@ internal static class HaltFindings
             new FindingEvidence(blocks.Length, sample.Runs.Count) { Count = blocks.Sum(), Value = blocks.Average() })
         {
             Detail = Count((int)Math.Round(blocks.Average()), "block") + (blocks.Length > 1 ? " per run" : "")
-                + ", by emergency sealing",
+                + (sample.Runs[0][PipelineMetrics.UnverifiedSeals.Name] is null ? ", by emergency sealing"
+                    : ", as required-construction-seal-approvals is 0"),
         };
 
     internal static string Length(double seconds) => seconds < 120 ? Invariant($"{seconds:0} s")

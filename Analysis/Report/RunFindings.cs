@@ -17,7 +17,8 @@ public static class RunFindings
     public static IReadOnlyList<ResultFinding> Of(Measurement run) => ResultText.FindingsOf(
         ResultText.Frame([run.Key.Set]) with { Samples = [.. ScopedRuns.Of([run], condition: null)] });
 
-    internal static int UnapprovedSealsOf(Measurement run) => (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0);
+    internal static int UnapprovedSealsOf(Measurement run) =>
+        (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 
     /// <summary>
     /// The lengths in seconds of a run's longest finalization and sealing outages that ended. <c>Open</c> is the length

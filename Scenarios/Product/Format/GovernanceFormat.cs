@@ -204,7 +204,7 @@ public static class ProtocolFormat
         + "uses the default.",
         spec => (long)spec.ExtensionViews, (spec, views) => spec with { ExtensionViews = (ulong)views });
 
-    private static readonly IReadOnlyList<Setting<ProtocolSpec>> Protocol =
+    internal static readonly IReadOnlyList<Setting<ProtocolSpec>> Protocol =
     [
         Settings.Needed("staking-views", Scalars.Whole(1, Most),
             "Views in the staking phase, after which the setup of the next epoch starts.",

@@ -115,7 +115,7 @@ public static class PipelineSwitches
             (spec, reaction) => spec with { Sealing = spec.Sealing with { AfterFork = reaction } }),
     ];
 
-    private static readonly IReadOnlyList<Setting<PipelineSpec>> OfOthers =
+    internal static readonly IReadOnlyList<Setting<PipelineSpec>> OfOthers =
     [
         Settings.Of("descendant-approval", Scalars.Truth,
             "Whether verifiers approve chunks of a result whose parent result may be incorrect, as in flow-go.",

@@ -9,15 +9,18 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Section">The keys above <paramref name="Field"/> in a set.</param>
 internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 {
+    private const string Emergency = "emergency-sealing-active";
+
     public static readonly IReadOnlyList<RoleFlag> All =
     [
         .. RoleSettings.Switches.Select(setting => OfPipeline(setting.Field.Key)),
-        OfPipeline("emergency-sealing-active", "emergency-sealing") with { IsBoolean = true },
+        OfPipeline(Emergency, "emergency-sealing") with { IsBoolean = true },
         OfPipeline("stop-control-enabled") with { IsBoolean = true },
         OfPipeline("script-execution-mode", "script-execution"),
         OfPipeline("ledger-service-addr", "ledger") with
         {
             Meaning = address => address.Length > 0 ? "service" : "in-process",
+            Words = ["", "HOST:PORT"],
         },
         OfProtocol("require-beacon-key") with { IsBoolean = true },
         OfProtocol("dkg-messaging-engine-retry-base-wait", "dkg-retry-wait"),
@@ -26,6 +29,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         OfProtocol("dynamic-startup-sleep-interval", "join-poll-interval"),
         OfProtocol("dynamic-startup-epoch-phase", "join-phase") with
         {
+            Words = ["EpochPhaseStaking", "EpochPhaseSetup", "EpochPhaseCommitted"],
             Meaning = phase => phase switch
             {
                 "EpochPhaseStaking" => "at-once",
@@ -64,6 +68,35 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 
     /// <summary>Converts the flag's value to the key's.</summary>
     private Func<string, string> Meaning { get; init; } = value => value;
+
+    /// <summary>The flag's values that the key calls otherwise.</summary>
+    private string[] Words { get; init; } = [];
+
+    /// <summary>The roles that define the flag. Other nodes refuse to start with it.</summary>
+    public Role[] Roles => Name.Split('-') switch
+    {
+        ["sync" or "dynamic", ..] => [.. NodesFormat.Roles.Select(one => one.Role)],
+        ["chunk", "alpha"] => [Role.Consensus, Role.Verification],
+        ["chunk" or "backoff", ..] or ["request", "targets"] => [Role.Verification],
+        ["hotstuff" or "tx" or "ingest" or "builder", ..] => [Role.Collection],
+        ["request" or "ledger", ..] => [Role.Execution],
+        ["script" or "stop", ..] or [_, "client", _] => [Role.Access],
+        _ => [Role.Consensus],
+    };
+
+    /// <summary>The flag as a set simulates it; null at its default.</summary>
+    public string? ChangedIn(Scenario scenario, ParameterSet set)
+    {
+        string? value = Name is Emergency ? scenario.Pipeline?.Spec.Sealing.EmergencySealing is true ? "true" : null
+            : In(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
+            ?? In(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
+            ?? In(RoleSettings.SyncSettings, set.Parameters.Sync);
+        return value is null || Scalars.Short(value).Equals(Field.Default, StringComparison.Ordinal) ? null
+            : $"--{Name}={Words.FirstOrDefault(word => Meaning(word).Equals(value, StringComparison.Ordinal), value)}";
+
+        string? In<T>(IEnumerable<Setting<T>> settings, T? spec) =>
+            spec is null ? null : settings.FirstOrDefault(one => one.Field == Field)?.TextIn(spec);
+    }
 
     public static RoleFlag? Named(string name) =>
         All.FirstOrDefault(flag => flag.Name.Equals(name, StringComparison.Ordinal));

@@ -92,7 +92,7 @@ internal static class RoleSettings
 
     private static readonly Settings<SyncConfig> OfSync = new(SyncConfig.FlowGo);
 
-    private static readonly IReadOnlyList<Setting<SyncConfig>> SyncSettings =
+    public static readonly IReadOnlyList<Setting<SyncConfig>> SyncSettings =
     [
         OfSync.Of("retry-interval", Scalars.Duration(Millisecond, SimDuration.FromSeconds(60)),
             "Base retry delay of a block request.",

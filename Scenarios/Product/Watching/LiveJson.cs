@@ -46,7 +46,7 @@ internal static class LiveJson
         ["tried"] = state.Tried,
         ["confirmations"] = state.Confirmations,
         ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
-        ["flags"] = ParameterControls.FlagsOf(draft.Now.Set),
+        ["flags"] = ParameterControls.FlagsOf(draft.Scenario, draft.Now.Set),
         ["fileName"] = scenario.FileName,
         ["command"] = $"{CommandHint.Program} run {Quote.Argument(scenario.FileName)}"
             + (draft.Scenario.World is not null || draft.File.Scenarios.Count(one => one.World is null) > 1

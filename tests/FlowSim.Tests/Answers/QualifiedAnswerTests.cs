@@ -103,7 +103,7 @@ public sealed partial class QualifiedAnswerTests
     public void Seals_without_approvals_are_reported_by_run_and_check()
     {
         using Tiny tiny = Case("emergency-seals");
-        Assert.That(Flat(tiny.Run().Output), Does.Match(@"Warning: Blocks were sealed without the required approvals "
+        Assert.That(Flat(tiny.Run().Output), Does.Match(@"Warning: Blocks were sealed without the approvals "
             + @"of verification nodes in 2 of 2 runs \(\d{3} blocks per run"));
         Assert.That(Evidence(tiny, "unapproved-seals").GetProperty("count").GetInt32(), Is.GreaterThan(1000));
         _ = tiny.Call("check", "--workers", "1", "--accept", "first");

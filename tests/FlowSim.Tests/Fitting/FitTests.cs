@@ -51,12 +51,16 @@ public sealed class FitTests
         using Written files = Network("epoch: { target-view-time: 1s }",
             "hotstuff-min-timeout: 1245ms, cruise-ctl-max-view-duration: 1110ms");
         string[] headers = [Headers(files, "csv")];
-        FitResult result = FitRun.Of(files, headers, ProfileOf(files), flags: "--cruise-ctl-min-view-duration=125ms",
+        FitResult result = FitRun.Of(files, headers, ProfileOf(files),
+            flags: "--cruise-ctl-min-view-duration=125ms --sync-max-size 8 --chunk-alpha=4 --loglevel=info",
             gains: "profile");
         Assert.That(result.Unknown.Select(one => one.Parameter.Key), Is.EqualTo(["cruise-ctl-max-view-duration"]));
         Assert.That(result.Check!.IsReproduced, Is.True);
         Assert.That(File.ReadAllText(files.PathOf("results/data-fit-network.yaml")), Does.StartWith("# Written by"));
         var fitted = WithFitted(files, "data").Sets[0].Parameters;
+        Assert.That(fitted.Sync!.MaxSize, Is.EqualTo(8));
+        Assert.That(File.ReadAllText(files.PathOf("results/data-fit-network.yaml")),
+            Does.Contain("--chunk-alpha=4"));
         Assert.That((fitted.CruiseControl.MaxViewDuration.TotalSeconds, fitted.Pacemaker.MinTimeout.TotalSeconds),
             Is.EqualTo((1.11, 1.245)).Within(0.02));
 

@@ -61,7 +61,7 @@ public sealed class InputTests
     }
 
     [TestCase("max-version: no, early: { execution: 0 }, outdated: none, recovery: none", true)]
-    [TestCase("change: { bug: none, rules: {}, processing: {}, start-up: }", true)]
+    [TestCase("change: { bug: none, rules: {}, processing: {} }", true)]
     [TestCase("change: { bug: { chunks-affected: 1% } }", false)]
     [TestCase("change: { processing: { build: 2x } }", false)]
     [TestCase("change: { start-up: 5s }", false)]

@@ -80,7 +80,7 @@ public sealed class LiveSessionTests
         foreach (LiveScenario scenario in session.State.Scenarios)
         {
             LiveDraft original = scenario.Draft(new LiveEdits());
-            Assert.That(scenario.Controls.Count == 0, Is.EqualTo(scenario.Name is "limitations"), scenario.Name);
+            Assert.That(scenario.Controls, Is.Not.Empty, scenario.Name);
             if (scenario.Controls.Count == 0) continue;
             LiveControl control = scenario.Controls.First(one => one.Id is "never" or "hotstuff-min-timeout");
             LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "7%" : "2345ms"));
@@ -210,7 +210,7 @@ public sealed class LiveSessionTests
         session.Set("hotstuff-min-timeout", "1500ms");
         var parameters = Valid(session).Now.Set.Parameters;
         session.Set("KI", "0.06");
-        string flags = ParameterControls.FlagsOf(Valid(session).Now.Set);
+        string flags = ParameterControls.FlagsOf(Valid(session).Scenario, Valid(session).Now.Set);
         Assert.That(ScenarioFile.Of("s.yaml", With($"parameters: {{ flags: {Quote.Yaml(flags)} }}"))
             .Scenarios[0].Sets[0].Parameters, Is.EqualTo(parameters));
         Assert.That(flags.Split('\n')[1], Does.StartWith("#").And.Contain("KI=0.06 (default 0.6)"));

@@ -130,7 +130,8 @@ public sealed class OperatorNamesTests
         using Tiny tiny = new(Tiny.Text.Replace("- name: base", "- { name: base, constants: { N_ewma: 6, N_itg: 60, "
             + "observe-own-block: at-construction, max-timeout: 9s, max-rebroadcast-interval: 4s } }",
             StringComparison.Ordinal));
-        string[] lines = ParameterControls.FlagsOf(ScenarioFile.Load(tiny.Scenario).Scenarios[0].Sets[0]).Split('\n');
+        Scenario scenario = ScenarioFile.Load(tiny.Scenario).Scenarios[0];
+        string[] lines = ParameterControls.FlagsOf(scenario, scenario.Sets[0]).Split('\n');
         AssertListed(lines[0], "watch", [.. NodeFlags.Select(flag => flag with { Name = $"--{flag.Name}" })]);
         Assert.That(Regex.Matches(lines[1], @"([\w-]+)=").Select(match => match.Groups[1].Value),
             Is.EquivalentTo(Constants.Select(constant => constant.Name)));

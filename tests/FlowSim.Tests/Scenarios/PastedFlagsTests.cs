@@ -30,7 +30,42 @@ public sealed class PastedFlagsTests
             Runs($"{WithProtocol}, sets: [{{ name: a }}, {{ name: b, {key} }}, {{ name: c, {line} }}]");
         Assert.That(runs[2].Id, Is.EqualTo(runs[1].Id).And.Not.EqualTo(runs[0].Id));
         Assert.That(Runs($"{WithProtocol}, parameters: {{ {line} }}")[0].Id, Is.EqualTo(runs[1].Id));
+        Assert.That(flag.ChangedIn(runs[1].Met, runs[1].Set),
+            Is.Not.EqualTo(flag.ChangedIn(runs[0].Met, runs[0].Set)));
+        // In flow-go, the in-process ledger needs no flag.
+        if (pasted.Length == 0) return;
+        string copied = Quote.Yaml(ParameterControls.FlagsOf(runs[1].Scenario, runs[1].Set));
+        Assert.That(Runs($"{WithProtocol}, parameters: {{ flags: {copied} }}")[0].Id, Is.EqualTo(runs[1].Id));
     }
+
+    [Test]
+    public void Copied_flags_go_to_the_roles_that_define_them()
+    {
+        PlannedRun run = Runs($"{Plain}, parameters: {{ flags: --chunk-alpha=4 --chunk-workers=7 --tx-limit=9 "
+            + "--required-construction-seal-approvals=5 --emergency-sealing-active }")[0];
+        Assert.That(ParameterControls.FlagsOf(run.Scenario, run.Set),
+            Does.Contain("ms --chunk-alpha=4 --emergency-sealing-active=true\n# No flag")
+                .And.Contain("# For collection nodes\n--tx-limit=9\n")
+                .And.Contain("# For verification nodes\n--chunk-alpha=4 --chunk-workers=7\n"));
+    }
+
+    [TestCase("0", true), TestCase("1", false), Long]
+    public void Seals_that_need_no_approvals_are_reported(string approvals, bool isReported)
+    {
+        ScenarioResult result = Simulate.Yaml(TextOf(
+            $"{Plain}, parameters: {{ flags: --required-construction-seal-approvals={approvals} }}")).Scenarios[0];
+        Assert.That(result.Findings.Where(one => one.Code is "unapproved-seals").Select(one => one.Evidence.Count),
+            isReported ? Has.One.InRange(50, 80) : Is.Empty);
+        Assert.That(result.Samples[0].Runs[0]["emergency-seals"], Is.Zero);
+    }
+
+    [Test]
+    public void Every_profile_that_a_runbook_accepts_has_the_verifiers_that_it_assumes() => Assert.That(
+        Profile.BuiltIn.Where(name => Profile.Named(name).World.Find("pipeline") is not null)
+            .Select(name => ScenarioFile.Of("s.yaml", TextOf(Study).Replace("mainnet-2026", name,
+                StringComparison.Ordinal)).Scenarios[0].Pipeline!.Spec)
+            .Select(spec => (spec.Verification.PerChunk, spec.Sealing.RequiredApprovals)).Distinct(),
+        Is.EqualTo([(Preparations.PerChunk, 1)]));
 
     [Test]
     public void Flags_reach_the_roles_that_flow_go_gives_them()
