@@ -49,6 +49,7 @@ internal sealed class CauseObserver : IMeter
         {
             case Notice.Finalized { Block: var block }:
                 if (block.Height > finality.Final.Height) Finalized(block, entry.At);
+                else if (block.Height <= seals.Sealed) seals.CaughtUpFurther(entry.Node.Index, entry.At);
                 break;
             case Notice.EnteredView entered:
                 finality.Enter(entered, entry.At);
@@ -58,6 +59,7 @@ internal sealed class CauseObserver : IMeter
                 break;
             case Notice.Executed executed:
                 seals.Executed(entry.Node.Index, executed);
+                seals.CaughtUpFurther(entry.Node.Index, entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
                 finalization.WasDiagnosed = true;
@@ -93,7 +95,7 @@ internal sealed class CauseObserver : IMeter
         nodes.On(node, notice);
         epochs.On(node, notice, at);
         finality.On(node, notice);
-        seals.On(node, notice);
+        seals.On(node, notice, at);
         clusters.On(node, notice, at);
         Schedule();
     }

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.HotStuff;
 using FlowSim.Oracles;
 using FlowSim.ProtocolState;
 

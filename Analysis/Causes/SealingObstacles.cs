@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Executing;
 using FlowSim.Pipeline;
 using FlowSim.Specs;
 
@@ -7,6 +8,12 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Finds what the lowest unsealed block lacks: its collections, matching receipts, or approvals.</summary>
 internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
 {
+    /// <summary>How long a restart explains that a node shows no progress, apart from loading its state.</summary>
+    private static readonly SimDuration StartUp = SimDuration.FromSeconds(60);
+
+    /// <summary>When each node last started, or processed a block that others had processed before.</summary>
+    private readonly SimTime[] activeAt = new SimTime[spec.Nodes.Count];
+
     /// <summary>The finalized blocks without a finalized seal, lowest first.</summary>
     private readonly Queue<Block> unsealed = new();
 
@@ -38,6 +45,11 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     private ChunkAssignments Assignments =>
         field ??= new ChunkAssignments(Roster, spec.Pipeline!.Verification.PerChunk);
 
+    private SimDuration LongestLoad => new((spec.ImageProcessing ?? []).Append(spec.Processing).Max(one =>
+        (spec.Pipeline!.Execution.Ledger is LedgerPlace.InProcess ? one.LoadState : one.ReachLedger).Body[^1]));
+
+    public void CaughtUpFurther(int node, SimTime at) => activeAt[node] = at;
+
     public void Finalized(Block block)
     {
         if (block.Payload is not Payload.Main payload) return;
@@ -60,7 +72,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         lags[node] = null;
     }
 
-    public void On(int node, Notice notice)
+    public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)
         {
@@ -70,6 +82,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
             case Notice.Started { IsRestart: true } or Notice.Bootstrapped:
                 if (spec.Nodes[node].Role is Role.Execution or Role.Verification) lags[node] ??= Involvement.CatchingUp;
                 unreading.Remove(node);
+                activeAt[node] = at;
                 break;
             // A node in a crash loop is often running when it is sampled.
             case Notice.ChunkCrashed:
@@ -122,7 +135,10 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         Obstacle?[] unapproved = [.. results.Where(one => one.By.Length >= spec.Pipeline!.Sealing.RequiredExecutors)
             .Select(one => OfApprovals(one.Result, one.By, at))];
         if (unapproved.Length > 0) return unapproved.Contains(null) ? null : unapproved[0];
-        return OfExecutors(block, results is [var best, ..] ? best.By : [], at) ?? OfCollections(block, at);
+        Obstacle? executors = OfExecutors(block, results is [var best, ..] ? best.By : [], at);
+        return executors?.Nodes.Any(node => node.How is not (Involvement.CatchingUp or Involvement.Result)) is true
+            ? executors
+            : OfCollections(block, at) ?? executors;
     }
 
     private Obstacle? OfFormats(Block block, SimTime at) => Roster.Of(Role.Consensus, block.State)
@@ -139,7 +155,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         [
             .. from node in all.Select(one => one.Index).Except(agreeing.Select(one => one.Node))
                let hasResult = WorkOn(block.Id).Exists(one => one.Node == node)
-               let why = Absence(node, at) ?? (hasResult ? Involvement.OtherResult : Lag(node))
+               let why = Absence(node, at) ?? (hasResult ? Involvement.OtherResult : Lag(node, at))
                where why is not null
                select nodes.Named(node, why.Value),
         ];
@@ -175,7 +191,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         InvolvedNode[] absent =
         [
             .. from node in owing.Except(refusals.Select(one => one.Node))
-               let why = Absence(node, at) ?? Lag(node)
+               let why = Absence(node, at) ?? Lag(node, at)
                where why is not null
                select nodes.Named(node, why.Value),
         ];
@@ -186,7 +202,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         }
 
         int working = Roster.Of(Role.Execution, result.State)
-            .Count(node => (Absence(node.Index, at) ?? Lag(node.Index)) is null);
+            .Count(node => (Absence(node.Index, at) ?? Lag(node.Index, at)) is null);
         Obstacle? unserved = IfAllAbsent(working < spec.Pipeline.Sealing.RequiredExecutors
             ? StallCause.TooFewExecutionNodes
             : StallCause.MissingChunkData, result.Height, executions.Select(one => one.Node), verifiers, at);
@@ -201,7 +217,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         SortedDictionary<int, Involvement> absent = [];
         foreach (int node in servers)
         {
-            if ((nodes.Absence(node, at, clients) ?? lags[node]) is not { } why) return null;
+            if ((nodes.Absence(node, at, clients) ?? Pending(node, at)) is not { } why) return null;
             absent[node] = why;
         }
 
@@ -211,10 +227,15 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     private Involvement? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
 
     /// <summary>Why a running node does not process the lowest unsealed block; null if no reason is known.</summary>
-    private Involvement? Lag(int node) => unreading.Contains(node) ? Involvement.CannotDecode
+    private Involvement? Lag(int node, SimTime at) => unreading.Contains(node) ? Involvement.CannotDecode
         : lags[node] is not null && outdated.TryGetValue(node, out string? image)
             && string.Equals(image, nodes.Named(node, default).Image, StringComparison.Ordinal) ? Involvement.Outdated
-        : lags[node];
+        : Pending(node, at);
+
+    private Involvement? Pending(int node, SimTime at) => lags[node] is Involvement.CatchingUp
+        && at - activeAt[node] > StartUp + (spec.Nodes[node].Role is Role.Execution ? LongestLoad : SimDuration.Zero)
+            ? null
+            : lags[node];
 
     /// <summary>The first finalized block with a receipt for a result, from one executor or from any.</summary>
     private Block? Including(ExecutionResult result, int? executor = null) => unsealed.FirstOrDefault(block =>

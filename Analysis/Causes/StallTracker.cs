@@ -63,16 +63,24 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
     private static SimDuration Total(IEnumerable<(Obstacle Obstacle, SimTime At, SimDuration For)> some) =>
         new(some.Sum(one => one.For.Nanoseconds));
 
+    private static IEnumerable<string> NamesIn(Obstacle obstacle) => obstacle.Nodes.Select(node => node.Name);
+
     private StallCause Longest(int from = 0) => samples.Skip(from).GroupBy(one => one.Obstacle.Cause).MaxBy(Total)!.Key;
 
     private void Add(SimTime? until, StallCause cause)
     {
         var own = samples.FindAll(one => one.Obstacle.Cause == cause);
+        SimDuration held = Total(own);
+        // Skip the beginning if the nodes that began the stall are not those that sustained it.
+        var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle)), StringComparer.Ordinal).MaxBy(Total)!;
+        if (cause is not (StallCause.UnavailableLeaders or StallCause.RefusedChunk)
+            && NamesIn(own[0].Obstacle).Except(NamesIn(usual.First().Obstacle), StringComparer.Ordinal).Any())
+            own = [.. usual];
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
         Obstacle obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle
             : own.MaxBy(one => one.Obstacle.Nodes.Count(node => node.How is Involvement.RefusedChunk)).Obstacle;
         if (obstacle.Timeout > SimDuration.Zero) obstacle = obstacle with { Cause = StallCause.TimeoutBackOff };
-        found.Add(new Disruption(of, new Outage(Since, until), view.Value, obstacle, Total(own))
+        found.Add(new Disruption(of, new Outage(Since, until), view.Value, obstacle, held)
         {
             SeenAt = own[0].At,
             WasDiagnosed = WasDiagnosed,

@@ -23,8 +23,9 @@ internal sealed record Harm(
         || (Has(run, WindowMetrics.Halted) && run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is not Bound.None));
 
     public static readonly Harm IncorrectSeal = new("incorrect-seal", "seals an incorrect result", "incorrect seals",
-        [WindowMetrics.IncorrectSeal], run => run.Divergence?.WrongSealAt is not null
-            || Has(run, WindowMetrics.IncorrectSeal) || run[ConsistentButWrong.Kind.Name] > 0);
+        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => run.Divergence?.WrongSealAt is not null
+            || Has(run, WindowMetrics.IncorrectSeal) || Has(run, IncorrectSeals.Count)
+            || run[ConsistentButWrong.Kind.Name] > 0);
 
     public static readonly Harm CalledOff =
         Counted(RecoveryMetrics.CalledOff, "calls the upgrade off", "called-off upgrades");
@@ -37,13 +38,18 @@ internal sealed record Harm(
     /// <summary>Every harm, the gravest first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
 
-    /// <summary>The harms that any of the runs has, the gravest first.</summary>
-    public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => runs.Any(harm.IsIn));
+    /// <summary>The harms that some runs have, the gravest first.</summary>
+    public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());
 
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
     public static bool EndsHalted(Measurement run) => run.Halted is not null || run.UnsealedSince is not null;
 
-    public double ShareOf(IReadOnlyList<Measurement> runs) => runs.Count(IsIn) / (double)runs.Count;
+    /// <summary>The runs that have this harm. A drift counts only if a set's other runs do not make it up.</summary>
+    public IEnumerable<Measurement> In(IEnumerable<Measurement> runs) => this != OffSchedule ? runs.Where(IsIn)
+        : runs.GroupBy(run => run.Key with { Seed = 0 }).Where(set => ScheduleDrift.Of([.. set]) is not null)
+            .SelectMany(set => set.Where(IsIn));
+
+    public double ShareOf(IReadOnlyList<Measurement> runs) => In(runs).Count() / (double)runs.Count;
 
     private static Harm Counted(MetricDefinition metric, string verb, string noun) =>
         new(metric.Name, verb, noun, [metric], run => Has(run, metric));

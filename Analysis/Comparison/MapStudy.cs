@@ -33,6 +33,7 @@ public sealed record MapCell(
         (int met, int unmeasured) = (0, 0);
         List<Bounded> values = [];
         List<Harm> harms = [];
+        Harm[] ofCell = [.. Harm.Of(runs)];
         foreach (Measurement run in runs)
         {
             Bounded? value = WindowValues.Find(run, outcome.Metric.Name);
@@ -40,7 +41,7 @@ public sealed record MapCell(
             else unmeasured++;
             if (!outcome.IsMet(value)) continue;
             met++;
-            harms.AddRange(Harm.Of(run));
+            harms.AddRange(ofCell.Where(harm => harm.IsIn(run)));
         }
 
         return new MapCell(x, y, runs.Count, met, unmeasured, leftOut,

@@ -73,6 +73,9 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// <summary>Compared runs in which the sealing lag still grew after the rollout.</summary>
     public int GrowingRuns { get; init; }
 
+    /// <summary>The run whose sealing lag grew fastest; null if no run sealed.</summary>
+    internal RunKey? Steepest { get; init; }
+
     /// <summary>Compares the periods; null if no image has its own processing or start-up times.</summary>
     public static RolloutImpact? Of(IReadOnlyList<Measurement> runs, ImpactPeriods periods)
     {
@@ -107,6 +110,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             ShortRuns = all.Length - whole.Length,
             DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(one => one.Divergence?.At < periods.AfterUntil)),
             LagTrend = trend,
+            Steepest = trends.Length == 0 ? null : sealing[Array.IndexOf(trends, trends.Max())].Key,
             GrowingRuns = trends.Count(one => one >= LeastTrend),
         };
     }

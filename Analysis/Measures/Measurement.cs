@@ -76,6 +76,9 @@ public sealed record Measurement(
     /// <summary>Null without a user-supplied rule, and in records of releases before 0.5.0.</summary>
     internal RuleClamps? Clamps { get; init; }
 
+    /// <summary>Null in records of releases before 0.5.0.</summary>
+    internal Saturation? Saturation { get; init; }
+
     /// <summary>The time compression factor, 1 for none; null unless the caller has set it from the plan.</summary>
     public int? CompressionFactor { get; init; }
 

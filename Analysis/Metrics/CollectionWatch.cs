@@ -13,8 +13,8 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class CollectionWatch(int clusters, ulong life)
 {
     public static readonly MetricDefinition Longest = new("collection-outage", "s",
-        "Longest period of a minute or more in which transactions waited, and their cluster finalized no collection; 0 "
-        + "without one. Outages of finalization are left out.",
+        "Longest period of a minute or more in which transactions waited, and their cluster finalized no collection, "
+        + "or no block included one; 0 without such a period. Outages of finalization are left out.",
         Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
     { IsOccasional = true, IsTrouble = true, Label = "longest collection outage" };
 
@@ -28,9 +28,10 @@ internal sealed class CollectionWatch(int clusters, ulong life)
 
     /// <summary>
     /// Per cluster, when the oldest waiting transaction was submitted, and a clearly later one. One transaction shows
-    /// no outage: its access node may have lost it, at a load so low that no other follows for a minute.
+    /// no outage: its access node may have lost it, at a load so low that no other follows for a minute. A last entry
+    /// has the same for guarantees that wait for a block.
     /// </summary>
-    private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters];
+    private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters + 1];
 
     private readonly Dictionary<ClusterId, Height> newest = [];
     private Height finalized;
@@ -43,9 +44,7 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     public void Submitted(Transaction transaction, SimTime at)
     {
         if (clusters == 0 || transaction.ReferenceHeight.Value + life <= finalized.Value) return;
-        ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[ClusterPlan.PlaceOf(transaction.Id, clusters)];
-        wait.Oldest ??= at;
-        if (at - wait.Oldest.Value >= Patience) wait.Later ??= at;
+        Wait(ClusterPlan.PlaceOf(transaction.Id, clusters), at);
     }
 
     /// <summary>Handles a guarantee. Every member sends it, and one that catches up repeats old ones.</summary>
@@ -54,12 +53,14 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         if (guarantee.ClusterHeight <= newest.GetValueOrDefault(guarantee.Cluster)) return;
         newest[guarantee.Cluster] = guarantee.ClusterHeight;
         Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, Bound.None);
+        Wait(clusters, at);
     }
 
     /// <summary>Handles a newly finalized block of the main chain.</summary>
-    public void Finalized(Height height, SimTime at)
+    public void Finalized(Height height, bool hasGuarantees, SimTime at)
     {
         if (IsUnfinalized(at)) CloseAll(at, Bound.None);
+        if (hasGuarantees || at - finalizedAt >= Patience) Close(clusters, finalizedAt, Bound.None);
         (finalized, finalizedAt) = (height, at);
     }
 
@@ -70,11 +71,19 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         sheet.Put(Start, first?.TotalSeconds);
     }
 
+    private void Wait(int cluster, SimTime at)
+    {
+        ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[cluster];
+        wait.Oldest ??= at;
+        if (at - wait.Oldest.Value >= Patience) wait.Later ??= at;
+    }
+
     private bool IsUnfinalized(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
 
     private void CloseAll(SimTime at, Bound bound)
     {
         for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, bound);
+        Close(clusters, finalizedAt, bound);
     }
 
     private void Close(int cluster, SimTime at, Bound bound)

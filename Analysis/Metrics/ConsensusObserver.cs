@@ -93,6 +93,8 @@ public sealed class ConsensusObserver : IMeter
     /// <inheritdoc cref="HaltWatch.LongestStall"/>
     internal SimDuration LongestStall => halt.LongestStall;
 
+    internal Saturation Saturation => drift.Saturation;
+
     /// <inheritdoc cref="HaltWatch.IsGivenUp"/>
     public bool IsGivenUp => halt.IsGivenUp;
 

@@ -22,6 +22,7 @@ public static class MetricCatalogue
         SkippedActions.Kind,
         RecoveryObserver.Kind,
         ScriptedRecoveries.Kind,
+        IncorrectSeals.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
@@ -109,6 +110,7 @@ public sealed class RunObserver : IProbe
             ForkedSince = consensus.ForkedSince,
             Outages = EndedOutages.Of(consensus.LongestStall, pipeline?.LongestSealingStall ?? SimDuration.Zero),
             Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
+            Saturation = consensus.Saturation,
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             Starts = divergence?.Starts ?? [],

@@ -138,7 +138,7 @@ public sealed class PipelineObserver : IMeter
         newestFinal = block.View.Value;
         blocks++;
         sealing.Finalized(payload.LastSeal.Height, at);
-        collections.Finalized(block.Height, at);
+        collections.Finalized(block.Height, payload.Guarantees.Count > 0, at);
         emergencySeals += payload.Seals.Count(seal => seal.IsEmergency);
         unverifiedSeals += payload.Seals.Count;
         if (block.View.Value < committee.FirstCounted) return;

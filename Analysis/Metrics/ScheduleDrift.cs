@@ -9,8 +9,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>
 /// <para>A short epoch's end cannot tell: it is also late after a disturbance that a real epoch would make up. Instead,
 /// this measures the views in which the controller is saturated, and so can do no more. If those at the lower limit
-/// still take longer than the target, an epoch of any length ends late. The upper limit is symmetric.</para>
-/// <para>Views during a temporary fault or a restart are left out, unless such disturbances fill the run.</para>
+/// still take longer than the target, a long epoch ends late too. The upper limit is symmetric.</para>
+/// <para>Views during a temporary fault or a restart are left out, unless they are the normal state.</para>
 /// </remarks>
 internal sealed class ScheduleDrift
 {
@@ -19,18 +19,24 @@ internal sealed class ScheduleDrift
     { IsOccasional = true, Label = "share of runs off schedule" };
 
     public static readonly MetricDefinition Drift = new("schedule-drift", "share",
-        "The share by which an epoch of any length would end late (positive) or early: the mean view time while cruise "
-        + "control is saturated, relative to the target. It is 0 unless the controller was saturated for the last 50 "
-        + "views, and lost over 1.25 s while saturated, apart from the worst 25 views. Temporary faults and restarts "
-        + "count only if they cover 90% of the run.",
+        "How much longer (positive) or shorter than the target views took while cruise control was saturated. It is 0 "
+        + "unless the controller was saturated for the last 50 views, and lost over 1.25 s while saturated, apart from "
+        + "the worst 25 views. Restarts and faults shorter than an hour count only if they cover 90% of the run, or "
+        + "50% with three or more faults in turn.",
         Absolute(Good.Zero, 0.01, MarginReasons.OnePercent), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Label = "schedule drift" };
 
     /// <summary>Blocks that still belong to a disturbance after its end, while backed-off timeouts shrink.</summary>
     private const int SettlingBlocks = 20;
 
+    /// <summary>Views that suffice to judge the network after a lasting change.</summary>
+    private const int JudgedViews = 2 * Recovery.HoldViews;
+
+    /// <summary>A fault of this length is a state of the network, not a disturbance.</summary>
+    private static readonly SimDuration Lasting = SimDuration.FromSeconds(3_600);
+
     /// <summary>Disturbances that cover this share of a run are the network's normal state.</summary>
-    private const double NormalShare = 0.9;
+    private readonly double normalShare;
 
     private readonly ObservedCommittee committee;
     private readonly List<(double From, double Until)> disturbances = [];
@@ -38,10 +44,12 @@ internal sealed class ScheduleDrift
     /// <summary>When each node stopped, if it is expected back and has not entered a view since.</summary>
     private readonly double?[] stoppedAt;
 
-    /// <summary>When permanent faults begin. Earlier views say nothing about the network afterwards.</summary>
+    /// <summary>When lasting faults begin or end. Earlier views say nothing about the network afterwards.</summary>
     private readonly double[] changes;
 
-    private Saturation undisturbed = new(), all = new();
+    /// <summary>The views since the last change that can be judged, and since each later one.</summary>
+    private readonly List<Period> periods = [new()];
+
     private ViewSlot previous;
     private int push;
     private int settling;
@@ -52,12 +60,31 @@ internal sealed class ScheduleDrift
     {
         this.committee = committee;
         stoppedAt = new double?[committee.Population];
-        ILookup<bool, Window> isPermanent = spec.NodeFaults
+        ILookup<bool, Window> isLasting = spec.NodeFaults
             .Where(fault => fault.Nodes.Members.ToArray().Any(committee.Contains))
             .Select(fault => fault.During).Concat(spec.LinkFaults.Select(fault => fault.During))
-            .ToLookup(during => during.Until == SimTime.Never);
-        changes = [.. isPermanent[true].Select(during => during.From.TotalSeconds)];
-        disturbances.AddRange(isPermanent[false].Select(one => (one.From.TotalSeconds, one.Until.TotalSeconds)));
+            .ToLookup(during => during.Until - during.From >= Lasting);
+        changes = [.. isLasting[true].SelectMany(one => (double[])[one.From.TotalSeconds, one.Until.TotalSeconds])];
+        disturbances.AddRange(isLasting[false].Select(one => (one.From.TotalSeconds, one.Until.TotalSeconds)));
+        int episodes = disturbances.DistinctBy(one => one.From)
+            .Count(one => !disturbances.Exists(other => other.From < one.From && one.From < other.Until));
+        normalShare = episodes >= 3 ? 0.5 : 0.9;
+    }
+
+    public Saturation Saturation => new(Counted.Late.Total, Counted.Early.Total);
+
+    private Sides Counted => periods
+        .Select(period => disturbedSeconds >= normalShare * seconds ? period.All : period.Undisturbed)
+        .MaxBy(sides => Math.Abs(sides.Drift))!;
+
+    /// <summary>A set's lasting drift, from all its runs; null if only unlucky runs drifted, or none.</summary>
+    public static double? Of(IReadOnlyList<Measurement> runs)
+    {
+        Measurement[] drifting = [.. runs.Where(run => run[OffSchedule.Name] > 0)];
+        if (drifting.Length == 0) return null;
+        double own = drifting.Average(run => run[Drift.Name] ?? 0);
+        double pooled = Saturation.Pooled(runs, isLate: own >= 0) ?? own;
+        return pooled * own >= 0 ? pooled : null;
     }
 
     public static void Observed(ref ViewSlot slot, in ControllerObservation observation) =>
@@ -91,8 +118,7 @@ internal sealed class ScheduleDrift
 
     public void Report(MetricSheet sheet)
     {
-        Saturation counted = disturbedSeconds >= NormalShare * seconds ? all : undisturbed;
-        double drift = counted.Late.Drift ?? counted.Early.Drift ?? 0;
+        double drift = Counted.Drift;
         sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }
@@ -110,7 +136,7 @@ internal sealed class ScheduleDrift
     /// <summary>Adds the time between two finalized blocks.</summary>
     private void Add(double from, double until, ulong views)
     {
-        if (Array.Exists(changes, at => from <= at && at < until)) (undisturbed, all) = (new(), new());
+        if (Array.Exists(changes, at => from <= at && at < until)) periods.Add(new Period());
         disturbances.RemoveAll(one => one.Until <= from);
         bool isDisturbed = disturbances.Exists(one => one.From < until) || Array.Exists(stoppedAt, at => at < until);
         seconds += until - from;
@@ -118,10 +144,16 @@ internal sealed class ScheduleDrift
         settling = isDisturbed ? SettlingBlocks : Math.Max(0, settling - 1);
         double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previous.View)
             .Timing.TargetViewTimeSeconds;
-        AddTo(all);
-        if (settling == 0) AddTo(undisturbed);
+        foreach (Period period in periods)
+        {
+            period.Views += views;
+            AddTo(period.All);
+            if (settling == 0) AddTo(period.Undisturbed);
+        }
 
-        void AddTo(Saturation sides)
+        if (periods is [_, { Views: >= JudgedViews }, ..]) periods.RemoveAt(0);
+
+        void AddTo(Sides sides)
         {
             // A disabled controller observes nothing, and corrects in neither direction.
             bool isDisabled = previous.Observations == 0;
@@ -130,8 +162,19 @@ internal sealed class ScheduleDrift
         }
     }
 
-    private sealed class Saturation
+    private sealed class Period
     {
+        public ulong Views { get; set; }
+
+        public Sides All { get; } = new();
+
+        public Sides Undisturbed { get; } = new();
+    }
+
+    private sealed class Sides
+    {
+        public double Drift => Late.Drift ?? Early.Drift ?? 0;
+
         public Side Late { get; } = new(1);
 
         public Side Early { get; } = new(-1);
@@ -155,6 +198,8 @@ internal sealed class ScheduleDrift
         public double? Drift => consecutive >= Recovery.HoldViews && lost - largestLoss > Recovery.BandSeconds
             ? sign * lost / planned
             : null;
+
+        public SaturatedViews Total => new((long)Math.Round(1e3 * planned), (long)Math.Round(1e3 * sign * lost));
 
         public void Add(bool isSaturated, ulong views, double target, double actual)
         {

@@ -51,7 +51,7 @@ internal static class AffectedRuns
     public static IEnumerable<string> Hints(IEnumerable<Diagnostic> diagnostics, Func<RunKey, string> command)
     {
         List<(string Code, RunKey[] Runs)> left = [.. diagnostics
-            .Select(one => (one.Code, one.Occurrences.SelectMany(found => found.Runs).Select(run => run.Key).ToArray()))
+            .Select(one => (one.Code, one.Occurrences.SelectMany(found => found.Keys).ToArray()))
             .Where(one => one.Item2.Length > 0)];
         while (left.Count > 0)
         {

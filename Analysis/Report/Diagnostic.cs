@@ -17,6 +17,11 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
 
+    /// <summary>An affected run that has no measurement.</summary>
+    public RunKey? Unmeasured { get; init; }
+
+    public RunKey[] Keys => Unmeasured is { } key ? [key] : [.. Runs.Select(run => run.Key)];
+
     /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
     public string? Detail { get; init; }
 
@@ -71,7 +76,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
         {
             Status = one.Status,
             Message = rule.Say(new FindingText(result, [one], isShort: false)),
-            Example = one.Runs is [var first, ..] ? first.Key : null,
+            Example = one.Keys is [var first, ..] ? first : null,
             Causes = AffectedRuns.Causes(Code, one),
         };
 }

@@ -42,7 +42,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         string other = beaten.Concat(others).First();
         string values = $"{Value(Best)} of downtime per upgrade{where}, vs {Value(other)} with {other}.";
         return beaten.Length == 0
-            ? $"With today's flow-go, {Count(result.Seeds, "seed")} show no best set: {Best} has {values}"
+            ? $"With today's flow-go, no set is best after {Count(result.Seeds, "seed")}: {Best} has {values}"
             : $"With today's flow-go, {Best} {(beaten.Length == others.Length ? "is best" : "leads")}: {values}";
     }
 

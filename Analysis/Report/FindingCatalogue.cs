@@ -55,7 +55,8 @@ public static class FindingCatalogue
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
             + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
             + "outage in seconds as `value`.") { Concern = Concern.Halt },
-        new(Harm.IncorrectSeal.Code, Critical, UpgradeFindings.IncorrectSeals,
+        new(Harm.IncorrectSeal.Code, Critical,
+            result => UpgradeFindings.IncorrectSeals(result).Concat(HarmFindings.SealsWithoutUpgrade(result)),
             text => text.InRuns("An incorrect execution result was sealed"),
             "An incorrect execution result was sealed, in the divergence window or after it.")
         { Concern = Concern.Divergence },
@@ -64,14 +65,14 @@ public static class FindingCatalogue
             + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
             + "count as halted.") { Concern = Concern.Halt },
         new(Harm.CollectionOutage.Code, Critical, HarmFindings.CollectionOutages,
-            text => text.InRuns("A cluster stopped collecting transactions"),
-            "Transactions waited, and their cluster finalized no collection for a minute or more. `value` is the "
+            text => text.InRuns("A cluster's transactions reached no block"),
+            "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in simulated seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
         new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
-            text => text.InRuns("The target view time cannot be held"),
+            text => text.InRuns("The target view time was not held"),
             "Cruise control is saturated and still [loses ground](../read-results.md#harms), so epochs end `early` or "
-            + "`late` (the `cause`). If most runs drift, `value` is the mean `schedule-drift`."),
+            + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled."),
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),

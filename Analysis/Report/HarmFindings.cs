@@ -12,6 +12,12 @@ internal static class HarmFindings
     /// <summary>The length of mainnet's epochs.</summary>
     private const double WeekSeconds = 7 * 24 * 3600;
 
+    public static IEnumerable<Occurrence> SealsWithoutUpgrade(ScenarioResult result) =>
+        from sample in result.Samples
+        let runs = sample.Runs.Count(run => run[IncorrectSeals.Count.Name] > 0)
+        where runs > 0
+        select new Occurrence(sample.Scope, new FindingEvidence(runs, sample.Runs.Count));
+
     public static IEnumerable<Occurrence> CollectionOutages(ScenarioResult result) =>
         from sample in result.Samples
         let runs = sample.Runs.Where(Harm.CollectionOutage.IsIn).ToArray()
@@ -29,17 +35,16 @@ internal static class HarmFindings
         {
             Detail = $"for {(runs.Length > 1 ? "up to " : "")}{HaltFindings.Length(longest.Value)}"
                 + (result.TimeCompression is null ? "" : " of compressed time")
-                + (isOpen ? ", until the run ended" : ""),
+                + (isOpen ? ", and still at the end" : ""),
         };
 
     /// <summary>Finds the sets that cannot hold the target view time.</summary>
-    /// <remarks>A long epoch sums good and bad periods, so its drift is the mean over runs. Near a set's limit only
-    /// unlucky runs drift, and short runs give no estimate.</remarks>
+    /// <remarks>Near a set's limit only some runs drift, and short runs give no estimate.</remarks>
     public static IEnumerable<Occurrence> OffSchedule(ScenarioResult result) =>
         from sample in result.Samples
-        let runs = sample.Runs.Where(Harm.OffSchedule.IsIn).ToArray()
+        let runs = Harm.OffSchedule.In(sample.Runs).ToArray()
         where runs.Length > 0
-        let mean = sample.Runs.Average(DriftOf)
+        let mean = ScheduleDrift.Of(sample.Runs) ?? 0
         let isTypical = 2 * runs.Count(run => DriftOf(run) * mean > 0) > sample.Runs.Count
         let side = mean < 0 ? "early" : "late"
         select new Occurrence(sample.Scope, new FindingEvidence(runs.Length, sample.Runs.Count)
@@ -50,7 +55,7 @@ internal static class HarmFindings
         })
         {
             Detail = !isTypical ? $"epochs may end {side}; longer runs would tell"
-                : $"epochs end about {Digits.Percent(Math.Abs(mean))} {side}: "
+                : $"at this rate, epochs end {Digits.Percent(Math.Abs(mean))} {side}: "
                     + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
         };
 

@@ -19,7 +19,7 @@ internal static class HarmText
         ScopedRuns[] own = [.. favoured.Distinct(StringComparer.Ordinal).SelectMany(set =>
             result.Samples.Where(sample => set.Equals(sample.Scope.Set, StringComparison.Ordinal)))];
         IEnumerable<(string Subject, string Predicate)> clauses = Harm.All.SelectMany(harm => Clauses(result, harm,
-            [.. own.Where(sample => sample.Runs.Any(harm.IsIn) && isTold?.Invoke(harm, sample.Scope) is not true)]));
+            [.. own.Where(sample => harm.In(sample.Runs).Any() && isTold?.Invoke(harm, sample.Scope) is not true)]));
         return Inserted(text, string.Join("; ", clauses.GroupBy(one => one.Subject, StringComparer.Ordinal).Select(
             (same, i) => (i == 0 && IsSubject(same.Key) ? "" : $"{same.Key} ")
                 + Joined(same.Select(one => one.Predicate), "and"))));
@@ -44,7 +44,8 @@ internal static class HarmText
         harms.Select(harm => harm.Noun).ToArray() is [_, ..] nouns ? $"{praise}, but {Joined(nouns, "and")}" : praise;
 
     /// <summary>Whether a sentence is already negative or compound, so that "but" would not fit.</summary>
-    private static bool IsQualified(string sentence) => ((string[])[" but ", "; ", " not ", "Inconclusive"])
+    private static bool IsQualified(string sentence) =>
+        ((string[])[" but ", "; ", " not ", "No winner", "Inconclusive"])
         .Any(mark => sentence.Contains(mark, StringComparison.Ordinal));
 
     private static IEnumerable<(string, string)> Clauses(ScenarioResult result, Harm harm, ScopedRuns[] affected)
@@ -55,7 +56,8 @@ internal static class HarmText
         ScopedRuns[] worse = [.. affected.Where(sample => Excess(sample) > 0)
             .GroupBy(sample => sample.Scope.Set, StringComparer.Ordinal).Select(set => set.MaxBy(Excess)!)];
         return worse.Length == 0 ? [("every set", harm.Verb + Shared(affected[0]))]
-            : worse.Length > MostNamed ? [(Invariant($"each of {worse.Length} leading sets"), $"{harm.Verb} in some runs")]
+            : worse.Length > MostNamed
+                ? [(Invariant($"each of {worse.Length} leading sets"), $"{harm.Verb} in some runs")]
             : worse.Select(sample => (sample.Scope.Set!,
                 Counted(sample) + (Least(sample) > 0 ? " (every set does in some)" : "")));
 

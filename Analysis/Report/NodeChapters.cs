@@ -12,14 +12,21 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
     /// <summary>A rollout with more waves is told as one event.</summary>
     private const int MostWaves = 3;
 
+    private const string Repair = "Repair: ";
+
+    /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
+    /// </summary>
+    private SimTime[] Responses => field ??= [.. log.Events.Where(one => OpensIncident(one.Notice))
+        .Select(one => one.At).Where(at => at <= Disruption.BehindHalt(run)?.During.Until)];
+
     public IEnumerable<Chapter> All() =>
     [
-        .. from entry in log.Events
-           let text = Decision(entry.Notice)
-           where text is not null
-           group (entry.At, Text: text) by text into same
+        .. from same in log.Events.GroupBy(entry => Decision(entry.Notice), StringComparer.Ordinal)
+           where same.Key is not null
            from one in same.Index()
-           select new Chapter(one.Item.At, one.Index == 0 ? ChapterKind.Response : ChapterKind.Detail, one.Item.Text),
+           let kind = one.Index > 0 ? ChapterKind.Detail
+               : one.Item.At == Responses.LastOrDefault() ? ChapterKind.Outcome : ChapterKind.Response
+           select new Chapter(one.Item.At, kind, same.Key),
         .. Steps().GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
     ];
 
@@ -55,7 +62,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is ChapterKind.Plan && spec.Pipeline is not null
             && !same.Any(one => spec.Nodes[one.Entry.Node.Index].Role is Role.Execution or Role.Verification);
-        ChapterKind kind = isAside ? ChapterKind.Progress : step.Kind;
+        ChapterKind kind = isAside ? ChapterKind.Progress
+            : step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
         return new Chapter(first.At, kind, StoryWords.Sentence(text)) { Nodes = nodes, Block = step.Block };
     }
 
@@ -63,24 +71,33 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
     {
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
+        ILookup<NodeId, SimTime> starts =
+            log.Events.Where(one => one.Notice is Notice.Runs).ToLookup(one => one.Node, one => one.At);
+        int decisive = Math.Max(1, Responses.Length);
         foreach (TraceEvent entry in log.Events)
         {
             int node = entry.Node.Index;
-            if ((entry.Notice, spec.Upgrade?.Runbook) is (Notice.Diagnosed, _) or (Notice.IncidentNoticed, null))
-                incident++;
+            if (OpensIncident(entry.Notice)) incident++;
             isSporked |= entry.Notice is Notice.Sporked;
-            ChapterKind repair = incident > 1 ? ChapterKind.Progress : ChapterKind.Response;
+            ChapterKind repair = Math.Max(1, incident) == decisive ? ChapterKind.Response : ChapterKind.Progress;
             Step? step = entry.Notice switch
             {
                 Notice.Runs { Image: var image } when (images[node] ?? image) != image => incident > 0
-                    ? new Step(repair, Restart(image)) { Incident = incident, Role = spec.Nodes[node].Role }
+                    ? new Step(repair, Restart(image))
+                    {
+                        Lead = image < images[node] ? Repair : "",
+                        Incident = incident,
+                        Role = spec.Nodes[node].Role,
+                    }
                     : Planned(node, image, entry.At),
                 Notice.Mended { What: var remedy } => new Step(
                     remedy is Remedy.MoreChunkWorkers ? ChapterKind.Detail : repair, Of(remedy))
                 {
-                    Lead = "Repair: ",
+                    Lead = Repair,
                     Incident = incident,
                 },
+                Notice.Ending when incident == 0 && BeginsOutage(entry, starts[entry.Node]) =>
+                    new Step(ChapterKind.Progress, "are stopped by operators") { Role = spec.Nodes[node].Role },
                 Notice.Restored { Backup: not null } => new Step(ChapterKind.Detail, "are restored from a backup"),
                 Notice.Bootstrapped when !isSporked => new Step(ChapterKind.Detail, "join from a snapshot"),
                 _ => Failure(entry.Notice),
@@ -89,6 +106,15 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
             if (step is not null) yield return (entry, step);
         }
     }
+
+    private bool OpensIncident(Notice notice) =>
+        (notice, spec.Upgrade?.Runbook) is (Notice.Diagnosed, _) or (Notice.IncidentNoticed, null);
+
+    /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
+    private bool BeginsOutage(TraceEvent stop, IEnumerable<SimTime> starts) =>
+        starts.FirstOrDefault(at => at >= stop.At, log.EndedAt) is var back && back - stop.At >= EndedOutages.Shortest
+        && run.Disruptions?.Any(one => one.During.From < back && stop.At < one.During.From + EndedOutages.Shortest)
+            is true;
 
     private Step? Failure(Notice notice) => notice switch
     {
@@ -118,8 +144,10 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
             && rollout.Image == image && rollout.Nodes.Contains(node));
         Role role = spec.Nodes[node].Role;
         Step step = new(ChapterKind.Plan, Restart(image));
-        return wave is null ? step with { Role = role is Role.Execution or Role.Verification ? role : null }
-            : step with { Lead = Invariant($"Wave {wave.Wave + 1}: ") };
+        int activations = run.Upgrade?.Changes.Count(change => change.PassedAt <= at) ?? 0;
+        return wave is not null ? step with { Lead = Invariant($"Wave {wave.Wave + 1}: ") }
+            : role is Role.Execution or Role.Verification ? step with { Role = role, Activations = activations }
+            : step;
     }
 
     private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
@@ -130,6 +158,9 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
         public string Lead { get; init; } = "";
 
         public int Incident { get; init; }
+
+        /// <summary>The activations before the step, which tell early nodes from the others.</summary>
+        public int Activations { get; init; }
 
         public Role? Role { get; init; }
     }

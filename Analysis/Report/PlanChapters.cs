@@ -46,7 +46,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, LandmarkLog lo
             ? [.. changes.Select(change => $"the rules of image {change.Image} apply "
                 + (change.Height is { } height ? Invariant($"from block {height}") : "once they are activated"))]
             : [.. (spec.Upgrade?.Rollouts ?? []).Select(rollout => rollout.Image).Distinct()
-                .Select(image => $"nodes switch to image {spec.Upgrade!.Images[image].Name} one by one")];
+                .Select(image => $"nodes switch to image {spec.Upgrade!.Images[image].Name}, each at its own time")];
         return new Chapter(SimTime.Zero, ChapterKind.Plan,
             $"The run starts with {DivergenceText.Count(spec.Nodes.Count, "node")}"
             + (spec.Protocol is { BeginsInFallback: true } ? ", in epoch fallback mode." : ".")
@@ -59,6 +59,9 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, LandmarkLog lo
            where liar.Nodes.Members.Length > 0
            select OfNodes(new Window(SimTime.Zero, SimTime.Never), liar.Nodes,
                $"are Byzantine ({NoticeText.Words(liar.GetType().Name)})"),
+        .. spec.Nodes.Select(node => node.TwinOf).OfType<string>().ToArray() is [_, ..] twins
+            ? [Injected(new Window(SimTime.Zero, SimTime.Never), words.Clause(twins, "are Byzantine (twins)"), twins)]
+            : (Chapter[])[],
         .. from fault in spec.NodeFaults
            where fault.Nodes.Members.Length > 0
            select OfNodes(fault.During, fault.Nodes, fault.Effect switch

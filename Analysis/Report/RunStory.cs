@@ -85,7 +85,7 @@ internal sealed class StoryWords(RunSpec spec, TimeCompression? compression)
     public static string Time(SimTime at, TimeCompression? compression)
     {
         long seconds = (long)Math.Round((compression?.RealTime(at) ?? at).TotalSeconds, MidpointRounding.AwayFromZero);
-        return seconds < CompressionText.HoursFrom.TotalSeconds ? Invariant($"{seconds:N0} s")
+        return compression is null && seconds < CompressionText.HoursFrom.TotalSeconds ? Invariant($"{seconds:N0} s")
             : Invariant($"{seconds / 3_600}:{seconds / 60 % 60:00}:{seconds % 60:00} h");
     }
 

@@ -27,7 +27,7 @@ public static class RunsCsv
         UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All, PipelineMetrics.MessagesOf(MessageKind.Certificate),
         LeaderDispute.Kind.Metric,
         ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
-        ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals,
+        ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =

@@ -21,7 +21,9 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
 
     public string Headline => string.Join(' ', Outcomes().Take(2).DefaultIfEmpty(
-        run.Upgrade is null ? "The run did not halt." : "The run did not halt, and no node diverged."));
+        run.Upgrade is null ? "The run did not halt." : "The run did not halt, and no node diverged.")
+        .Concat(disruptions.Where(IsPlanned).Take(isHalted ? 0 : 1).Select(pause =>
+            $"Sealing paused for {Length(pause.During.Until!.Value - pause.During.From)} at the activation.")));
 
     /// <inheritdoc cref="RunStory.View"/>
     public ulong? View => Main?.View ?? (diverged is [{ Divergence.At: var at }, ..]
@@ -31,6 +33,10 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
     /// <summary>The disruption behind a halt or a collection outage, or else the longest.</summary>
     private Disruption? Main => isHalted ? Disruption.BehindHalt(run)
         : disruptions.MaxBy(one => (one.Of is Progression.Collection && Harm.CollectionOutage.IsIn(run), one.Held));
+
+    private ulong? FirstIncorrectSeal => run[IncorrectSeals.Count.Name] > 0
+        ? Sealed(IncorrectSeals.IsIncorrect, "").FirstOrDefault()?.Block
+        : run.Divergence?.Heights?.FirstIncorrectSeal;
 
     public IEnumerable<Chapter> All() =>
         [.. Divergences(), .. Stuck(), .. disruptions.SelectMany(Of), .. Others(), End()];
@@ -60,26 +66,46 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
     private IEnumerable<string> Outcomes()
     {
         if (run.ForkedSince is not null) yield return "Two blocks of one height were finalized.";
+        if (isHalted && FirstIncorrectSeal is null && Array.Find(disruptions, Precedes) is { } first)
+            yield return Outcome(first);
         if (isHalted)
             yield return Main is { } halt ? Outcome(halt) : $"The run halted: {CauseText.Name(default)}.";
-        if (run.Divergence?.Heights?.FirstIncorrectSeal is { } height)
+        if (FirstIncorrectSeal is { } height)
             yield return Invariant($"An incorrect result was sealed for block {height}.");
         if (Harm.CalledOff.IsIn(run)) yield return "The upgrade was called off.";
         if (isHalted) yield break;
         if (Harm.CollectionOutage.IsIn(run) && Main is not { Of: Progression.Collection })
-            yield return $"A cluster stopped collecting transactions: {CauseText.Name(default)}.";
-        if (Harm.OffSchedule.IsIn(run)) yield return "Cruise control could not hold the target view time.";
+            yield return $"A cluster's transactions reached no block: {CauseText.Name(default)}.";
+        if (ScheduleDrift.Of([run]) is { } drift)
+            yield return $"The run is off schedule: views were {Digits.Percent(Math.Abs(drift))} too "
+                + $"{(drift > 0 ? "long" : "short")}, and cruise control could do no more.";
         if (diverged.Length > 0) yield return Sentence($"{words.Nodes(diverged.Select(one => one.Node))} diverged");
         else if (run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
             yield return "Nodes disagreed on execution results.";
-        if (Main is { } longest) yield return Outcome(longest);
+        if (Main is { } longest && !IsPlanned(longest)) yield return Outcome(longest);
     }
+
+    /// <summary>Whether a stall with another cause began before the main one, and never ended.</summary>
+    private bool Precedes(Disruption one) => one is { IsStall: true, During.Until: null } && Main is { } main
+        && one.Obstacle.Cause != main.Obstacle.Cause && one.During.From + EndedOutages.Shortest <= main.During.From;
 
     private string Outcome(Disruption one) => (one.Of is Progression.Epochs ? "The network entered epoch fallback mode"
         : one.During.Until is { } until
             ? $"{Subject(one)} {(isHalted ? "stopped" : "stalled")} for {Length(until - one.During.From)}"
-        : $"{Subject(one)} stopped for the last {Length(log.EndedAt - one.During.From)} of the run")
-        + $"{CauseText.Because(one.Obstacle)}.";
+        : $"{Subject(one)} stopped from {words.Time(one.During.From)} to the end of the run")
+        + $"{CauseText.Because(one.Obstacle)}.{(IsStillBehind(one) ? " It had not caught up by the end." : "")}";
+
+    /// <summary>Whether a stall is the pause in which execution nodes switch images at a version boundary.</summary>
+    private bool IsPlanned(Disruption one) =>
+        one is { Obstacle.Cause: StallCause.TooFewExecutionNodes, WasDiagnosed: false, During.Until: not null }
+        && !(isHalted && ReferenceEquals(one, Main))
+        && one.Obstacle.Nodes.All(node => node.How is Involvement.Outdated or Involvement.Result)
+        && log.Events.Any(entry => entry.At <= one.SeenAt
+            && entry.Notice is Notice.StoppedAtBoundary or Notice.OutsideVersionRange { IsTooNew: false });
+
+    private bool IsStillBehind(Disruption one) => one is { Of: Progression.Sealing, During.Until: { } until }
+        && log.Chain[^1].Block.Payload is Payload.Main last
+        && last.LastSeal.Height < log.Chain.Last(final => final.At <= until).Block.Height;
 
     private IEnumerable<Chapter> Of(Disruption one)
     {
@@ -93,7 +119,8 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
                     : "");
         bool isNotable = (one.Of is Progression.Epochs || !IsShort(one))
             && ReferenceEquals(one, disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
-        ChapterKind kind = isMain ? ChapterKind.Cause : isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
+        ChapterKind kind = isMain || Precedes(one) ? ChapterKind.Cause
+            : isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
         // An obstacle that arose later did not begin the stall.
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
         if (isLater)
@@ -103,7 +130,8 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
         }
 
         yield return new Chapter(isLater ? one.SeenAt : one.During.From, kind,
-            $"{effect}{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
+            IsPlanned(one) ? $"{effect}, as planned, while execution nodes switch images."
+            : $"{effect}{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
         {
             Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
             Block = one.Obstacle.Height,
@@ -140,9 +168,7 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
     });
 
     private IEnumerable<Chapter> Stuck() =>
-        from one in run.Divergence?.Cases ?? []
-        where one.IsStuck
-        group one by Occasion(one) into same
+        from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).GroupBy(Occasion, StringComparer.Ordinal)
         let nodes = same.Select(one => one.Node).Distinct(StringComparer.Ordinal).ToArray()
         let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
         select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text) { Nodes = nodes };
@@ -157,9 +183,10 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
             yield return new Chapter(message.Since, ChapterKind.Trouble,
                 $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
         ChainHeights? heights = run.Divergence?.Heights;
+        ulong? incorrect = FirstIncorrectSeal;
         foreach (Chapter one in (Chapter[])
         [
-            .. Sealed(seal => seal.Height.Value == heights?.FirstIncorrectSeal, "with an incorrect result"),
+            .. Sealed(seal => seal.Height.Value == incorrect, "with an incorrect result"),
             .. Sealed(seal => seal.Height.Value == heights?.UnplannedChange, "under the new rules, by chance"),
             .. Sealed(seal => seal.IsEmergency, "without approvals, by emergency sealing"),
         ]) yield return one;

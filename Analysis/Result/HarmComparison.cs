@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using MathNet.Numerics.Distributions;
 
 namespace FlowSim.Analysis.Result;
 
@@ -37,7 +38,7 @@ internal sealed class HarmComparison
     /// <summary>The harms that a set has in any run, the gravest first.</summary>
     public IEnumerable<Harm> Of(string set) => Harm.Of(runs[set]);
 
-    public int RunsWith(Harm harm, string set) => runs[set].Count(harm.IsIn);
+    public int RunsWith(Harm harm, string set) => harm.In(runs[set]).Count();
 
     /// <summary>The failures that keep a set from beating another; none unless downtime is a primary metric.</summary>
     /// <remarks>Shares are weighted by the conditions' probabilities. Those within the equivalence margin count as
@@ -47,14 +48,14 @@ internal sealed class HarmComparison
         && own - theirs > WindowMetrics.ShareMargin);
 
     /// <summary>Whether a set has significantly more runs with an incorrect seal than one of its rivals.</summary>
-    /// <remarks>This is an anytime-valid sign test with Bonferroni's correction for the rivals. It counts seeds, as a
-    /// seed's runs under several conditions are not independent.</remarks>
+    /// <remarks>This is a one-sided sign test over seeds, as a seed's runs under several conditions are not
+    /// independent. It has no correction for multiplicity: adding a rival must not make such a set eligible.</remarks>
     public bool SealsMoreIncorrectly(string set, IReadOnlyList<string> rivals) =>
         RunsWith(Harm.IncorrectSeal, set) > 0 && rivals.Any(rival =>
         {
             int[] excess = [.. ExcessBySeed(set, rival)];
             int more = excess.Count(one => one > 0), fewer = excess.Count(one => one < 0);
-            return more > fewer && SequentialTest.OfSigns(more + fewer, more) * Judgement.Alpha >= rivals.Count;
+            return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < Judgement.Alpha;
         });
 
     private IEnumerable<int> ExcessBySeed(string set, string rival) =>

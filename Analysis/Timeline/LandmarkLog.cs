@@ -16,6 +16,7 @@ internal sealed class LandmarkLog : IProbe
 
     public void On(in TraceEvent entry)
     {
+        EndedAt = entry.At;
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block } when chain.Count == 0 || block.Height > chain[^1].Block.Height:
@@ -25,7 +26,7 @@ internal sealed class LandmarkLog : IProbe
                 or Notice.OutsideVersionRange or Notice.UnsupportedVersion or Notice.ChunkCrashed or Notice.Diverged
                 or Notice.ChunkFault or Notice.ExecutionFork or Notice.RefusedToStart or Notice.IncidentNoticed
                 or Notice.Diagnosed or Notice.Mended or Notice.CalledOff or Notice.Sporked or Notice.Skipped
-                or Notice.WaveReviewed { GoesOn: false }:
+                or Notice.WaveReviewed { GoesOn: false } or Notice.Ending { Cause: StopCause.Plan }:
                 events.Add(entry);
                 break;
         }

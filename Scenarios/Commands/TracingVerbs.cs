@@ -19,18 +19,17 @@ internal static class ExplainVerb
             Arity = ArgumentArity.ZeroOrOne,
         };
         SelectionOptions which = new();
-        Option<string> results = MakingOptions.ResultsOption();
+        MakingOptions making = new();
         Command verb = new("explain", """
             Tell a run's story: the plan, what went wrong and why, and the repair.
             Takes the worst of the selected runs. With the optional VIEW, explains that view of one run instead.
             """)
         {
-            file, view, which.Scenario, which.Set, which.Seed, results,
+            file, view, which.Scenario, which.Set, which.Seed, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = new(parsed.GetRequiredValue(file), which.Of(parsed), parsed.GetRequiredValue(results),
-                Environment.ProcessorCount, IsFresh: false, IsWatched: true);
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             if (parsed.GetValue(view) is not { } text)
                 return Interruption.Guard(error, cancel => Tell(options, output, error, cancel));
             View asked = new((ulong)CommandLine.Number("VIEW", text, 0, long.MaxValue, 0));

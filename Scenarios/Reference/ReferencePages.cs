@@ -247,7 +247,7 @@ internal static class MetricsPage
     [
         ("Transaction latency", ArrivalObserver.Kind.Metrics),
         ("Consensus", [.. ConsensusObserver.Kind.Metrics, .. FinalityLag.Kind.Metrics]),
-        ("Transactions, execution and seals", PipelineObserver.Kind.Metrics),
+        ("Transactions, execution and seals", [.. PipelineObserver.Kind.Metrics, IncorrectSeals.Count]),
         ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
         ("Recovery", [.. RecoveryMetrics.All, ScriptedRecoveries.Count]),

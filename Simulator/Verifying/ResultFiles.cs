@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using FlowSim.HotStuff;
 using FlowSim.Pipeline;
 
@@ -109,10 +108,10 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
     public bool IsShared { get; set; }
 
     /// <summary>The node's own approvals of the result's chunks.</summary>
-    public ImmutableArray<ResultApproval> Approvals { get; set; } = [];
+    public ResultApproval[] Approvals { get; set; } = [];
 
     /// <summary>Approvals withheld until the node trusts the previous result.</summary>
-    public ImmutableArray<ResultApproval> Withheld { get; set; } = [];
+    public ResultApproval[] Withheld { get; set; } = [];
 
     /// <summary>Whether the node found a chunk fault in the result.</summary>
     public bool HasFault { get; set; }
@@ -132,7 +131,7 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
     }
 
     /// <summary>A disk's record without approvals or chunk faults.</summary>
-    public ResultFile WithoutVerdicts() => !HasFault && Approvals.IsEmpty && Withheld.IsEmpty ? this
+    public ResultFile WithoutVerdicts() => !HasFault && Approvals.Length == 0 && Withheld.Length == 0 ? this
         : new(Result, Within) { executors = executors.Copy(), IsShared = true };
 
     public ResultFile Copy() => new(Result, Within)

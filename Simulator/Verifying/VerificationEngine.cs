@@ -52,7 +52,7 @@ public sealed class VerificationEngine : IEngine
         queue = new ChunkQueue(hasMoreWorkers ? int.MaxValue : spec.ChunkWorkers);
         foreach (ResultFile written in disk.Files)
         {
-            if (!written.Withheld.IsEmpty) withholding.Add(written.Result);
+            if (written.Withheld.Length > 0) withholding.Add(written.Result);
         }
 
         requester = new ChunkRequester(start, spec);
@@ -235,13 +235,13 @@ public sealed class VerificationEngine : IEngine
             return;
         }
 
-        if (file.Withheld.IsEmpty) withholding.Add(file.Result);
-        file.Withheld = file.Withheld.Add(approval);
+        if (file.Withheld.Length == 0) withholding.Add(file.Result);
+        file.Withheld = [.. file.Withheld, approval];
     }
 
     private static void Approve(ResultFile? file, ResultApproval approval, Effects into)
     {
-        file?.Approvals = file.Approvals.Add(approval);
+        file?.Approvals = [.. file.Approvals, approval];
         into.Report(new Notice.Approved(approval));
         into.Multicast(Audience.Of(Role.Consensus), new Message.Pipeline.Approval(approval));
     }

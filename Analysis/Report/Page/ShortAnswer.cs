@@ -71,7 +71,8 @@ public static class ShortAnswer
     /// </summary>
     private static string Numbers(IReadOnlyList<KeyNumber> numbers, int width)
     {
-        if (numbers.Count == 0) return "";
+        // Counts that are all zero only repeat the conclusion.
+        if (numbers.All(number => number.Value.StartsWith("0 of ", StringComparison.Ordinal))) return "";
         IReadOnlyList<string>[] labels =
             [.. numbers.Select(number => number.Parts ?? [char.ToLowerInvariant(number.Label[0]) + number.Label[1..]])];
         string[] shared = labels[0] is [_, _] ? [.. labels[0].Where(part =>

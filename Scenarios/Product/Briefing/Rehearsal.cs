@@ -117,7 +117,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
 
     /// <summary>The harms that <see cref="Stuck"/> does not count, as a clause; empty for none.</summary>
     internal string OtherHarms => Harm.All
-        .Select(harm => (Harm: harm, Runs: Runs.Count(run => harm.IsIn(run) && !(harm == Harm.Halt && IsStuck(run)))))
+        .Select(harm => (Harm: harm, Runs: harm.In(Runs).Count(run => !(harm == Harm.Halt && IsStuck(run)))))
         .Where(one => one.Runs > 0).Select(one => HarmText.InRuns(one.Harm, one.Runs, Runs.Count)).ToArray()
         is [_, ..] harms ? $"the network {Words.List(harms)}" : "";
 

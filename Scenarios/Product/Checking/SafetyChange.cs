@@ -26,7 +26,10 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         ([new(WindowMetrics.Halted, "halted runs", _ => 1)],
             [new(HaltedAtEnd, "runs that ended halted or stalled", _ => 1)]),
         ([new(WindowMetrics.IncorrectSeal, "runs with an incorrect seal", _ => 1)],
-            [new(MetricCatalogue.Named(ConsistentButWrong.Kind.Name), "undetected incorrect seals", null)]),
+            [
+                new(MetricCatalogue.Named(ConsistentButWrong.Kind.Name), "undetected incorrect seals", null),
+                new(IncorrectSeals.Count, "incorrect seals", null),
+            ]),
         (
             [
                 new(WindowMetrics.Diverged, "diverged execution nodes", run => CountedWindow.Of(run)?.Executors),

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using FlowSim.Kernel;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;

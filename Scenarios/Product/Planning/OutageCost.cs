@@ -1,6 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Chain;
-using FlowSim.Kernel;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;

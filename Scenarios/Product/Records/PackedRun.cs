@@ -27,6 +27,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Outages = "outages_ns";
     private const string Blocks = "blocks";
     private const string Clamps = "clamps";
+    private const string Saturated = "saturated_ms";
     private const string Names = "names";
 
     /// <summary>Encodes a record as Brotli-compressed JSON.</summary>
@@ -76,9 +77,8 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             SplitMesh = GossipJson.Mesh(gossip),
             Oversized = GossipJson.Message(gossip),
             FinalizedBlocks = root.TryGetProperty(Blocks, out JsonElement blocks) ? blocks.GetInt64() : null,
-            Clamps = root.TryGetProperty(Clamps, out JsonElement clamps)
-                ? RuleClamps.Of([.. clamps.EnumerateArray().Select(count => count.GetInt64())])
-                : null,
+            Clamps = RuleClamps.Of(Integers(root, Clamps)),
+            Saturation = Saturation.Of(Integers(root, Saturated)),
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -115,6 +115,8 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             text[Outages] = new JsonArray(stalls.Finalization.Nanoseconds, stalls.Sealing.Nanoseconds);
         if (run.FinalizedBlocks is { } blocks) text[Blocks] = blocks;
         if (run.Clamps is { } clamps) text[Clamps] = new JsonArray([.. clamps.Numbers.Select(one => (JsonNode)one)]);
+        if (run.Saturation is { } views)
+            text[Saturated] = new JsonArray([.. views.Numbers.Select(one => (JsonNode)one)]);
         if (record.Names.Count > 0)
             text[Names] = new JsonArray(
                 [.. record.Names.Select(key => new JsonArray(key.Scenario, key.Set, key.Seed))]);
@@ -165,4 +167,8 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
 
         return values;
     }
+
+    private static long[]? Integers(JsonElement root, string name) => root.TryGetProperty(name, out JsonElement all)
+        ? [.. all.EnumerateArray().Select(one => one.GetInt64())]
+        : null;
 }

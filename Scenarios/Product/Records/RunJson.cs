@@ -38,6 +38,7 @@ internal sealed class RunJson
     public long? FinalizedBlocks { get; init; }
     public string? RuleAnswers { get; init; }
     public IReadOnlyList<long>? Clamps { get; init; }
+    public IReadOnlyList<long>? SaturatedMs { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -72,6 +73,7 @@ internal sealed class RunJson
             FinalizedBlocks = run.FinalizedBlocks,
             RuleAnswers = run.RuleAnswers,
             Clamps = run.Clamps?.Numbers,
+            SaturatedMs = run.Saturation?.Numbers,
         };
     }
 
@@ -96,6 +98,7 @@ internal sealed class RunJson
             FinalizedBlocks = FinalizedBlocks,
             RuleAnswers = RuleAnswers,
             Clamps = RuleClamps.Of(Clamps),
+            Saturation = Saturation.Of(SaturatedMs),
         });
 
     /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>

@@ -31,13 +31,16 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
         {
             return RecordOf(id, Simulation.Run(spec, [observer, .. oracles, .. others], seams, cancel), observer);
         }
-        catch (InvariantViolation broken)
-            when (broken.InnerException is null or ByzantineThresholdExceededException && !observer.ToleratesFaults)
+        catch (InvariantViolation broken) when (IsResult(broken, observer))
         {
             broken.IsResult = true;
             throw;
         }
     }
+
+    /// <inheritdoc cref="InvariantViolation.IsResult"/>
+    public static bool IsResult(InvariantViolation broken, RunObserver observer) =>
+        broken.InnerException is null or ByzantineThresholdExceededException && !observer.ToleratesFaults;
 
     public static RunRecord RecordOf(string id, RunResult result, RunObserver observer) => new(
         id, Build.Hash, result.Digest, result.Checkpoints, result.EndedAt.Nanoseconds, observer.HighestView,

@@ -130,6 +130,8 @@ public sealed class OneRun(PlannedRun run, string results)
 {
     public PlannedRun Run { get; } = run;
 
+    internal bool IsCached => RecordStore.In(results, _ => { }).Has(Run.Id);
+
     /// <summary>A warning line if the scenario uses time compression; otherwise empty.</summary>
     internal string Clock =>
         Run.Scenario.Compression is { } compression ? $"{CompressionText.Clock(compression)}\n" : "";

@@ -2,7 +2,9 @@ using System.Threading;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Timeline;
+using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Replaying;
 
@@ -12,13 +14,30 @@ internal static class ToldRun
     /// <summary>The length of a printed story, with the run's name and the command that follows it.</summary>
     private const int MostLines = 20;
 
-    /// <exception cref="InvariantViolation">The run violates an invariant, or differs from its record.</exception>
+    /// <remarks>A cached run has passed its checks. In any other, a violation by too many faulty nodes ends the story.
+    /// </remarks>
+    /// <exception cref="InvariantViolation">FlowSim failed, or the run differs from its record.</exception>
     public static RunStory Story(OneRun one, TextWriter error, CancellationToken cancel)
     {
         PlannedRun run = one.Run;
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
         LandmarkLog log = new();
-        RunResult result = Simulation.Run(run.Spec, [observer, log], cancel: cancel);
+        IReadOnlyList<IProbe> oracles = one.IsCached ? [] : OracleCatalogue.All(run.Spec);
+        RunResult result;
+        try
+        {
+            result = Simulation.Run(run.Spec, [observer, log, .. oracles], cancel: cancel);
+        }
+        catch (InvariantViolation broken) when (RunRecorder.IsResult(broken, observer))
+        {
+            observer.End(log.EndedAt);
+            return RunStory.Of(run.Spec, observer.Measure(), log, run.Scenario.Compression) with
+            {
+                Headline = $"More nodes were faulty than the protocol tolerates: {broken.Message.TrimEnd('.')}.",
+                View = observer.HighestView,
+            };
+        }
+
         one.Confirm(result.Digest, error, cancel);
         return RunStory.Of(run.Spec, observer.Measure(result), log, run.Scenario.Compression);
     }
@@ -29,7 +48,7 @@ internal static class ToldRun
     [
         title, .. story.Lines(MostLines - 2),
         .. story.View is { } view
-            ? [FormattableString.Invariant($"Events: {replay} --views {view - Math.Min(view - 1, 5)}..{view + 1}")]
+            ? [FormattableString.Invariant($"Events: {replay} --views {Math.Max(view, 6) - 5}..{view + 1}")]
             : (string[])[],
     ];
 }

@@ -27,7 +27,8 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         };
         output.Write(CommandHint.Decide(options, outcome.Result));
         output.Write($"Results: {Last} ({files})\n");
-        if (TellsExample && !outcome.IsOfVariants)
-            output.Write(CommandHint.Stories(options, ResultText.Of(outcome.Result).Diagnostics, outcome.Example));
+        if (!TellsExample) return;
+        output.Write(CommandHint.Stories(
+            options, ResultText.Of(outcome.Result).Diagnostics, outcome.IsOfVariants ? null : outcome.Example));
     }
 }

@@ -25,6 +25,7 @@ internal static class OverloadSearch
                    arm.Impact.Of(RolloutImpact.SealingLag)!.After.N)
                {
                    Set = arm.Set,
+                   Example = arm.Impact.Steepest,
                    Detail = FormattableString.Invariant(
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
                    // The divergence report shows this problem too, except in a 'rare-cause' study, where it omits the

@@ -108,7 +108,11 @@ internal static class ProblemSearch
         ResultProblem[] chains = [.. OfChains(records.Scenario, records.Measured,
             [.. records.Failures.Where(done => done.Failure!.IsResult)
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
-            records.OfAsked.Measured)];
+            records.OfAsked.Measured).Select(one => one.Kind is not ProblemKind.ProtocolViolation ? one : one with
+            {
+                Example = records.Failures.First(done => done.Failure!.IsResult
+                    && Same(GroupOf(records.Scenario, done.Run.Set.Name), one.Set)).Run.Key,
+            })];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
         // stall that began during a rollout.

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class TerminalExporter(TextWriter output, int? columns) : IExporter
 {
     private readonly List<ScenarioResult> results = [];
-    private readonly Dictionary<string, RunKey> examples = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RunKey?> examples = new(StringComparer.Ordinal);
 
     /// <summary>Whether each result is printed with a few key numbers, instead of its tables and notes.</summary>
     public bool IsShort { get; init; }
@@ -73,8 +73,9 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         output.Write(report);
         if (results.MaxBy(result => result.Status) is not { } next) return;
         if (IsShort) output.Write(CommandHint.Details(options, next.Scenario));
-        else if (examples.TryGetValue(next.Scenario, out RunKey run))
-            output.Write(CommandHint.Stories(options, ResultText.Of(next).Diagnostics, run));
+        else
+            output.Write(CommandHint.Stories(
+                options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
     }
 
     private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
@@ -85,7 +86,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);
         else StatementWriter.WriteTerminal(output, statement, columns);
         if (!IsShort || Explain is null) return;
-        foreach (string line in AffectedRuns.Hints(FirstScreen.Of(statement.Diagnostics).First, Explain))
+        var screen = FirstScreen.Of(statement.Diagnostics);
+        foreach (string line in AffectedRuns.Hints([.. screen.Errors, .. screen.First], Explain))
             output.Write($"  {line}\n");
     }
 }

@@ -16,16 +16,18 @@ internal static class WorstRun
     {
         Selection asked = options.Selection;
         var file = ScenarioFile.Load(options.File, asked);
-        if (asked.Of(Plan.Sample(file, asked.Seed)) is [var only]) return (only, "");
+        if (Selected(Plan.Sample(file, asked.Seed)) is [var only]) return (only, "");
         RunLimits.RefuseReport(file, asked);
-        IReadOnlyList<PlannedRun> runs = asked.Of(Plan.Of(file));
+        IReadOnlyList<PlannedRun> runs = Selected(Plan.Of(file));
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        if (!runs.Any(IsCached) && asked.Of(Plan.Of(file, isWatched: false)) is var unwatched
+        if (!runs.Any(IsCached) && Selected(Plan.Of(file, isWatched: false)) is var unwatched
             && unwatched.Any(IsCached)) runs = unwatched;
         if (runs.Any(IsCached))
         {
             int cached = runs.Count(IsCached);
-            return (Among(runs.Where(IsCached), store.Find), Invariant($" (the worst of {cached} ")
+            PlannedRun worst = runs.FirstOrDefault(run => store.HasViolation(run.Id))
+                ?? Among(runs.Where(IsCached), store.Find);
+            return (worst, Invariant($" (the worst of {cached} ")
                 + (cached == runs.Count ? "runs)" : Invariant($"cached, out of {runs.Count} runs)")));
         }
 
@@ -35,12 +37,18 @@ internal static class WorstRun
         foreach (PlannedRun[] some in runs.Chunk(16 * options.Workers))
         {
             memory.Simulate(file, some, _ => { }, cancel);
+            if (Array.Find(some, run => memory.FailureOf(run) is { IsResult: true }) is { } broken) return (broken, "");
             foreach (PlannedRun run in some) records[run.Key] = memory.Find(run)?.Compact();
         }
 
         return (Among(runs, run => records[run.Key]), Invariant($" (the worst of {runs.Count} runs)"));
 
-        bool IsCached(PlannedRun run) => store.Has(run.Id);
+        bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
+
+        // With a set and a seed, the scenario's name selects one run. Otherwise, it includes its conditions.
+        IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) => asked is { Set: not null, Seed: not null }
+            ? asked.Of(plan)
+            : [.. asked.Of(plan), .. OtherWorlds.Of(asked.Of(plan), plan)];
     }
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>

@@ -28,7 +28,7 @@ public sealed class HarmCaseTests
 
     [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 3 }, during: 150s..240s } ]")]
     [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 3 }, during: 80s..170s } ]")]
-    [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 2 }, during: 120s..1h } ]")]
+    [TestCase(Epoch, "faults: [ { crash: { role: consensus, count: 2 }, during: 120s..20m } ]")]
     [TestCase("epoch: { views: 300, target-view-time: 800ms, behind-schedule: 220s }", "")]
     public void A_disturbance_that_the_epoch_cannot_make_up_is_no_drift(string epoch, string faults)
     {
@@ -38,10 +38,45 @@ public sealed class HarmCaseTests
     }
 
     [TestCase("{ crash: { role: consensus, count: 3 }, during: 60s..150s }")]
-    [TestCase("{ crash: { role: consensus, count: 1 }, during: 0s..1h }")]
+    [TestCase("{ crash: { role: consensus, count: 1 }, during: 0s..20m }")]
     public void A_temporary_fault_hides_no_drift(string fault) => Assert.That(Finding(Result(Text(Committee, Epoch,
         Whole, "parameters: { cruise-ctl-min-view-duration: 900ms }", $"faults: [ {fault} ]")), "off-schedule")?.Cause,
         Is.EqualTo("late"));
+
+    [TestCase("{ OFFLINE, during: 40s..240h }")]
+    [TestCase("{ OFFLINE, during: 0s.. }, { clock-skew: 1ms, of: { nodes: [consensus-001] }, during: 140s.. }")]
+    [TestCase("{ OFFLINE, during: 0s..40s }, { OFFLINE, during: 55s..95s }, { OFFLINE, during: 110s..150s }")]
+    public void A_long_or_recurring_fault_causes_a_drift(string faults) => Assert.That(Finding(Result(Text(Committee,
+        "epoch: { views: 1000, target-view-time: 250ms }", "duration: 150s", $"faults: [ {faults} ]"
+            .Replace("OFFLINE", "crash: { nodes: [consensus-007] }", StringComparison.Ordinal))),
+        "off-schedule")?.Cause, Is.EqualTo("late"));
+
+    /// <summary>Near the limit, some short runs drift under either target.</summary>
+    [TestCase("410ms", true)]
+    [TestCase("450ms", false)]
+    [Long]
+    public void Pooled_short_runs_agree_with_a_long_epoch(string target, bool isLate)
+    {
+        string Of(string views) => Text(Committee, Whole, $"epoch: {{ views: {views}, target-view-time: {target} }}",
+            "faults: [ { crash: { nodes: [consensus-007] }, during: 0s.. } ]");
+
+        ScenarioResult result = Result(Of("500").Replace("[1]", "1..30", StringComparison.Ordinal));
+        Assert.That(Result(Of("15000")).Samples[0].Runs[0]["epoch-end-error"] > 60, Is.EqualTo(isLate));
+        Assert.That(result.Samples[0].Runs.Count(Harm.OffSchedule.IsIn), Is.InRange(1, 29));
+        Assert.That(Finding(result, "off-schedule") is not null, Is.EqualTo(isLate));
+    }
+
+    [TestCase("0", true)]
+    [TestCase("1", false)]
+    public void An_incorrect_seal_needs_no_upgrade(string approvals, bool isSealed)
+    {
+        using Tiny tiny = new(Text(Roles, "duration: 40s",
+            "pipeline: { behaviours: [ { name: bad, of: { role: execution }, sensitivity: 1 } ], "
+            + $"switches: {{ required-construction-seal-approvals: {approvals} }} }}"));
+        Assert.That(tiny.Run().Output.Contains("[incorrect-seal]", StringComparison.Ordinal), Is.EqualTo(isSealed));
+        Assert.That(tiny.Call("explain").Output,
+            Does.Contain(isSealed ? "An incorrect result was sealed for block 1." : "refused chunk 0 of block 1"));
+    }
 
     [Test, Long]
     public void Half_second_views_are_faster_but_off_schedule()
@@ -64,6 +99,11 @@ public sealed class HarmCaseTests
         Assert.That(found?.Cause, Is.EqualTo(cause));
         Assert.That(found?.FirstSeconds, cause is null ? Is.Null : Is.EqualTo(60).Within(5));
     }
+
+    [Test]
+    public void Collections_that_reach_no_block_are_an_outage() => Assert.That(Finding(Result(Text(Roles,
+        "duration: 130s", "faults: [ { partition: [{ role: collection }, { role: consensus }], during: 40s.. } ]")),
+        "collection-outage")?.FirstSeconds, Is.EqualTo(40).Within(10));
 
     [TestCase("pipeline: { workload: { rate: 0.01 } }")]
     [TestCase("faults: [ { crash: { role: access }, during: 60s..200s } ]")]
@@ -111,7 +151,8 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Case("wrong-seals-best"));
         Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
-        Assert.That(result.Answer, Does.Contain("halts in").And.Not.Contain("four is best"));
+        Assert.That(result.Answer, Does.Contain("halts in"));
+        Assert.That(result.Decision.Best, Has.None.EqualTo("four"));
     }
 
     [Test, Long]

@@ -90,11 +90,13 @@ public sealed class HarmTableTests
         Assert.That(Answer(outcome), Does.Match($"but every set .*({Words[harm]})"));
     }
 
-    /// <summary>The e-value of n equal signs is 2^n / (n + 1), which first exceeds 20 at n = 8.</summary>
-    [TestCase(7UL, SetPlace.Winner)]
-    [TestCase(8UL, SetPlace.SealsIncorrectly)]
+    /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a
+    /// further rival, changes nothing.</summary>
+    [TestCase(4UL, SetPlace.Winner)]
+    [TestCase(5UL, SetPlace.SealsIncorrectly)]
     public void Significantly_more_incorrect_seals_disqualify(ulong seeds, SetPlace place) => Assert.That(
-        Evaluation.Of(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides, Sets)).Result.Decision!
+        Evaluation.Of(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides,
+            Sets[..^1] + ", { name: fast-too, hotstuff-min-timeout: 2s } ]")).Result.Decision!
             .PlaceOf("fast").Place, Is.EqualTo(place));
 
     private static string Answer(ScenarioOutcome outcome) => ResultText.Of(outcome.Result).Answer;

@@ -20,12 +20,15 @@ public sealed class HopelessPlanTests
         """;
 
     private const string TooLong =
-        "the target view time is 1000ms, but cruise control limits views to at most 910ms, so epochs end early; write "
-        + "'cruise-ctl-max-view-duration: 1110ms' and 'hotstuff-min-timeout: 1245ms' or more, or a shorter target";
+        "the target view time is 1000ms, but cruise control limits views to at most 910ms, so epochs can end early; "
+        + "write 'cruise-ctl-max-view-duration: 1110ms' and 'hotstuff-min-timeout: 1245ms' or more, or a shorter "
+        + "target";
 
-    private const string TooFew =
+    private const string NoQuorum =
         "from 1m0s to the end of the run at most 57.1 % of the consensus weight can vote together, and a QC needs more "
-        + "than two thirds: finalization halts; write an end for the fault, as in 'during: 1m0s..2m0s', or fewer nodes";
+        + "than two thirds: finalization halts; ";
+
+    private const string TooFew = NoQuorum + "write an end for the fault, as in 'during: 1m0s..2m0s', or fewer nodes";
 
     /// <summary>Three honest nodes of seven, and the leader of its own block.</summary>
     private const string Silent =
@@ -57,7 +60,8 @@ public sealed class HopelessPlanTests
         + "2000ms, so healthy views can fail; write 'hotstuff-min-timeout: 2135ms' or more")]
     [TestCase("name: third", "name: third, cruise-ctl-enabled: false, epoch: { target-view-time: 1s }", null)]
     [TestCase("seeds:", "faults: [ { crash: { role: consensus, count: 3 }, during: 60s.. } ]\n    seeds:", TooFew)]
-    [TestCase("seeds:", "faults: [ { pause: { role: consensus, count: 3 }, during: 60s..300s } ]\n    seeds:", TooFew)]
+    [TestCase("seeds:", "faults: [ { pause: { role: consensus, count: 3 }, during: 60s..300s } ]\n    seeds:",
+        NoQuorum + "the fault outlasts the run, so write an earlier end, or a longer run")]
     [TestCase("seeds:", "faults: [ { crash: { role: consensus, count: 3 }, during: 60s..299s } ]\n    seeds:", null)]
     [TestCase("seeds:", "faults: [ { crash: { role: consensus, count: 2 }, during: 60s.. } ]\n    seeds:", null)]
     [TestCase("seeds:", "faults: [ { partition: [ { nodes: [consensus-001, consensus-002, consensus-003] }, rest ], "

@@ -119,6 +119,8 @@ public sealed class OnceWrongTests
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(output, Does.Match(@"(?s)Error: More nodes were faulty .*conflicting\s+QCs"));
         Assert.That(tiny.Problems().Select(one => one.Kind), Does.Contain("protocol-violation"));
+        Assert.That(output, Does.Match(@"\(violation.*\): flowsim explain"));
+        Assert.That(tiny.Call("explain").Output, Does.Match(@"(?s)conflicting\s+QCs.*are Byzantine"));
     }
 
     [Test]

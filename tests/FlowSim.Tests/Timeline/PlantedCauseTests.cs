@@ -1,10 +1,3 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Timeline;
-using FlowSim.Network;
-using FlowSim.Scenarios.Planning;
-using FlowSim.Specs;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Timeline;
@@ -58,6 +51,25 @@ public sealed class PlantedCauseTests
 
         told.AssertHalt(cause, ((Payload.Main)told.Last.Payload!).LastSeal.Height.Next, nodes);
         Assert.That(new Told(AllButOne(nodes) is "" ? "" : keys, AllButOne(nodes)).IsHalted, Is.False);
+    }
+
+    [TestCase("{ crash: { role: execution }, during: 20s..22s }, { partition: [{ role: collection }, "
+        + "{ role: execution }], during: 21s.. }", "no node could serve a collection")]
+    [TestCase("{ crash: { role: verification }, during: 20s..22s }, { slow-link: { extra: 30m }, "
+        + "from: { role: execution }, to: { role: verification }, during: 18s.. }", "cause not identified")]
+    [TestCase("{ crash: { role: verification }, during: 20s.. }, { crash: { role: consensus }, during: 160s.. }",
+        "^Sealing stopped[^.]*verifiers")]
+    public void The_headline_blames_no_bystander(string faults, string headline) =>
+        Assert.That(new Told($"faults: [ {faults} ]", "", seconds: 200).Story.Headline, Does.Match(headline));
+
+    [Test]
+    public void A_halt_names_the_nodes_that_sustain_it()
+    {
+        const string nodes = "consensus-003, consensus-004";
+        Told told = new("faults: [ { crash: { nodes: [consensus-001, consensus-002] }, during: 20s..40s }, "
+            + "{ crash: NODES, during: 35s.. } ]", nodes);
+
+        told.AssertHalt("lost-quorum", told.Last.Height.Next, nodes);
     }
 
     [Test]

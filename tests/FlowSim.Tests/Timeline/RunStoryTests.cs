@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Timeline;
@@ -94,6 +93,24 @@ public sealed class RunStoryTests
         Assert.That(story.Count(letter => letter == '\n'), Is.AtMost(20));
         Assert.That(story, Does.Match(@"(?s)Plan: .*refused chunk 1 of block 347\..*verification-007,\s+-010\s+and\s+"
             + "-016.*610 s  An alert.*1,210 s  Operators' diagnosis.*Repair: .*Sealing resumes"));
+    }
+
+    [TestCase("plain", "5", @"(?s)123 s  verification-\d+ and -\d+ restart.*Repair: [^\n]*verif[^\n]*old.*resumes")]
+    [TestCase("max-version", "3", @"(?s)did not halt.* paused for 37 s at the activation.*as planned")]
+    [Long]
+    public void A_story_tells_early_nodes_the_repair_that_worked_and_a_planned_pause(
+        string set, string seed, string pattern)
+    {
+        using Tiny tiny = new(Tidy.Repository.Text("tests/FlowSim.Tests/Answers/cases/two-repairs.yaml"));
+        Assert.That(tiny.Call("explain", "--set", set, "--seed", seed).Output, Does.Match(pattern));
+    }
+
+    [Test]
+    public void The_worst_run_may_be_under_a_condition()
+    {
+        using Tiny tiny = new(Healthy + $"\n    conditions: [ {{ name: two, {Halting[Healthy.Length..].Trim()} }} ]");
+        Assert.That(tiny.Call("explain", "--seed", "1").Output, Does.StartWith("tiny@two, set").And.Contain(Cause));
+        Assert.That(tiny.Call("explain", "--set", "base", "--seed", "1").Output, Does.Contain("did not halt"));
     }
 
     [Test]

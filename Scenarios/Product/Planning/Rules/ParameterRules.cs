@@ -64,7 +64,7 @@ internal static class ParameterRules
                     + $"{Text(enough + RoomToArrive)}' or more, or ";
             yield return new Note("target above the longest view",
                 $"the target view time is {Text(target)}, but cruise control limits views to at most {Text(longest)}, "
-                + $"so epochs end early; write {longer}a shorter target");
+                + $"so epochs can end early; write {longer}a shorter target");
         }
 
         if (target < cruise.MinViewDuration)

@@ -82,7 +82,7 @@ public sealed class PlanRuleTests
             "sets: [ { name: one }, { name: two, epoch: { target-view-time: 700ms } } ]"), "the same fault covers"),
         ["ImageRules.Unused"] = (World($"upgrade: {{ {Images} }}"), "no node gets image 'new'"),
         ["ImageRules.Alike"] = (Grid("{ name: two }"), "no image has 'behaviours'"),
-        ["ParameterRules.Limits"] = (World("epoch: { views: 300, target-view-time: 2s }"), "so epochs end early"),
+        ["ParameterRules.Limits"] = (World("epoch: { views: 300, target-view-time: 2s }"), "so epochs can end early"),
         ["ParameterRules.OfImages"] = (Newer("parameters: { cruise-ctl-max-view-duration: 5s }"),
             "with image 'newer' views time out"),
         ["MemberRules.NoQuorum"] = (Fault("crash: { role: consensus }", "50s.."),

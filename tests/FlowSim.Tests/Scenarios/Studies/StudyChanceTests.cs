@@ -50,10 +50,16 @@ public sealed class StudyChanceTests
     [Test, Long]
     public async Task Files_checks_and_the_report_have_the_weighted_sum()
     {
-        using Tiny tiny = new(Study);
+        // Here 'steady' always pauses for longer, but its verifiers do not depend on their operators.
+        string study = Study
+            .Replace("operators: { swap-delay: 1m }", "change: { chunks-affected: 100% }", StringComparison.Ordinal)
+            .Replace("swap-delay: 40s }", "swap-delay: 3m }, verifiers: like-execution", StringComparison.Ordinal)
+            .Replace("recovery: runbook", "recovery: { diagnosis: 1m }", StringComparison.Ordinal)
+            .Replace("name: slow", "name: breaking", StringComparison.Ordinal);
+        using Tiny tiny = new(study);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("Break-even").And.Contain("halts if slow (20%)"));
+        Assert.That(output, Does.Contain("Break-even").And.Contain("halts if breaking (20%)"));
         Assert.That(Estimate(tiny, "usual"), Is.EqualTo(Recomputed(tiny, "usual", 0.2)).Within(1e-3));
         double even =
             tiny.Result().GetProperty("downtime").All("breakEvens").Single().GetProperty("chance").GetDouble();
@@ -62,15 +68,15 @@ public sealed class StudyChanceTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"), true);
         await report.ChooseTab("Chances");
-        Assert.That(await report.Text("#leaders b"), Is.EqualTo("usual"));
+        Assert.That(await report.Texts("#leaders b"), Is.Not.Empty.And.All.EqualTo("usual"));
         await report.Page.FocusAsync("#chance-0-slider");
         await report.Press("End");
-        Assert.That(await report.Text("#leaders"), Does.EndWith(
+        Assert.That(await report.Text("#leaders"), Does.Contain(
             FormattableString.Invariant($"steady, {Recomputed(tiny, "steady", 1) / 60:F1} min.")));
         Assert.That(await report.AxeViolations(), Is.Empty);
 
         tiny.Call("check", "--new-seeds", "0", "--accept", "first");
-        await File.WriteAllTextAsync(tiny.Scenario, Study.Replace("20%", "90%", StringComparison.Ordinal));
+        await File.WriteAllTextAsync(tiny.Scenario, study.Replace("20%", "90%", StringComparison.Ordinal));
         Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated"));
         Assert.That(Estimate(tiny, "usual"), Is.EqualTo(Recomputed(tiny, "usual", 0.9)).Within(1e-3));
         Assert.That(tiny.Call("check", "--new-seeds", "0").Error,
@@ -115,7 +121,7 @@ public sealed class StudyChanceTests
                 rows.Add((csv["scenario"], csv.GetField<double>("sealing-lost [s]")));
         }
 
-        return (1 - chance) * Mean("tiny") + chance * Mean("tiny@slow");
+        return (1 - chance) * Mean("tiny") + chance * Mean(rows[^1].Scenario!);
 
         double Mean(string scenario) =>
             rows.Where(row => scenario.Equals(row.Scenario, StringComparison.Ordinal)).Average(row => row.Seconds);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Scenarios.Studies;

@@ -1,0 +1,27 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>A run's views in which cruise control was saturated.</summary>
+/// <param name="Fastest">Views that it could not shorten any further.</param>
+/// <param name="Slowest">Views that it could not lengthen any further.</param>
+internal sealed record Saturation(SaturatedViews Fastest, SaturatedViews Slowest)
+{
+    /// <summary>The times as records store them.</summary>
+    public long[] Numbers => [Fastest.Planned, Fastest.Excess, Slowest.Planned, Slowest.Excess];
+
+    public static Saturation? Of(IReadOnlyList<long>? numbers) =>
+        numbers is { Count: 4 } ? new(new(numbers[0], numbers[1]), new(numbers[2], numbers[3])) : null;
+
+    /// <summary>The share by which the saturated views of all runs exceed the target; null without any.</summary>
+    /// <remarks>A long epoch sums lucky and unlucky periods, and so does this ratio.</remarks>
+    /// <param name="isLate">Whether to take the fastest views, which decide whether epochs end late.</param>
+    public static double? Pooled(IEnumerable<Measurement> runs, bool isLate)
+    {
+        SaturatedViews[] all =
+            [.. runs.Select(run => (isLate ? run.Saturation?.Fastest : run.Saturation?.Slowest) ?? default)];
+        long planned = all.Sum(views => views.Planned);
+        return planned > 0 ? all.Sum(views => views.Excess) / (double)planned : null;
+    }
+}
+
+/// <summary>The total target time of some views, and how much longer they took, in milliseconds.</summary>
+internal readonly record struct SaturatedViews(long Planned, long Excess);

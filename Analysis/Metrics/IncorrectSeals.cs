@@ -1,0 +1,35 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Counts incorrect seals in a run without an upgrade, where the specified rules never change.</summary>
+internal sealed class IncorrectSeals : IMeter
+{
+    public static readonly MetricDefinition Count = new("wrong-seals", "blocks",
+        "Blocks sealed with an incorrect result of a node under `pipeline.behaviours`. Excludes blocks that only "
+        + "inherit an incorrect state.", Criterion.NoneIsBest, Unfinished.Nothing, 0)
+    { IsOccasional = true, IsTrouble = true, Label = "incorrect seals" };
+
+    public static readonly MeterKind Kind = new([Count], (_, _) => new IncorrectSeals())
+    {
+        Needs = new Requirement("'behaviours' under 'pipeline'", spec => spec.Pipeline?.Deviations.Count > 0),
+        Frequent = [typeof(Notice.Finalized)],
+    };
+
+    private Height finalized;
+    private int count;
+
+    /// <summary>Whether a sealed chunk differs from its execution under the original rules.</summary>
+    public static bool IsIncorrect(Seal seal) => seal.Result.Chunks.Any(chunk =>
+        !Behaviour.Specified.Outcome(default, chunk.Start, chunk.Content).Matches(chunk.Outcome));
+
+    public void On(in TraceEvent entry)
+    {
+        if (entry.Notice is not Notice.Finalized { Block: { Payload: Payload.Main payload } block }
+            || block.Height <= finalized) return;
+        finalized = block.Height;
+        count += payload.Seals.Count(IsIncorrect);
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, count);
+}
