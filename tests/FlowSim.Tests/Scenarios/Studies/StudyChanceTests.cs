@@ -71,8 +71,8 @@ public sealed class StudyChanceTests
         Assert.That(await report.Texts("#leaders b"), Is.Not.Empty.And.All.EqualTo("usual"));
         await report.Page.FocusAsync("#chance-0-slider");
         await report.Press("End");
-        Assert.That(await report.Text("#leaders"), Does.Contain(
-            FormattableString.Invariant($"steady, {Recomputed(tiny, "steady", 1) / 60:F1} min.")));
+        Assert.That(await report.Text("#leaders"), Does.EndWith(
+            FormattableString.Invariant($"steady (not in flow-go), {Recomputed(tiny, "steady", 1) / 60:F1} min.")));
         Assert.That(await report.AxeViolations(), Is.Empty);
 
         tiny.Call("check", "--new-seeds", "0", "--accept", "first");
