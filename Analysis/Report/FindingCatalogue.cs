@@ -76,6 +76,8 @@ public static class FindingCatalogue
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
+        new("ignored-flag", Warning, StudyFindings.IgnoredFlags, text => text.Each(),
+            "A [pasted flag](../compare-parameters.md#parameters) that changes the protocol was not simulated."),
         new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
             _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "

@@ -53,6 +53,9 @@ internal static class StudyFindings
                 + $"finalizes early. The metric {FinalityTimes.P50.Name} covers all consensus nodes.",
         });
 
+    public static IEnumerable<Occurrence> IgnoredFlags(ScenarioResult result) =>
+        result.IgnoredFlags.Select(sentence => Whole(new FindingEvidence(), sentence));
+
     public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
         result is { SeedsWithOutage: < FewestOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
             ? [Whole(new FindingEvidence(seeds, result.Seeds),

@@ -248,6 +248,9 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public IReadOnlyList<string> SetsWithLeaderOnlyFinality { get; init; } = [];
 
+    /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
+    internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
+
     /// <summary>The sets that a condition or model variant does not reach.</summary>
     internal IReadOnlyList<CancelledOverride> Cancelled { get; init; } = [];
 

@@ -58,10 +58,7 @@ public static class Flags
         if ((written as YamlMapping)?.Find("flags") is not { } node) yield break;
         CommandLine line = new(node);
         string at = FormattableString.Invariant($"line {node.At.Line}: ");
-        foreach (string warning in line.Warnings) yield return at + warning;
-        if (line.Unmodelled.Count > 0)
-            yield return $"{at}these flags change the protocol, but FlowSim does not model them, so its results may "
-                + $"not hold for your nodes: {Listed(line.Unmodelled)}";
+        foreach (string warning in Warnings(written)) yield return at + warning;
         if (line.IsOfCollectionNode && line.Entries.Exists(one => Regex.IsMatch(one.Key.Text, "^hotstuff")))
             yield return $"{at}timeout flags apply to consensus nodes, even beside a collection node's flags; for "
                 + $"clusters, write pipeline.switches.{RoleSettings.ClusterTimeout.Field.Key}";
@@ -84,9 +81,16 @@ public static class Flags
                 + one.Value.Text.Replace(" ", "", StringComparison.Ordinal))), IsQuoted: true)
             : null;
 
-    /// <summary>The keys that a set's <see cref="RoleFlag"/>s stand for.</summary>
-    internal static YamlMapping AsKeys(YamlMapping set) => OfRoles(set).Aggregate(Yaml.Mapping(),
-        (keys, one) => keys.Put(one.Flag.ValueOf(one.Value), [.. one.Flag.Section, one.Flag.Field.Key]));
+    /// <summary>The <see cref="Notes"/> on flags with which real nodes differ from the simulated ones.</summary>
+    internal static IEnumerable<string> Warnings(YamlNode? written)
+    {
+        if ((written as YamlMapping)?.Find("flags") is not { SaysNothing: false } node) yield break;
+        CommandLine line = new(node);
+        foreach (string warning in line.Warnings) yield return warning;
+        if (line.Unmodelled.Count > 0)
+            yield return "these flags change the protocol, but FlowSim does not model them, so its results may not "
+                + $"hold for your nodes: {Listed(line.Unmodelled)}";
+    }
 
     private static string Listed(IEnumerable<string> names) =>
         string.Join(", ", names.Distinct(StringComparer.Ordinal).Select(name => $"--{name}"));

@@ -40,6 +40,12 @@ public sealed record Scenario
     /// </summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
+    /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
+    internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
+
+    /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
+    internal YamlMapping? WithFlagKeys { get; init; }
+
     /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 

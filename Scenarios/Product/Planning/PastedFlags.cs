@@ -11,6 +11,9 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 {
     private const int OfProfile = 0, OfScenario = 1, OfSets = 2;
 
+    /// <summary>The most sets that are tried one by one, since each trial resolves them all.</summary>
+    private const int MostTriedSets = 100;
+
     private readonly List<(Pasted Flag, string Why)> unapplied = [];
 
     /// <summary>The profile, the scenario and its sets.</summary>
@@ -41,12 +44,15 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
             scenario = fitting;
         }
 
-        return unapplied.Count == 0 ? scenario : scenario with { Notes = [.. Warnings(), .. scenario.Notes] };
+        return scenario with { Notes = [.. Warnings(), .. scenario.Notes], IgnoredFlags = [.. Sentences()] };
     }
+
+    private YamlNode? FlagsIn(int layer) =>
+        layer < OfSets ? layers[layer].Find(WorldFormat.Parameters.Key) : layers[layer];
 
     private IEnumerable<Pasted> All() =>
         from layer in layers.Index()
-        from one in Flags.OfRoles(layer.Index < OfSets ? layer.Item.Find(WorldFormat.Parameters.Key) : layer.Item)
+        from one in Flags.OfRoles(FlagsIn(layer.Index))
         select new Pasted(layer.Index, one.Flag, one.Flag.ValueOf(one.Value));
 
     private YamlNode? Written(Pasted one) => one.Path.Aggregate((YamlNode?)layers[one.Layer],
@@ -82,9 +88,36 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         }
         while (open.RemoveAll(applied.Contains) > 0);
 
-        unapplied.AddRange(refused);
+        foreach ((Pasted one, string why) in refused)
+        {
+            Pasted? some = InFittingSets(one, applied);
+            if (some is not null) best = With(applied = [.. applied, some]);
+            unapplied.Add((some ?? one, why));
+        }
+
         return best;
     }
+
+    /// <summary>A flag of all sets, without the sets that it does not fit; null if it fits none.</summary>
+    private Pasted? InFittingSets(Pasted flag, List<Pasted> applied)
+    {
+        if (flag is not { Layer: < OfSets, Flag: { Section: ["pipeline", ..], Field.Default: not null } }
+            || text.Sets.Count is 1 or > MostTriedSets) return null;
+        flag = flag with { Except = [.. text.Sets.Select(set => set.Name)] };
+        foreach (WrittenSet set in text.Sets)
+        {
+            Pasted wider = flag with { Except = [.. flag.Except.Except([set.Name], StringComparer.Ordinal)] };
+            if (Tried([.. applied, wider], out _) is not null) flag = wider;
+        }
+
+        return flag.Except.Length < text.Sets.Count ? flag : null;
+    }
+
+    /// <summary>A set that keeps the profile's or default value if a flag does not fit it.</summary>
+    private WrittenSet Exempted(WrittenSet set, Pasted flag) => !flag.Except.Contains(set.Name, StringComparer.Ordinal)
+        ? set
+        : set.With(Overrides.Merged(Yaml.Mapping().Put(
+            Written(flag with { Layer = OfProfile }) ?? Yaml.Word(flag.Flag.Field.Default!), flag.Path), set.Sections));
 
     private Scenario? Tried(List<Pasted> flags, out string why)
     {
@@ -107,26 +140,41 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         if (made.Length > OfSets)
             made[OfScenario] = made[OfScenario].With("sets", new YamlList(made[OfSets].At, made[OfSets..]));
         WrittenScenario read = flags.Count == 0 ? text : ScenarioFormat.Section.Read(made[OfScenario]);
-        return resolve(text with
+        Scenario scenario = resolve(text with
         {
             Source = read.Source,
             World = read.World,
-            Sets = [.. read.Sets.Select(set => set.RoleFlags is null ? set : set with { RoleFlags = null })],
+            Sets = [.. read.Sets.Select(set => flags.Aggregate(set, Exempted))
+                .Select(set => set.RoleFlags is null ? set : set with { RoleFlags = null })],
             ProfileWithFlags = profile with { World = made[OfProfile] },
         });
+        return flags.Count == 0 ? scenario : scenario with { WithFlagKeys = read.Source };
     }
 
-    private IEnumerable<string> Warnings() =>
+    private IEnumerable<string> Warnings() => Unapplied(one =>
+        (one.Layer == OfProfile ? $"{one.Value.At.File}, " : "")
+        + FormattableString.Invariant($"line {one.Value.At.Line}: "));
+
+    /// <summary>The warnings for reports, which name sets instead of lines.</summary>
+    private IEnumerable<string> Sentences() => Unapplied(one => InSet(one.Layer))
+        .Concat(layers.SelectMany((_, layer) => Flags.Warnings(FlagsIn(layer)).Select(one => InSet(layer) + one)))
+        .Select(one => Analysis.Report.Digits.Capitalized(one) + (one.EndsWith('?') ? "" : "."));
+
+    private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Of(layers[layer].Find("name")!)}, ";
+
+    private IEnumerable<string> Unapplied(Func<Pasted, string> place) =>
         from one in unapplied
-        let at = one.Flag.Value.At
-        group $"--{one.Flag.Flag.Name}" by (File: one.Flag.Layer == OfProfile ? $"{at.File}, " : "", at.Line, one.Why)
-        into same
-        select FormattableString.Invariant($"{same.Key.File}line {same.Key.Line}: {string.Join(", ", same)} ")
-            + $"{(same.Skip(1).Any() ? "are" : "is")} not applied: {same.Key.Why}";
+        let sets = one.Flag.Except is [] ? "" : $" to {Words.List(one.Flag.Except)}"
+        group $"--{one.Flag.Flag.Name}" by (Place: place(one.Flag), Why: $"{sets}: {one.Why}") into same
+        select $"{same.Key.Place}{string.Join(", ", same)} {(same.Skip(1).Any() ? "are" : "is")} not applied"
+            + same.Key.Why;
 
     /// <summary>A flag in one of the layers, with its key's value.</summary>
     private sealed record Pasted(int Layer, RoleFlag Flag, YamlScalar Value)
     {
+        /// <summary>The sets that it does not fit.</summary>
+        public string[] Except { get; init; } = [];
+
         /// <summary>A set has its parameters at the top level.</summary>
         public string[] Path => Layer < OfSets && Flag.Section is ["sync"]
             ? [WorldFormat.Parameters.Key, .. Flag.Section, Flag.Field.Key]

@@ -52,6 +52,7 @@ internal static class Evaluation
             Expectations = frame.Expectations,
             Samples = frame.Samples,
             Cancelled = frame.Cancelled,
+            IgnoredFlags = frame.IgnoredFlags,
             SetsWithRules = frame.SetsWithRules,
             SetsWithLeaderOnlyFinality = frame.SetsWithLeaderOnlyFinality,
             RuleRollouts = frame.RuleRollouts,
@@ -160,6 +161,9 @@ internal static class Evaluation
             Problems = ProblemSearch.Of(on),
             Samples = [.. on.Samples],
             Cancelled = [.. on.Cancelled],
+            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
+                there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags, StringComparer.Ordinal),
+                (there, one) => $"Under '{there.Scenario.World}': {one}"))],
             SetsWithRules = RuleEvaluation.Sets(on),
             SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
             RuleRollouts = RuleEvaluation.Rollouts(on),

@@ -176,7 +176,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     /// <summary>The values of the set that the controls show. Cached, as each update of the page reads all.</summary>
     private YamlMapping Shown(ControlSource at) =>
-        shown.GetValue(at, _ => Effective(at.Scenario, at.Written, Flags.AsKeys(at.Own.Keys), at.Own.Keys));
+        shown.GetValue(at, _ => Effective(at.Scenario, at.Written, at.Own.Keys));
 
     private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top) =>
         Overrides.Merged([now.Inherited.With(Study, keys.Find(Study)), .. top]) is var all && all.Find(Study) is null

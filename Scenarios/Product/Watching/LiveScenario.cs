@@ -32,14 +32,14 @@ internal sealed class LiveScenario
         written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
+        YamlMapping keys = scenario.WithFlagKeys ?? written;
         // An upgrade study's sweep applies to every set, so do not offer the swept values as starting sets.
-        WrittenScenario text =
-            ScenarioFormat.Section.Read(IsStudy ? written.With(SweepFormat.Sweep.Key, null) : written);
+        WrittenScenario text = ScenarioFormat.Section.Read(IsStudy ? keys.With(SweepFormat.Sweep.Key, null) : keys);
         WrittenSeeds = text.Seeds;
         AddsSets = text.Study is { } study ? study.RareCause is null
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
-        sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections)))];
-        controls = new(() => [.. new InputControls(written, scenario, sets, AddsSets).All]);
+        sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections).With("flags", null)))];
+        controls = new(() => [.. new InputControls(keys, scenario, sets, AddsSets).All]);
     }
 
     public string Name => scenario.Name;

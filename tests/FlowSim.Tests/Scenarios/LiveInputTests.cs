@@ -9,8 +9,8 @@ public sealed class LiveInputTests
     private static readonly string[] Files =
     [
         Study("conditions: [ { name: early, upgrade-study: { early: { execution: 2 } } } ]",
-            "parameters: { flags: --hotstuff-min-timeout=2s }", "sets:",
-            "- { name: today, flags: --chunk-request-interval=500ms }",
+            "parameters: { flags: --hotstuff-min-timeout=2s --chunk-workers=3 }", "sets:",
+            "- { name: today, flags: --chunk-request-interval=500ms --chunk-alpha=2 }",
             "- { name: emergency, pipeline: { switches: { emergency-sealing: yes, chunk-request-interval: 2s } } }"),
         Consensus("rules: { broadcast-qc: true, leaders: { penalty: 50 } }, processing: { persist: 9ms }",
             "processing: { build: { lognormal: { median: 20ms } } }").Replace("1..10", "[1]", StringComparison.Ordinal),
@@ -31,6 +31,8 @@ public sealed class LiveInputTests
     [TestCase(0, "upgrade-study.verifiers", "by-operator", "like-execution")]
     [TestCase(0, "pipeline.switches.emergency-sealing", "false", "true")]
     [TestCase(0, "pipeline.switches.chunk-request-interval", "500ms", "4s")]
+    [TestCase(0, "pipeline.switches.chunk-alpha", "2", "3")]
+    [TestCase(0, "pipeline.switches.chunk-workers", "3", "5")]
     [TestCase(0, "hotstuff-min-timeout", "2s", "3s")]
     [TestCase(0, "early@upgrade-study.early.execution", "2", "1")]
     [TestCase(1, "broadcast-qc", "false", "true")]
@@ -56,6 +58,7 @@ public sealed class LiveInputTests
         Assert.That((control.Read(before.Now), control.Read(after.Now)), Is.EqualTo((start, value)));
         Assert.That(after.Plan.Select(run => run.Id), Is.Not.SubsetOf(before.Plan.Select(run => run.Id)));
         Assert.That(after.Scenario.Cancelled, Is.Empty);
+        Assert.That(after.Scenario.IgnoredFlags, Is.Empty);
     }
 
     [Test]

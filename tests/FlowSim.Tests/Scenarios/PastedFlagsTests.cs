@@ -98,6 +98,26 @@ public sealed class PastedFlagsTests
         Assert.That(run.Id, Is.EqualTo(Runs(keys)[0].Id));
     }
 
+    [TestCase(Plain)]
+    [TestCase(Study)]
+    public void A_flag_is_left_out_only_in_the_sets_that_it_does_not_fit(string keys)
+    {
+        IReadOnlyList<PlannedRun> runs = Runs($"{keys}, sweep: {{ pipeline.switches.chunk-alpha: [1, 3, 4] }}, "
+            + "parameters: { flags: --required-construction-seal-approvals=2 }");
+        Assert.That(runs.Select(run => run.Spec.Pipeline!.Sealing.RequiredApprovals), Is.EqualTo([1, 2, 2]));
+        Assert.That(runs[0].Scenario.IgnoredFlags, Has.One.Contain("is not applied to chunk-alpha=1: "));
+    }
+
+    [Test, Long]
+    public void Results_warn_of_the_flags_that_matter_and_were_not_simulated()
+    {
+        ScenarioResult result = Simulate.Yaml(TextOf($"{Plain}, sets: [{{ name: a, flags: --loglevel=info }}, "
+            + "{ name: b, flags: --chunk-alpha=9 --required-verification-seal-approvals=1 }]")).Scenarios[0];
+        Assert.That(result.Findings.Count(one => one.Code is "ignored-flag"), Is.EqualTo(2));
+        Assert.That(result.IgnoredFlags, Has.All.StartWith("In b, "));
+        Assert.That(result.Status, Is.EqualTo(ResultStatus.Ok));
+    }
+
     [Test]
     public void A_flag_that_agrees_with_its_key_or_the_default_changes_nothing()
     {
