@@ -43,6 +43,7 @@ internal static class Evaluation
             [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)]);
         ScenarioOutcome framed = Framed(on, sets.Kind);
         ScenarioResult frame = framed.Result;
+        ResultProblem[] reversals = [.. Reversals(on, judged)];
         ScenarioResult result = sets with
         {
             Question = frame.Question,
@@ -60,7 +61,7 @@ internal static class Evaluation
             ScheduleEstimates = frame.ScheduleEstimates,
             Joiners = frame.Joiners,
             TimeCompression = frame.TimeCompression,
-            Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
+            Problems = [.. frame.Problems, .. reversals, .. on.IsStudy ? [] : sets.Problems],
         };
         if (on.IsStudy)
         {
@@ -78,7 +79,7 @@ internal static class Evaluation
             Result = result,
             Judged = judged,
             Costs = on.Costs,
-            Complaints = [.. framed.Complaints, .. SensitivityText.Turns(on.Scenario.Name, judged.Challenged)],
+            Complaints = [.. framed.Complaints, .. reversals.Select(one => one.Detail!)],
         };
     }
 
@@ -200,13 +201,23 @@ internal static class Evaluation
         runs.Count(run => string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)),
         runs.Count(run => !Expected.IsMet(scenario, expectation, run)));
 
-    private static IEnumerable<ResultProblem> Reversals(string scenario, JudgedStudy judged) =>
+    private static IEnumerable<ResultProblem> Reversals(OnRecord runs, JudgedStudy judged) =>
         from answer in judged.Challenged
-        from line in SensitivityText.Turns(scenario, [answer])
+        from line in SensitivityText.Turns(runs.Scenario.Name, [answer]).ToArray() is [_, ..] turns ? turns
+            : Unexplained(runs, answer)
         select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
         {
             Metric = answer.Question.Metric.Name,
             Status = ResultStatus.CheckFailed,
             Detail = line,
         };
+
+    /// <summary>A challenge that misses a set supports no claim, but must not pass if the verdict changes.</summary>
+    private static IEnumerable<string> Unexplained(OnRecord runs, VariedAnswer answer) =>
+        from asRun in answer.Others.Any(other => other.IsUntested)
+            ? runs.Challenged(run => run with { EscapesVariant = false })
+            : []
+        where asRun.Question == answer.Question && SensitivityText.Turns("", [asRun]).Any()
+        select $"{runs.Scenario.Name}: The verdict on {answer.Question.Set} changes under a challenge, "
+            + "perhaps only because a set overrides it.";
 }

@@ -241,15 +241,20 @@ public sealed record OnRecord(
     private Measurement[] AsCondition =>
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
 
+    /// <summary>The verdicts in the variants under <c>challenge</c>, from a view of their runs.</summary>
+    internal IReadOnlyList<VariedAnswer> Challenged(Func<Measurement, Measurement> view) =>
+        Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
+            [.. In(Scenario.Challenge).Select(other =>
+                new OtherRuns(other.Scenario.World!, "", [.. other.Comparable.Select(view)]))],
+            Scenario.Criteria).Answers;
+
     /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
     /// </summary>
     public JudgedStudy Judged => JudgedStudy.Of(Comparable, Scenario.Criteria) with
     {
         Condition = Condition,
         Violated = Violated,
-        Challenged = Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
-            [.. In(Scenario.Challenge).Select(other => new OtherRuns(other.Scenario.World!, "", other.Comparable))],
-            Scenario.Criteria).Answers,
+        Challenged = Challenged(run => run),
         Assumed = [.. Scenario.Assumed.Select(one => one.Name.Text)],
         Conditions =
         [

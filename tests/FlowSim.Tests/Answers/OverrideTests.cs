@@ -157,6 +157,15 @@ public sealed class OverrideTests
         Assert.That(result.Contrasts, Is.Not.Empty);
     }
 
+    [Long]
+    [TestCase("900ms", ResultStatus.CheckFailed)]
+    [TestCase("5ms", ResultStatus.Ok)]
+    public void A_partly_overridden_challenge_fails_if_the_verdict_changes(string time, ResultStatus status) =>
+        Assert.That(Result(Consensus(
+            "processing: { persist: 2ms }, flags: --cruise-ctl-max-view-duration=600ms --hotstuff-min-timeout=700ms",
+            Assumed.Replace("150ms", $"1ms, validate: {time}", StringComparison.Ordinal), "challenge: [disk=slow]")
+            .Replace("30s", "1m", StringComparison.Ordinal)).Status, Is.EqualTo(status));
+
     [Test]
     public void An_assumption_passes_its_precedence_to_its_variants()
     {
