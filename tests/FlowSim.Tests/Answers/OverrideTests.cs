@@ -195,6 +195,8 @@ public sealed class OverrideTests
     [TestCase("operators: { swap-delay: 20s }", "swap-delay", "x0.33 x3", "1m 1m")]
     [TestCase("operators: { swap-delay: 40s }", "downtime", "3s 30s", "30s 30s")]
     [TestCase("change: { chunks-affected: 25% }", "chunks-affected", "x0.1 x4", "12% 100%")]
+    [TestCase("change: { chunks-affected: 100% }", "chunks-affected", "x0.1 x10", "30% 100%")]
+    [TestCase("rollout: { staged: 0s }", "staging", "all-60s", "1m 1m")]
     [TestCase("restores: {}", "restore-rate", "x10 x0.1", "none 10h")]
     [TestCase("restores: { backup-age: 1m..2m }", "backup-age", "x0.1 x5", "none 5m..10m")]
     [TestCase("rollout: { staged: 1m }", "staging", "x0 x10", "0s 10m")]
@@ -213,6 +215,13 @@ public sealed class OverrideTests
             .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, one)).Keys)!))), Is.EqualTo(last));
         Assert.That(varied.Sets[0].Study, Is.Null);
     }
+
+    [Test]
+    public void A_variant_that_one_set_rules_out_says_so() => Assert.That(
+        () => ScenarioFile.Of("s.yaml", Study("challenge: [restore-rate=x10]", "sets:",
+            "- { name: a, upgrade-study: { restores: {} } }",
+            "- { name: b, upgrade-study: { restores: { every: 1m } } }")),
+        Throws.TypeOf<ScenarioException>().With.Message.Contains("in set 'b', the restore rate is at its limit"));
 
     [TestCase("swap-delay=60s", 1)]
     [TestCase("swap-delay=x3", 0)]

@@ -19,15 +19,38 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         || (SizeIn(set.Study) > 0 && SizeIn(scenario) == 0));
 
     /// <summary>A lower and a higher variant, as far as every set allows, named like <c>x0.33</c>.</summary>
-    public IEnumerable<OtherWorld> Variants()
+    /// <param name="common">The variants with one value for all sets, for an input that is 0 in all.</param>
+    public IEnumerable<OtherWorld> Variants(IEnumerable<OtherWorld> common)
     {
-        (double Least, double Most)[] limits = [.. sets.Where(set => SizeIn(set.Study) > 0).Select(LimitsIn)];
-        return limits.Length == 0 ? [] :
-            from factor in (double[])[limits.Max(one => one.Least), limits.Min(one => one.Most)]
-            let name = FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}")
-            where name is not "x1"
-            select StudyInputs.Variant(name, Yaml.Mapping()) with { Rewrite = text => Scaled(text, factor) };
+        (string Set, (double Least, double Most) Of)[] limits =
+            [.. sets.Where(set => SizeIn(set.Study) > 0).Select(set => (set.Set.Name, LimitsIn(set)))];
+        return limits.Length == 0 ? common.Where(_ => range.Kind is RangeKind.Staging or RangeKind.Images).Select(InAll)
+            : Variant([.. limits.Select(one => (one.Set, one.Of.Least))])
+                .Concat(Variant([.. limits.Select(one => (one.Set, one.Of.Most))]));
     }
+
+    /// <summary>A share of 100% stays. Any other value at its limit rules the variant out, which is reported.</summary>
+    private IEnumerable<OtherWorld> Variant((string Set, double Factor)[] limits)
+    {
+        var isStuck = limits.ToLookup(one => NameOf(one.Factor) is "x1");
+        if (!isStuck[false].Any()) yield break;
+        double factor = isStuck[false].MinBy(one => Math.Abs(one.Factor - 1)).Factor;
+        yield return StudyInputs.Variant(NameOf(factor), Yaml.Mapping()) with
+        {
+            Rewrite = text => !isStuck[true].Any() || (input.Field is Field<long> && range.Kind != RangeKind.Joiners)
+                ? Scaled(text, factor)
+                : throw text.At.Error($"in set '{isStuck[true].First().Set}', {range.Called} is at its limit"),
+        };
+    }
+
+    private string NameOf(double factor) =>
+        FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}");
+
+    private OtherWorld InAll(OtherWorld level) => StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
+    {
+        Rewrite = text => text.Sets.Where(set => input.WrittenIn(set.Sections) is not null)
+            .Aggregate(StudyInputs.Applied(text, level), (all, set) => StudyInputs.Applied(all, level, set)),
+    };
 
     /// <summary>The input's share in millionths, or its longest time in nanoseconds; 0 if it is unused.</summary>
     private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.SwapsVerifiers ? 0
@@ -79,7 +102,8 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
 
     private YamlNode? Times(YamlNode? value, double factor) => value is null or YamlScalar { Text: Field.None } ? null
         : input.Field is Field<long> share
-            ? Yaml.Word(Scalars.Percent.TextOf((long)Math.Round(share.Read(value) * factor)))
+            ? Yaml.Word(Scalars.Percent.TextOf(
+                long.Min(StudyFormat.Everything, (long)Math.Round(share.Read(value) * factor))))
         : InputPath.Scaled(value,
             time => SimDuration.FromMilliseconds((long)Math.Round(time.Nanoseconds / 1e6 * factor)));
 }

@@ -74,10 +74,10 @@ internal sealed class StudyInputs
             if (text.Assumed.SelectMany(one => one.Instead).Any(other => input.WrittenIn(other.Keys) is not null))
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
-            ScaledInput each = new(input, sets);
-            OtherWorld[]? scaled = each.IsNeeded(study) ? [.. each.Variants()] : null;
-            if (levels is null && scaled is null or []) continue;
             Assumption common = Varied(range.Name, range.Called, input.Path, levels ?? []);
+            ScaledInput each = new(input, sets);
+            OtherWorld[]? scaled = each.IsNeeded(study) ? [.. each.Variants(common.Instead)] : null;
+            if (levels is null && scaled is null or []) continue;
             yield return common with
             {
                 Instead = scaled ?? common.Instead,
