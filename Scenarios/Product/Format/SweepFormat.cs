@@ -55,6 +55,10 @@ public static class SweepFormat
         IEnumerable<(YamlScalar Key, YamlScalar Value)[]> combinations = [[]];
         foreach ((YamlScalar key, IReadOnlyList<YamlScalar> values) in rows)
         {
+            if (values is [var only] && only.Text.Split("..") is [var first, var last]
+                && InputPath.Called(key.Text)!.Field.Shape is var shape && !shape.Takes(only)
+                && shape.Takes(Yaml.Word(first)) && shape.Takes(Yaml.Word(last)))
+                throw only.At.Error($"a sweep takes no range; list the values, as in [{first}, {last}]");
             combinations = [.. from left in combinations
                                from value in values
                                select left.Append((key, value)).ToArray()];

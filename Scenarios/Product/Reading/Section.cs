@@ -178,6 +178,13 @@ public sealed class Section<T>(
         return null;
     }
 
+    /// <summary>The advice for a dotted path that begins with one of the section's keys; otherwise null.</summary>
+    private string? Nested(YamlEntry entry) => entry.Key.Text.Split('.') is [var first, _, ..] and { Length: < 9 } path
+        && FieldOf(entry.Key with { Text = first }) is not null && MeantBy(entry.Key.Text) is var meant
+        && !(meant is not null && Nearest.IsSame(meant, entry.Key.Text))
+            ? $"nest the keys, as in '{string.Join(": { ", path)}: …{string.Concat(path.Skip(1).Select(_ => " }"))}'"
+            : null;
+
     private ScenarioException Unknown(YamlMapping mapping, YamlEntry entry)
     {
         string key = entry.Key.Text;
@@ -185,7 +192,7 @@ public sealed class Section<T>(
             return entry.Key.At.Error($"{expected} needs one of {Names(exactlyOne)}; '{key}' belongs inside it, as in "
                 + $"'{choice.Key}: {{ {key}: … }}'");
         string said = $"{entry.Key.At}: unknown key '{key}' in {expected}";
-        if (KeyAdvice?.Invoke(entry) is { } advice)
+        if ((KeyAdvice?.Invoke(entry) ?? Nested(entry)) is { } advice)
             return new ScenarioException($"{said}; {advice}") { At = entry.Key.At.AsTuple };
         List<string> keys = Keys(fields);
         string? meant = MeantBy(key);

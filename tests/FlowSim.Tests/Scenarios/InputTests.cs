@@ -134,11 +134,20 @@ public sealed class InputTests
     [TestCase("upgrade-study.swap-delay", "did you mean 'upgrade-study.operators.swap-delay'?")]
     [TestCase("pipeline.emergency-sealing", "did you mean 'pipeline.switches.emergency-sealing'?")]
     [TestCase("procesing.build", "did you mean 'processing.build'?")]
+    [TestCase("parameters.hotstuff-min-timeout", "did you mean 'hotstuff-min-timeout'?")]
     [TestCase("constants.KP", "did you mean 'KP'?")]
     [TestCase("verifier-restarts", "such as upgrade-study.verifier-restarts.before")]
     public void A_wrong_path_gets_its_position_and_the_nearest_one(string path, string advice) => Assert.That(
         () => Runs($"sweep: {{ {path}: [1s] }}"),
         Throws.TypeOf<ScenarioException>().With.Message.StartsWith("s.yaml:15:14: ").And.Message.EndsWith(advice));
+
+    [TestCase("sweep: { parameters.rules.broadcast-qc: [true] }", "did you mean 'rules.broadcast-qc'")]
+    [TestCase("sweep: { pipeline: { workload: { rate: [1, 2] } } }", "one of its keys, such as pipeline.")]
+    [TestCase("sweep: { pipeline.workload.rate: 1..3 }", "as in [1, 3]")]
+    [TestCase("sets: [ { name: a, pipeline.workload.rate: 2 } ]", "'pipeline: { workload: { rate: … } }'")]
+    [TestCase("conditions: [ { name: a, processing.build: 2s } ]", "'processing: { build: … }'")]
+    public void The_syntax_of_another_section_gets_the_right_one(string keys, string advice) =>
+        Assert.That(() => Runs(keys), Throws.TypeOf<ScenarioException>().With.Message.Contains(advice));
 
     [TestCase("", "recovery: [none], diagnosis: [1m]", "both parameters set 'upgrade-study.recovery'")]
     [TestCase("", "recovery.diagnosis: [2m], diagnosis: [1m]", "both parameters set")]
