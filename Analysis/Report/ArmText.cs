@@ -47,7 +47,8 @@ internal sealed class ArmText(ScenarioResult result)
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Answer = verdict ?? (AsksForRates ? rates.Answer : open),
-            Favoured = sweep is not null || (verdict is null && AsksForRates) ? []
+            Favoured = sweep is not null ? sweep.Compared
+                : verdict is null && AsksForRates ? []
                 : today is not null ? downtime.Favoured()
                 : DecisionText.Favoured(result, decision),
             Details =

@@ -229,9 +229,7 @@ internal static class DecisionText
 
     private static string Undecided(ScenarioResult result)
     {
-        string[] differing = [.. result.Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
-            .OrderByDescending(one => one.VersusBaseline!.Size)
-            .Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
+        string[] differing = result.DifferingMetrics();
         return (differing.Length == 0
             ? $"With {Count(result.Seeds, "seed")}, no headline metric differs significantly."
             : $"The sets differ in {Count(differing.Length, "metric")}, most in "

@@ -41,7 +41,28 @@ internal sealed class SweepText(ScenarioResult result)
     public bool HasLowerBounds => result.Estimates.Any(one =>
         ArmTable.Mark(one).Length > 0 && Metrics(result).Contains(one.Metric, StringComparer.Ordinal));
 
-    public string Answer()
+    /// <summary>The sets that the answer compares; none if it states a trend.</summary>
+    public string[] Compared => OfSets is { } gap ? [gap.Set, gap.Reference] : [];
+
+    /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
+    private Contrast? OfSets => Ends(Steepest) is not { IsSignificant: false, Difference.Value: var trend } ends ? null
+        : (from gap in result.Contrasts
+           where (gap.Metric, gap.Condition) == (metric, ends.Condition)
+           let arm = ArmText.ArmOf(result, gap.Set)
+           let other = ArmText.ArmOf(result, gap.Reference)
+           let size = Math.Abs(gap.Difference?.Value ?? 0)
+           where arm.Strategy.Equals(other.Strategy, StringComparison.Ordinal)
+               && arm.Factors.SequenceEqual(other.Factors) && size > Math.Abs(trend)
+           orderby gap.IsSignificant descending, size descending
+           select gap).FirstOrDefault();
+
+    public string Answer() => OfSets is not { } gap ? Trend()
+        : $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(metric)))} "
+            + $"{ArmText.Value(result, metric, gap.Set)} with {gap.Set}, vs "
+            + $"{ArmText.Value(result, metric, gap.Reference)} with {gap.Reference}{Digits.Under(gap, result)}"
+            + (gap.IsSignificant ? "." : " (not significant).");
+
+    private string Trend()
     {
         StudyArm[] line = Steepest;
         string subject = Digits.SubjectOf(MetricCatalogue.Named(metric));
@@ -68,10 +89,11 @@ internal sealed class SweepText(ScenarioResult result)
 
     public IEnumerable<string> Details()
     {
-        if (Ends(Steepest) is { Difference: { Value: not 0, Level: { } level } } ends)
+        if (OfSets is not null) yield return Trend();
+        else if (Ends(Steepest) is { Difference: { Value: not 0, Level: { } level } } ends)
         {
             yield return FormattableString.Invariant(
-                $"That is the largest change end to end (paired, {level * 100:0}% ")
+                $"Largest change across the sweep (paired, {level * 100:0}% ")
                 + $"CI): {ArmTable.Difference(ends with { Verdict = Claim.Undecided })}."
                 + (ends is { IsSignificant: false, Difference: { Low: > 0 } or { High: < 0 } }
                     ? " Significance also allows for all other pairs of sets "

@@ -254,6 +254,10 @@ public sealed record ScenarioResult
     /// <summary>The sets that a condition or model variant does not reach.</summary>
     internal IReadOnlyList<CancelledOverride> Cancelled { get; init; } = [];
 
+    /// <summary>The metrics in which a set differs significantly from the baseline, the largest effect first.</summary>
+    internal string[] DifferingMetrics() => [.. Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
+        .OrderByDescending(one => one.VersusBaseline!.Size).Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
+
     /// <summary>Whether flow-go has the rules, the strategy and the safeguards of a set.</summary>
     internal bool IsInFlowGo(string set) => !SetsWithRules.Contains(set, StringComparer.Ordinal)
         && (Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.IsInFlowGo

@@ -62,7 +62,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : result is { PrimaryMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,
             .. result.PrimaryMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
-            .. result.Expectations.Select(one => one.Metric), ArrivalObserver.FinalP50.Name,
+            .. result.Expectations.Select(one => one.Metric),
+            result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null, ArrivalObserver.FinalP50.Name,
             ArrivalObserver.FinalP99.Name, ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
         ]).OfType<string>().Distinct(StringComparer.Ordinal)
             .Where(metric => result.Estimates.Any(one => Same(one.Metric, metric) && one.Estimate is not null)),

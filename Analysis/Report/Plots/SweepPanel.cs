@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using ScottPlot;
@@ -7,12 +8,12 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>A set's estimate in a sweep's panel.</summary>
 /// <param name="Series">The set's line, counted from 1 as in the HTML report.</param>
 /// <param name="Level">The set's stop on the horizontal axis.</param>
-/// <param name="HasHalts">Whether to mark that some runs ended with a stopped chain.</param>
-internal sealed record SweepMark(int Series, int Level, IntervalEstimate Estimate, bool HasHalts)
+/// <param name="Harms">The harms that any of its runs has.</param>
+internal sealed record SweepMark(int Series, int Level, IntervalEstimate Estimate, Harm[] Harms)
 {
-    public const string HaltSign = "†";
+    public string Signs => Bounded.Sign(Estimate.Censoring).Trim() + string.Concat(Harms.Select(SignOf));
 
-    public string Signs => Bounded.Sign(Estimate.Censoring).Trim() + (HasHalts ? HaltSign : "");
+    public static char SignOf(Harm harm) => "‡†§¶#*"[Harm.All.ToList().IndexOf(harm)];
 }
 
 /// <summary>One metric against a sweep's first factor, with its own axes.</summary>

@@ -27,6 +27,9 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
 
     internal LevelAxis Axis => new(Arms.Select(arm => arm.Factors[0]), Columns);
 
+    /// <summary>The runs and limits; null if only the result is known.</summary>
+    internal JudgedStudy? Judged { get; init; }
+
     private StudyArm[] Arms { get; init; } =
         [.. Result.Arms.Where(arm => Result.Sets.Contains(arm.Set, StringComparer.Ordinal))];
 
@@ -40,7 +43,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         .. (Result.Arms.Count > 0 ? SweepText.Metrics(Result) : []).Union(
             Result.PrimaryMetrics.Concat(Result.Limits.Select(limit => limit.Metric))
                 .Where(metric => Result.Arms.Count == 0 || MetricCatalogue.Named(metric) != WindowMetrics.Halted),
-            StringComparer.Ordinal).DefaultIfEmpty(ArrivalObserver.FinalP50.Name),
+            StringComparer.Ordinal)
+            .DefaultIfEmpty(Result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name)),
     ];
 
     /// <summary>The metrics and conditions that have estimates.</summary>
@@ -100,10 +104,10 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         SweepMark[] MarksOf(StudyArm[] arms, string metric, string condition) =>
         [
             .. from arm in arms
-               let estimate = Result.Find(metric, arm.Set, condition)?.Estimate
+               let estimate = Limited(metric, arm.Set, condition) ?? Result.Find(metric, arm.Set, condition)?.Estimate
                where estimate is not null
                select new SweepMark(1 + Array.IndexOf(series, arm.Series), levels.IndexOf(arm.Factors[0]), estimate,
-                   !plotsHalts && HasHalts(arm.Set, condition)),
+                   [.. HarmsOf(metric, arm.Set, condition).Where(harm => !plotsHalts || harm != Harm.Halt)]),
         ];
     }
 
@@ -126,8 +130,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             yield return "A bar without a cap is open-ended.";
         if (marks.Any(mark => mark.Estimate is { Statistic: Statistic.Share, High: 0 }))
             yield return "A rate of 0 without a bar is 0 by construction.";
-        if (marks.Any(mark => mark.HasHalts))
-            yield return $"{SweepMark.HaltSign} Finalization or sealing had stopped at the end of one or more runs.";
+        foreach (Harm harm in Harm.All.Intersect(marks.SelectMany(mark => mark.Harms)))
+            yield return $"{SweepMark.SignOf(harm)} The set {harm.Verb} in one or more runs.";
         string[] proposed = [.. Arms.Where(arm => !arm.IsInFlowGo && IsInFlowGo(arm.Series))
             .Select(arm => Named(arm.Factors)).Distinct(StringComparer.Ordinal)];
         if (proposed.Length > 0) yield return $"Not in flow-go: {string.Join("; ", proposed)}.";
@@ -153,9 +157,25 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
     private bool IsInFlowGo(string series) =>
         Arms.Any(arm => arm.IsInFlowGo && arm.Series.Equals(series, StringComparison.Ordinal));
 
-    private bool HasHalts(string set, string condition) => Result.Problems.Any(problem =>
-        problem.Kind is ProblemKind.Halt or ProblemKind.Stall or ProblemKind.SealingStall
-        && (problem.Set ?? set, problem.Condition ?? JudgedThere.Calm) == (set, condition));
+    /// <summary>The harms of the runs behind a mark. A weighted sum has those of several conditions.</summary>
+    private IEnumerable<Harm> HarmsOf(string metric, string set, string condition)
+    {
+        IEnumerable<string> conditions = condition is JudgedThere.Calm && Digits.IsWeighted(Result, metric)
+            ? Result.Downtime!.Chances.Select(one => one.Condition)
+            : [condition];
+        return Harm.Of(Result.Samples.Where(sample => set.Equals(sample.Scope.Set, StringComparison.Ordinal)
+                && conditions.Contains(sample.Scope.Condition ?? Result.Conditions[0], StringComparer.Ordinal))
+            .SelectMany(sample => sample.Runs));
+    }
+
+    /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
+    private IntervalEstimate? Limited(string metric, string set, string condition) => (
+        from limit in Judged?.Shortlist?.Limits ?? []
+        where limit is { Than: null, Limit: { IsDistance: false, Metric: { CountsCases: true, IsOfWindow: false } } }
+        from world in Judged!.Worlds
+        where (limit.Limit.Metric.Name, world.Condition) == (metric, condition)
+        select IntervalEstimate.OfLimited(
+            limit.EstimateOf(set, new RunsThere(condition, world.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
     private string StatisticOf(SweepPanel panel) =>
         (panel.Marks[0].Estimate.Statistic is Statistic.Median ? "Medians" : "Means")

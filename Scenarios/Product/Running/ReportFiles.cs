@@ -116,12 +116,12 @@ internal static class ReportFiles
         if (outcome.IsOfVariants) return;
         if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map));
         if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
-            reports.Figure("sweep", () => new SweepPlot(outcome.Result));
+            reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });
         else if (outcome.Rates.Result?.Divergence is { } rates)
             reports.Figure("divergence", () => new DivergencePlot(rates));
         if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
         if (outcome is { Map: null, On: { } on } && SweepPlot.Of(outcome.Result, PageReport.LevelsOf(on)) is { } sweep)
-            reports.Figure("sweep", () => sweep);
+            reports.Figure("sweep", () => sweep with { Judged = judged });
         reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
         if (outcome.Controller is { } single) reports.Figure("controller", () => new ControllerPlot(single));
         if (outcome.Report is ReportKind.Summary)

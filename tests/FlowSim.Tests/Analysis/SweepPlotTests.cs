@@ -49,8 +49,35 @@ public sealed class SweepPlotTests
         Assert.That(CaptionOf(exact), Is.EqualTo("Medians over 5 seeds; bars are 90% confidence intervals."));
         Assert.That(CaptionOf(exact with { High = null, Censoring = Bound.AtLeast }),
             Does.Contain("≥: a lower bound").And.Contain("open-ended"));
-        Assert.That(CaptionOf(exact, new ResultProblem(ProblemKind.Halt, 1, 5) { Set = "b" }),
-            Does.Contain(SweepMark.HaltSign), "a median hides one halt");
+        Measurement run = StudyTests.Run("b", 1, 0.1);
+        foreach (Harm harm in Harm.All)
+        {
+            Assert.That(CaptionOf(exact, run, run with { Values = [new(harm.Metrics[0].Name, 1)] }),
+                Does.EndWith($"intervals. {SweepMark.SignOf(harm)} The set {harm.Verb} in one or more runs."));
+        }
+    }
+
+    [Long]
+    [TestCase("", "sealing")]
+    [TestCase("limits: [ { metric: emergency-seals, min: 1 } ]", "Means over 10 seeds; bars are 95%")]
+    public void The_figure_shows_the_metric_and_the_intervals_of_the_answer(string keys, string shown)
+    {
+        using Tiny tiny = new($$"""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: How often should verifiers ask?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 1 } }
+                seeds: 1..10
+                duration: 1m
+                sweep: { pipeline.switches.chunk-request-interval: [1s, 8s] }
+                {{keys}}
+            """);
+        tiny.Run("--figures");
+        Assert.That(Regex.Replace(XDocument.Load(Path.Combine(tiny.Derived, "sweep.svg")).Root!.Value, @"\s+", " "),
+            Does.Contain(shown).IgnoreCase);
     }
 
     [Test, Long]
@@ -77,7 +104,7 @@ public sealed class SweepPlotTests
             .And.One.EqualTo("(b)"));
     }
 
-    private static string CaptionOf(IntervalEstimate estimate, params ResultProblem[] problems)
+    private static string CaptionOf(IntervalEstimate estimate, params Measurement[] runs)
     {
         string[] sets = ["a", "b"];
         ScenarioResult result = new()
@@ -91,7 +118,7 @@ public sealed class SweepPlotTests
             PlannedRuns = 10,
             Sets = sets,
             PrimaryMetrics = [Latency],
-            Problems = problems,
+            Samples = [.. ScopedRuns.Of(runs, null)],
             Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, JudgedThere.Calm, estimate))],
         };
         SweepPlot plot = SweepPlot.Of(result,

@@ -123,6 +123,13 @@ public sealed class InputTests
         Is.EqualTo(["verifiers=by-operator", "verifiers=like-execution (not in flow-go)"]));
 
     [Test]
+    [Long]
+    public void A_sweep_leads_with_the_sets_if_they_matter_more_than_its_factor() => Assert.That(
+        Simulate.Yaml(Study("sweep: { diagnosis: [60s, 61s] }", "sets:", "- { name: prompt }",
+            "- { name: slow, upgrade-study: { operators: { swap-delay: 2m } } }")).Scenarios[0].Answer,
+        Does.Match(@"^[^;]* with \w+\+(6.s), vs .* with \w+\+\1 \(not significant\)"));
+
+    [Test]
     public void The_shared_schedule_allows_for_the_pipeline_of_every_set()
     {
         const string Slow = "pipeline: { switches: { ledger: in-process } }";
