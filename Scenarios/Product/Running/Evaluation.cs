@@ -218,6 +218,6 @@ internal static class Evaluation
             ? runs.Challenged(run => run with { EscapesVariant = false })
             : []
         where asRun.Question == answer.Question && SensitivityText.Turns("", [asRun]).Any()
-        select $"{runs.Scenario.Name}: The verdict on {answer.Question.Set} changes under a challenge, "
+        select $"{runs.Scenario.Name}: for {answer.Question.Set}, it changes under a challenge, "
             + "perhaps only because a set overrides it.";
 }

@@ -38,7 +38,8 @@ internal sealed class LiveScenario
         WrittenSeeds = text.Seeds;
         AddsSets = text.Study is { } study ? study.RareCause is null
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
-        sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections).With("flags", null)))];
+        sets = [.. text.Sets.Select(set =>
+            new NamedSet(set.Name, set.Parameters.With(set.Sections).With("flags", null)))];
         controls = new(() => [.. new InputControls(keys, scenario, sets, AddsSets).All]);
     }
 

@@ -32,7 +32,7 @@ public sealed class LiveInputTests
     [TestCase(0, "pipeline.switches.emergency-sealing", "false", "true")]
     [TestCase(0, "pipeline.switches.chunk-request-interval", "500ms", "4s")]
     [TestCase(0, "pipeline.switches.chunk-alpha", "2", "3")]
-    [TestCase(0, "pipeline.switches.chunk-workers", "3", "5")]
+    [TestCase(0, "pipeline.switches.chunk-workers", "3", "15")]
     [TestCase(0, "hotstuff-min-timeout", "2s", "3s")]
     [TestCase(0, "early@upgrade-study.early.execution", "2", "1")]
     [TestCase(1, "broadcast-qc", "false", "true")]

@@ -80,10 +80,11 @@ public sealed class LiveSessionTests
         foreach (LiveScenario scenario in session.State.Scenarios)
         {
             LiveDraft original = scenario.Draft(new LiveEdits());
-            Assert.That(scenario.Controls, Is.Not.Empty, scenario.Name);
-            if (scenario.Controls.Count == 0) continue;
-            LiveControl control = scenario.Controls.First(one => one.Id is "never" or "hotstuff-min-timeout");
-            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "7%" : "2345ms"));
+            (string id, string value) = original.Scenario.OrderingArms.Count > 0
+                ? ("upgrade-study.change.release", "patch")
+                : scenario.IsStudy ? ("never", "7%") : ("hotstuff-min-timeout", "2345ms");
+            LiveControl control = scenario.Controls.First(one => one.Id.Equals(id, StringComparison.Ordinal));
+            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, value));
             Assert.That(edited.IsChanged(control), scenario.Name);
             Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
                 Throws.Nothing);
