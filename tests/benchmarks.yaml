@@ -1,4 +1,5 @@
 # The workloads of tests/paired-benchmarks. Use only keys that 0.2.0 has, so that it can run them too.
+# --instructions takes the values marked "shortened". An upgrade study cannot end before its upgrade does.
 format: 2
 scenarios:
   - name: healthy
@@ -6,7 +7,7 @@ scenarios:
     profile: mainnet-2026
     nodes: &small { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
     seeds: 1
-    duration: { time: 30m }
+    duration: { time: 30m }           # shortened: { time: 10m }
     pipeline: &load { workload: { rate: 0.5 } }
 
   - name: stall
@@ -14,7 +15,7 @@ scenarios:
     profile: mainnet-2026
     nodes: *small
     seeds: 1
-    duration: { time: 30m }
+    duration: { time: 30m }           # shortened: { time: 10m }
     may-halt: true
     pipeline: *load
     faults: &verifiers-offline [ { crash: { role: verification }, during: 60s.. } ]
@@ -24,7 +25,7 @@ scenarios:
     profile: mainnet-2026
     nodes: *small
     seeds: 1
-    duration: { time: 5h }
+    duration: { time: 5h }            # shortened: { time: 100m }
     may-halt: true
     pipeline: *load
     faults: *verifiers-offline
@@ -34,7 +35,7 @@ scenarios:
     profile: mainnet-2026
     nodes: &five { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }
     seeds: 1
-    duration: { views: 40000 }
+    duration: { views: 40000 }        # shortened: { views: 4000 }
     faults: &one-offline [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
 
   - name: offline-long
@@ -42,21 +43,28 @@ scenarios:
     profile: mainnet-2026
     nodes: *five
     seeds: 1
-    duration: { views: 400000 }
+    duration: { views: 400000 }       # shortened: { views: 40000 }
     faults: *one-offline
 
   - name: two-days
     question: What do two runs of a two-day upgrade cost on the reduced network?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }
-    seeds: 1..2
-    upgrade-study:
+    nodes: &reduced { consensus: 8, collection: 2, access: 2 }
+    seeds: 1..2                       # shortened: 1..1
+    upgrade-study: &two-days
       strategies: [hcu]                 # under rolling, builds can halt at different times and then do unequal work
       change: { chunks-affected: 0.001% }
       rollout: { waves: [25%, 40%, rest], over: 2d, across: epoch-switchover }
       restarts: { every: 10d }
       restores: { every: 30d, backup-age: 1d }
       joiners: { share: 10%, on-old-image: 50% }
+
+  - name: study
+    question: What does a study of 20 such runs cost, with its reports?
+    profile: mainnet-2026
+    nodes: *reduced
+    seeds: 1..20                      # shortened: 1..4
+    upgrade-study: *two-days
 
   - name: full-size
     question: What does a three-minute upgrade cost with all 260 nodes?
@@ -75,4 +83,4 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
     seeds: 1
-    duration: { views: 6000 }
+    duration: { views: 6000 }         # shortened: { views: 1000 }
