@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class NodeConditions(RunSpec spec)
 {
     private readonly bool[] isUp = new bool[spec.Nodes.Count];
-    private readonly int?[] images = new int?[spec.Nodes.Count];
+    private readonly string?[] images = new string?[spec.Nodes.Count];
 
     /// <summary>Why each node's latest process stopped working, if it said so.</summary>
     private readonly Involvement?[] reasons = new Involvement?[spec.Nodes.Count];
@@ -25,7 +25,7 @@ internal sealed class NodeConditions(RunSpec spec)
                 isUp[node] = false;
                 break;
             case Notice.Runs runs:
-                images[node] = runs.Image;
+                images[node] = spec.Upgrade?.Images[runs.Image].Name;
                 break;
             default:
                 reasons[node] ??= ReasonIn(notice);
@@ -73,8 +73,10 @@ internal sealed class NodeConditions(RunSpec spec)
     public static bool HasQuorum(Committee of, IEnumerable<int> without) =>
         of.TotalWeight - WeightOf(of, without) >= of.WeightToCertify;
 
-    public InvolvedNode Named(int node, Involvement how) =>
-        new(spec.Nodes[node].Name, how, images[node] is { } image ? spec.Upgrade?.Images[image].Name : null);
+    public InvolvedNode Named(int node, Involvement how) => new(spec.Nodes[node].Name, how, images[node]);
+
+    /// <summary>The name of the image that a node last ran; null without an upgrade.</summary>
+    public string? ImageOf(int node) => images[node];
 
     public InvolvedNode[] Named(SortedDictionary<int, Involvement> some) =>
         [.. some.Select(one => Named(one.Key, one.Value))];

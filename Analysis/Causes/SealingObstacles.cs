@@ -68,7 +68,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     public void Worked(int node, BlockId block, Notice notice)
     {
         if (!work.TryGetValue(block, out List<Work>? done)) return;
-        done.Add(new Work(node, notice, nodes.Named(node, default).Image));
+        done.Add(new Work(node, notice, nodes.ImageOf(node)));
         lags[node] = null;
     }
 
@@ -92,7 +92,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
                 lags[node] = Involvement.CatchingUp;
                 break;
             case Notice.StoppedAtBoundary:
-                outdated[node] = nodes.Named(node, default).Image;
+                outdated[node] = nodes.ImageOf(node);
                 break;
             case Notice.Unreadable { Kind: MessageKind.ChunkDataResponse or MessageKind.CollectionResponse }:
             case Notice.Unreadable { Kind: MessageKind.Approval or MessageKind.ReceiptResponse }:
@@ -229,7 +229,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     /// <summary>Why a running node does not process the lowest unsealed block; null if no reason is known.</summary>
     private Involvement? Lag(int node, SimTime at) => unreading.Contains(node) ? Involvement.CannotDecode
         : lags[node] is not null && outdated.TryGetValue(node, out string? image)
-            && string.Equals(image, nodes.Named(node, default).Image, StringComparison.Ordinal) ? Involvement.Outdated
+            && string.Equals(image, nodes.ImageOf(node), StringComparison.Ordinal) ? Involvement.Outdated
         : Pending(node, at);
 
     private Involvement? Pending(int node, SimTime at) => lags[node] is Involvement.CatchingUp

@@ -28,7 +28,7 @@ public sealed class DivergenceObserver : IMeter
     private readonly VersionAnswers answers;
     private readonly LaterProcessing later;
     private readonly PerformanceRecorder? performance;
-    private readonly IOutcome[] outcomes;
+    private readonly IOutcome[] outcomes, ofExecutions, ofVerdicts;
     private readonly NoticeTable<IOutcome> listeners;
     private readonly IReadOnlyList<OutcomeKind> kinds;
     private readonly Dictionary<BlockId, BlockFacts> blocks = [];
@@ -52,7 +52,9 @@ public sealed class DivergenceObserver : IMeter
         upSince = new SimTime?[run.Nodes.Count];
         outcomes = new IOutcome[this.kinds.Count];
         for (int i = 0; i < outcomes.Length; i++) outcomes[i] = this.kinds[i].Make();
-        listeners = new(outcomes, (index, type) => FrequentNotices.Hears(this.kinds[index].Frequent, type));
+        listeners = new(outcomes, (index, type) => this.kinds[index].Receives(type));
+        ofExecutions = [.. outcomes.Where((_, index) => this.kinds[index].Receives(typeof(ExecutedBlock)))];
+        ofVerdicts = [.. outcomes.Where((_, index) => this.kinds[index].Receives(typeof(ChunkVerdict)))];
     }
 
     /// <summary>Every process start and its outcome, in order.</summary>
@@ -251,7 +253,7 @@ public sealed class DivergenceObserver : IMeter
             scene.BehaviourOf(node, result).Key != facts.Specified.Key, isSealed ? seal.End : null);
         starts.Executed(in execution);
         cases.Process(node, result, execution.IsExposed, facts.IsWrong, at, facts.IsHeir);
-        foreach (IOutcome outcome in outcomes) outcome.Executed(scene, in execution);
+        foreach (IOutcome outcome in ofExecutions) outcome.Executed(scene, in execution);
     }
 
     /// <summary>
@@ -285,7 +287,7 @@ public sealed class DivergenceObserver : IMeter
         starts.Judged(in verdict);
         cases.Process(node, facts.Result, verdict.IsExposed, verdict.IsWrong, at);
         (isApproved ? facts.Approvals : facts.Faults)[chunk]++;
-        foreach (IOutcome outcome in outcomes) outcome.Judged(scene, in verdict);
+        foreach (IOutcome outcome in ofVerdicts) outcome.Judged(scene, in verdict);
     }
 
     private void Forked(int node, Seal seal, SimTime at)

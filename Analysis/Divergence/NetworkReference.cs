@@ -192,7 +192,7 @@ internal sealed class UnplannedRuleChange : IOutcome
         "1 if the rules changed at a height that nobody chose: under `reference: network`, a sealed result differs "
         + "from that of the first image's rules.",
         () => new UnplannedRuleChange())
-    { Frequent = [] };
+    { Hears = [] };
 
     public long Count { get; private set; }
 

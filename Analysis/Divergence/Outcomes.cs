@@ -73,6 +73,21 @@ public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<
     /// notices.
     /// </summary>
     public IReadOnlyList<Type>? Frequent { get; init; }
+
+    /// <summary>
+    /// All that a built-in counter reads: types of notices, <see cref="ExecutedBlock"/> and <see cref="ChunkVerdict"/>.
+    /// It also sets <see cref="Frequent"/>.
+    /// </summary>
+    internal IReadOnlyList<Type>? Hears
+    {
+        get;
+        init => (field, Frequent) = (value, value?.Where(type => !FrequentNotices.Hears([], type)).ToArray());
+    }
+
+    /// <summary>Whether the counter receives a type. A changed copy of a built-in kind may read more.</summary>
+    internal bool Receives(Type type) => Hears is not null && OutcomeCatalogue.All.Contains(this)
+        ? Hears.Contains(type)
+        : FrequentNotices.Hears(Frequent, type);
 }
 
 /// <summary>
@@ -100,7 +115,7 @@ public sealed class VersionExposure : IOutcome
         "Times that a node executed a block or verified a chunk under rules other than those specified for it, and "
         + "still got the correct result.",
         () => new VersionExposure())
-    { Label = "harmless version mismatches", Frequent = [] };
+    { Label = "harmless version mismatches", Hears = [typeof(ExecutedBlock), typeof(ChunkVerdict)] };
 
     public long Count { get; private set; }
 
@@ -119,7 +134,7 @@ public sealed class LateUpgrade : IOutcome
         "Version boundaries that were sealed after an execution node had already executed their height, and protocol "
         + "upgrades that were rejected because their activation view was too close.",
         () => new LateUpgrade())
-    { Label = "late upgrade announcements", Frequent = [typeof(Notice.Finalized)] };
+    { Label = "late upgrade announcements", Hears = [typeof(Notice.Finalized), typeof(Notice.ServiceEventJudged)] };
 
     private readonly HashSet<(Height, string)> heard = [];
     private readonly HashSet<(BlockId, ulong)> judged = [];
@@ -157,7 +172,7 @@ public sealed class IgnorantJoiner : IOutcome
         "New nodes that executed a block past a sealed version boundary with a lower software version than the "
         + "boundary requires.",
         () => new IgnorantJoiner())
-    { Label = "outdated joining nodes", Frequent = [] };
+    { Label = "outdated joining nodes", Hears = [typeof(Notice.Bootstrapped), typeof(ExecutedBlock)] };
 
     private readonly HashSet<int> joined = [];
 
@@ -189,7 +204,7 @@ public sealed class ExecutionStall : IOutcome
     public static readonly OutcomeKind Kind = new("execution-stalls", "times",
         "Times that the highest block executed by two execution nodes did not advance for more than 10 s.",
         () => new ExecutionStall())
-    { Frequent = [] };
+    { Hears = [] };
 
     public long Count { get; private set; }
 
@@ -202,7 +217,7 @@ public sealed class SealingHaltToFallback : IOutcome
     public static readonly OutcomeKind Kind = new("sealing-halts-to-fallback", "times",
         "Times that the network entered epoch fallback mode while no new seal had been finalized for more than 10 s.",
         () => new SealingHaltToFallback())
-    { Label = "EFM entries during sealing stalls", Frequent = [] };
+    { Label = "EFM entries during sealing stalls", Hears = [typeof(Notice.StateChanged)] };
 
     private ulong newest;
 
@@ -225,7 +240,7 @@ public sealed class ChunkCrash : IOutcome
         "Times that a bug in its image crashed an execution or verification node on a chunk. The node crash-loops "
         + "until it gets a different image or the chunk is sealed.",
         () => new ChunkCrash())
-    { Frequent = [] };
+    { Hears = [typeof(Notice.ChunkCrashed)] };
 
     public long Count { get; private set; }
 
@@ -238,7 +253,7 @@ public sealed class UnreadableMessage : IOutcome
     public static readonly OutcomeKind Kind = new("unreadable-messages", "messages",
         "Messages that nodes dropped because their image cannot decode the format of the sender's image.",
         () => new UnreadableMessage())
-    { Frequent = [] };
+    { Hears = [typeof(Notice.Unreadable)] };
 
     public long Count { get; private set; }
 
@@ -251,7 +266,7 @@ public sealed class RefusedStarts : IOutcome
     public static readonly OutcomeKind Kind = new("refused-starts", "times",
         "Times that an image failed to start because the node's database schema is newer than it supports.",
         () => new RefusedStarts())
-    { Label = "starts with incompatible databases", Frequent = [] };
+    { Label = "starts with incompatible databases", Hears = [typeof(Notice.RefusedToStart)] };
 
     public long Count { get; private set; }
 
@@ -264,7 +279,7 @@ public sealed class NoticedIncident : IOutcome
     public static readonly OutcomeKind Kind = new("noticed-incidents", "incidents",
         "Times that operators detected an incident for which they have a recovery plan.",
         () => new NoticedIncident())
-    { Label = "incidents detected by operators", Frequent = [] };
+    { Label = "incidents detected by operators", Hears = [typeof(Notice.IncidentNoticed)] };
 
     public long Count { get; private set; }
 

@@ -42,7 +42,7 @@ public sealed class LoneExecutionFork : IOutcome
         "Blocks on which execution nodes disagreed before sealing, with a single node in the minority. Excludes "
         + "disagreements inherited from an earlier block.",
         () => new LoneExecutionFork())
-    { Label = "single-node execution forks", Frequent = [] };
+    { Label = "single-node execution forks", Hears = [] };
 
     public long Count { get; private set; }
 
@@ -56,7 +56,7 @@ public sealed class SplitExecutionFork : IOutcome
         "Blocks on which execution nodes disagreed before sealing, with at least two nodes on each side. Excludes "
         + "disagreements inherited from an earlier block.",
         () => new SplitExecutionFork())
-    { Label = "multi-node execution forks", Frequent = [] };
+    { Label = "multi-node execution forks", Hears = [] };
 
     public long Count { get; private set; }
 
@@ -72,7 +72,7 @@ public sealed class CatchUpFork : IOutcome
         "Times that an execution node that was catching up executed a sealed block and computed a state that differs "
         + "from the seal. Excludes disagreements inherited from an earlier block.",
         () => new CatchUpFork())
-    { Label = "execution forks during catch-up", Frequent = [] };
+    { Label = "execution forks during catch-up", Hears = [typeof(ExecutedBlock)] };
 
     private readonly HashSet<ResultId> apart = [];
 
@@ -96,7 +96,7 @@ public sealed class ProposalsRefused : IOutcome
     public static readonly OutcomeKind Kind = new("proposals-refused", "blocks",
         "Blocks whose protocol state was rejected by at least a third of the consensus weight, which prevents a QC.",
         () => new ProposalsRefused())
-    { Label = "rejected proposals", Frequent = [] };
+    { Label = "rejected proposals", Hears = [typeof(Notice.StateMismatch)] };
 
     private readonly Dictionary<BlockId, (ulong Weight, HashSet<int> By)> refused = [];
 
@@ -122,7 +122,7 @@ public sealed class ReplicaLeftBehind : IOutcome
     public static readonly OutcomeKind Kind = new("replicas-left-behind", "times",
         "Times that a consensus node rejected the protocol state of a block that other nodes finalized.",
         () => new ReplicaLeftBehind())
-    { Label = "consensus nodes left behind", Frequent = [typeof(Notice.Finalized)] };
+    { Label = "consensus nodes left behind", Hears = [typeof(Notice.Finalized), typeof(Notice.StateMismatch)] };
 
     private readonly Dictionary<BlockId, HashSet<int>> refused = [];
     private readonly HashSet<BlockId> final = [];
@@ -151,7 +151,10 @@ public sealed class FollowerStopped : IOutcome
         "Times that a non-consensus node stopped because it computed a protocol state that differs from the one that "
         + "the block commits to.",
         () => new FollowerStopped())
-    { Label = "followers stopped by state mismatch", Frequent = [] };
+    {
+        Label = "followers stopped by state mismatch",
+        Hears = [typeof(Notice.StateMismatch), typeof(Notice.Ending), typeof(Notice.Started)],
+    };
 
     private readonly HashSet<int> mismatched = [];
 
@@ -186,7 +189,7 @@ public sealed class AllExecutorsWrong : IOutcome
         "Blocks that stay unsealed although at least two execution nodes executed them: every result is incorrect and "
         + "is rejected by verification nodes.",
         () => new AllExecutorsWrong())
-    { Label = "blocks with only incorrect results", Frequent = [] };
+    { Label = "blocks with only incorrect results", Hears = [] };
 
     public long Count { get; private set; }
 
@@ -215,7 +218,7 @@ public sealed class ConsistentButWrong : IOutcome
         "Blocks sealed with an incorrect result that no execution or verification node contradicted. Excludes blocks "
         + "that only inherit an incorrect state.",
         () => new ConsistentButWrong())
-    { Label = "undetected incorrect seals", Frequent = [] };
+    { Label = "undetected incorrect seals", Hears = [] };
 
     public long Count { get; private set; }
 
@@ -243,7 +246,7 @@ public sealed class MissingApproval : IOutcome
         "Correct chunks that verification nodes rejected and none approved. Chunks that were rejected in the last "
         + "minute of the run do not count, as others may still approve them.",
         () => new MissingApproval())
-    { Frequent = [] };
+    { Hears = [typeof(ChunkVerdict)] };
 
     private readonly Dictionary<(ResultId, int), SimTime> rejected = [];
 
@@ -267,7 +270,7 @@ public sealed class WrongApproval : IOutcome
     public static readonly OutcomeKind Kind = new("wrong-approvals", "approvals",
         "Approvals that verification nodes issued for incorrect chunks.",
         () => new WrongApproval())
-    { Label = "incorrect approvals", Frequent = [] };
+    { Label = "incorrect approvals", Hears = [typeof(ChunkVerdict)] };
 
     public long Count { get; private set; }
 
@@ -287,7 +290,7 @@ public sealed class VersionFork : IOutcome
         "Blocks with a lower protocol version than a block of an earlier view: forks disagree on whether an upgrade is "
         + "active, so nodes have to revert to the old version.",
         () => new VersionFork())
-    { Label = "protocol version forks", Frequent = [] };
+    { Label = "protocol version forks", Hears = [typeof(Notice.Built)] };
 
     private (ulong Protocol, ulong Execution) newest;
     private View since;

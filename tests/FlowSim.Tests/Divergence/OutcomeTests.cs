@@ -10,6 +10,21 @@ public sealed class OutcomeTests
     private readonly ToldUpgrade run = new();
 
     [Test]
+    public void Every_outcome_receives_what_its_code_reads() => Assert.That(
+        from kind in OutcomeCatalogue.All
+        from type in Tidy.References.Of(kind.Make().GetType())
+        where type.IsSubclassOf(typeof(Notice)) || type == typeof(ExecutedBlock) || type == typeof(ChunkVerdict)
+        where !kind.Receives(type)
+        select $"{kind.Name}: {type.Name}", Is.Empty);
+
+    [Test]
+    public void A_changed_copy_of_an_outcome_receives_every_rare_notice()
+    {
+        Assert.That(ChunkCrash.Kind.Receives(typeof(Notice.Unreadable)), Is.False);
+        Assert.That((ChunkCrash.Kind with { Make = UnreadableMessage.Kind.Make }).Receives(typeof(Notice.Unreadable)));
+    }
+
+    [Test]
     public void Another_behaviour_with_the_same_outcome()
     {
         run.Start((8, 2), (12, 2));
