@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Chain;
 
 /// <summary>A message between nodes. Immutable, and shared by all recipients.</summary>
@@ -29,7 +31,11 @@ public abstract partial record Message
     public abstract MessageKind Kind { get; }
 
     /// <summary>The kind, cached to avoid a virtual call per receiver.</summary>
-    internal MessageKind CachedKind => kind ??= Kind;
+    internal MessageKind CachedKind
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => kind ??= Kind;
+    }
 
     /// <summary>Whether the message uses gRPC rather than the authenticated peer-to-peer network.</summary>
     public bool IsCall => Kind is MessageKind.Submission or MessageKind.Acceptance or MessageKind.ScriptRequest

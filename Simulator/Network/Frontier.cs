@@ -31,8 +31,8 @@ internal sealed class Frontier
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(long time, int member)
     {
-        long key = (Math.Min(time, LatestTime) << MemberBits) | (uint)member;
-        int bucket = (int)Math.Min(time >> BucketBits, Buckets - 1);
+        long key = (Math.Min(time, LatestTime) << MemberBits) | unchecked((uint)member);
+        int bucket = unchecked((int)Math.Min(time >> BucketBits, Buckets - 1));
         if (bucket <= current)
         {
             Insert(key);
@@ -84,8 +84,11 @@ internal sealed class Frontier
     {
         if (end == sorted.Length) Array.Resize(ref sorted, 2 * end);
         long[] keys = sorted;
-        int place = end++;
-        for (; place > first && keys[place - 1] > key; place--) keys[place] = keys[place - 1];
-        keys[place] = key;
+        unchecked
+        {
+            int place = end++;
+            for (; place > first && keys[place - 1] > key; place--) keys[place] = keys[place - 1];
+            keys[place] = key;
+        }
     }
 }

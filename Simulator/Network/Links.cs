@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using FlowSim.Faults;
 
 namespace FlowSim.Network;
@@ -16,7 +15,6 @@ public sealed class Links
     private readonly ulong[] receivers;
     private readonly int[] regions;
     private readonly long[][] oneWay;
-    private readonly long[]?[] toNodes;
     private readonly SimTime[] uplinkFree;
     private readonly (Luck.Purpose Jitter, Luck.Purpose Spike)[] draws;
     private readonly Quantiles jitterPerMillion;
@@ -31,7 +29,6 @@ public sealed class Links
         (Luck.Purpose jitter, Luck.Purpose spike) = (luck.For("network jitter"), luck.For("network spike"));
         draws = System.Array.ConvertAll(keys, key => (jitter.About(key), spike.About(key)));
         oneWay = new long[spec.OneWay.Count][];
-        toNodes = new long[]?[oneWay.Length];
         for (int i = 0; i < oneWay.Length; i++) oneWay[i] = [.. spec.OneWay[i]];
     }
 
@@ -47,11 +44,13 @@ public sealed class Links
     /// <summary>The one-way latency between two nodes without jitter, nanoseconds.</summary>
     internal long BaseLatency(int from, int to) => oneWay[regions[from]][regions[to]];
 
-    /// <summary>The base latencies from one node to every node.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal ReadOnlySpan<long> BaseLatenciesFrom(int from) => toNodes[regions[from]] ??= LatenciesOf(regions[from]);
-
-    private long[] LatenciesOf(int region) => Array.ConvertAll(regions, other => oneWay[region][other]);
+    /// <summary>The base latencies between some nodes, by their positions. A region's nodes share one row.</summary>
+    internal long[][] BaseLatenciesAmong(int[] nodes)
+    {
+        long[]?[] rows = new long[]?[oneWay.Length];
+        return Array.ConvertAll(nodes,
+            from => rows[regions[from]] ??= Array.ConvertAll(nodes, to => BaseLatency(from, to)));
+    }
 
     private SimDuration AtWorst(SimDuration path) =>
         path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);

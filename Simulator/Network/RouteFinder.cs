@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using FlowSim.Faults;
 
@@ -20,13 +21,13 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
 {
     private const long Million = 1_000_000;
     private const long Unreached = long.MaxValue;
+    private const int MaskBits = 64;
 
     private readonly Luck.Purpose announcements = luck.For("gossip announcement");
     private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();
     private readonly long[] times = new long[peers.Keys.Length];
     private readonly bool[] isSettled = new bool[peers.Keys.Length];
-    private readonly (int Peer, int Turn)[] faster = new (int, int)[peers.Keys.Length + 1];
     private readonly List<int> missing = [];
     private RouteQuery query;
     private Route[] routes = [];
@@ -43,8 +44,16 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         (routes[query.Origin], times[query.Origin]) = (new Route(0, 0, 0, query.Origin), 0);
         isSettled[query.Origin] = true;
         int copies = Forward(query.Origin, 0);
+        (TopicMesh mesh, bool isCalm) = (query.Mesh, weather.IsCalm);
+        long[][] latencies = mesh.Latencies ??= links.BaseLatenciesAmong(mesh.Members);
         while (TrySettle(out int member))
-            if (peers.ResumesAt(NodeOf(member)) == SimTime.Zero) Forward(member, 0);
+        {
+            if (peers.ResumesAt(mesh.Members[member]) != SimTime.Zero) continue;
+            ReadOnlySpan<int> targets = mesh.PeersOf(member);
+            if (isCalm && targets.Length <= MaskBits) ForwardWithoutFaults(member, targets, latencies[member]);
+            else Forward(member, 0);
+        }
+
         return new Routes(query.Mesh, peers, query.Origin, copies, routes, null);
     }
 
@@ -113,36 +122,59 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         ReadOnlySpan<int> targets = holder == query.Origin && query.FirstHop is { } chosen
             ? OnlineMembersOf(chosen)
             : query.Mesh.PeersOf(holder);
-        int[] members = query.Mesh.Members;
-        (long[] best, (int Peer, int Turn)[] edges) = (times, faster);
-        ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(members[holder]);
-        (Route held, long wire, bool isCalm) = (routes[holder], query.Wire, weather.IsCalm);
-
-        // Without faults, skip the many edges whose base latency alone makes them too slow. With faults, try every
-        // edge, as a fault may shorten one.
-        long earliest = isCalm ? best[holder] + pause + hopCost : long.MinValue / 2;
-        (int turn, int count) = (0, 0);
-        unchecked
+        int turn = 0;
+        foreach (int peer in targets)
         {
-            // Collect the edges that may improve a route, without a branch: it would often be mispredicted.
-            foreach (int peer in targets)
-            {
-                turn += peer == held.Via ? 0 : 1;
-                edges[count] = (peer, turn);
-                count += earliest + (turn * wire) + latencies[members[peer]] < best[peer] ? 1 : 0;
-            }
-
-            foreach ((int peer, int turns) in edges.AsSpan(0, count))
-            {
-                if (isSettled[peer]) continue;
-                long latency = latencies[members[peer]];
-                if (!isCalm) Send(holder, peer, pause, turns, latency);
-                else Take(peer, earliest + (turns * wire) + latency,
-                    new Route(held.Latency + latency, held.Wait + pause + hopCost, held.Turns + turns, holder), false);
-            }
+            if (peer == routes[holder].Via) continue;
+            turn++;
+            if (!isSettled[peer]) Send(holder, peer, pause, turn, links.BaseLatency(NodeOf(holder), NodeOf(peer)));
         }
 
         return turn;
+    }
+
+    /// <summary>Does the same as <see cref="Forward"/>, where no fault can shorten an edge. The base latency then rules
+    /// out most edges. This is the hottest code of an upgrade at mainnet size.</summary>
+    private void ForwardWithoutFaults(int holder, ReadOnlySpan<int> targets, long[] latencies)
+    {
+        long ready = times[holder] + hopCost;
+        ulong candidates = Candidates(targets, latencies, ready);
+        if (candidates == 0) return;
+        ref readonly Route held = ref routes[holder];
+        // Edges are symmetric, but a Byzantine publisher may have sent outside the mesh.
+        int skipped = targets.IndexOf(held.Via) is var sender and >= 0 ? sender : targets.Length;
+        unchecked
+        {
+            for (; candidates != 0; candidates &= candidates - 1)
+            {
+                int place = targets.Length - 1 - BitOperations.TrailingZeroCount(candidates);
+                (int peer, int turn) = (targets[place], place + (place < skipped ? 1 : 0));
+                long latency = latencies[peer];
+                long time = ready + (turn * query.Wire) + latency;
+                if (time >= times[peer] || isSettled[peer]) continue;
+                Take(peer, time, new Route(held.Latency + latency, held.Wait + hopCost, held.Turns + turn, holder));
+            }
+        }
+    }
+
+    /// <summary>The targets whose route a copy may improve, as a bit mask with the last target lowest.</summary>
+    /// <remarks>The loop has no branch, which would often be mispredicted. Inlined, it would run out of registers.
+    /// </remarks>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private ulong Candidates(ReadOnlySpan<int> targets, long[] latencies, long departure)
+    {
+        ReadOnlySpan<long> best = times.AsSpan(0, latencies.Length);
+        (long wire, ulong mask) = (query.Wire, 0);
+        unchecked
+        {
+            foreach (int peer in targets)
+            {
+                mask = (2 * mask) + (uint)(departure + latencies[peer] < best[peer] ? 1 : 0);
+                departure += wire;
+            }
+        }
+
+        return mask;
     }
 
     /// <summary>Sends a copy over a link that faults may affect.</summary>
@@ -203,14 +235,15 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private void Offer(int member, Route route, bool announced)
     {
         long time = route.Duration(query.Wire);
-        if (time < times[member]) Take(member, time, route, announced);
+        if (time >= times[member]) return;
+        Take(member, time, route);
+        if (isAnnounced is not null) isAnnounced[member] = announced;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Take(int member, long time, in Route route, bool announced)
+    private void Take(int member, long time, in Route route)
     {
         (routes[member], times[member]) = (route, time);
-        if (isAnnounced is not null) isAnnounced[member] = announced;
         frontier.Add(time, member);
     }
 

@@ -23,6 +23,7 @@ internal sealed class TopicMesh
     private readonly GossipSpec spec;
     private readonly Luck.Purpose draws;
     private readonly int[] positions;
+    private readonly ulong[] preparedKeys;
     private readonly List<int>[] edges;
 
     /// <summary>
@@ -51,6 +52,7 @@ internal sealed class TopicMesh
         positions = new int[peers.Keys.Length];
         Array.Fill(positions, -1);
         for (int i = 0; i < members.Length; i++) positions[members[i]] = i;
+        preparedKeys = Array.ConvertAll(members, node => Mix64.Prepared(peers.Keys[node]));
         edges = Array.ConvertAll(members, _ => new List<int>());
         lacksPeers = new bool[members.Length];
         starts = new int[members.Length + 1];
@@ -68,6 +70,9 @@ internal sealed class TopicMesh
 
     /// <summary>The subscribed nodes, as indexes into the population.</summary>
     public int[] Members { get; }
+
+    /// <summary>The base latencies between the members; null until a route search needs them.</summary>
+    public long[][]? Latencies { get; set; }
 
     /// <summary>A counter that changes whenever cached routes become invalid.</summary>
     public int Version { get; private set; }
@@ -210,7 +215,7 @@ internal sealed class TopicMesh
         (int first, ulong least) = (-1, ulong.MaxValue);
         for (int peer = 0; peer < Members.Length; peer++)
         {
-            ulong draw = rank.Draw(KeyOf(peer));
+            ulong draw = rank.DrawPrepared(preparedKeys[peer]);
             if (draw <= least && peer != member && peers.IsOnline(Members[peer]) && AreConnected(member, peer)
                 && edges[member].Contains(peer) != grafts) (first, least) = (peer, draw);
         }

@@ -357,7 +357,9 @@ internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
                 break;
             case Notice.Finalized { Block: var block }:
                 EnsureHeard(entry);
-                isOwed[node] = finalized[node] is { State: { } before } ? before.Id != block.State?.Id : null;
+                isOwed[node] = finalized[node] is { State: { } before }
+                    ? !ReferenceEquals(before, block.State) && before.Id != block.State?.Id
+                    : null;
                 finalized[node] = block;
                 break;
             case Notice.EnteredView:
