@@ -15,7 +15,7 @@ public readonly record struct DueEvent(int Node, SimTime At, SimTime State);
 public sealed class EventScreen
 {
     private readonly EventTimes times;
-    private readonly (int Index, ulong Key)[] nodes;
+    private readonly (int Index, ulong PreparedKey)[] nodes;
     private readonly Window period;
     private readonly Window[] pauses;
 
@@ -26,7 +26,7 @@ public sealed class EventScreen
         ulong[] all = NodeSpec.Keys(spec.Nodes);
         nodes = [.. Enumerable.Range(0, all.Length)
             .Where(node => spec.Nodes[node].Role == role && spec.Nodes[node].TwinOf is null && isDrawn(node))
-            .Select(node => (node, all[node]))];
+            .Select(node => (node, Mix64.Prepared(all[node])))];
         pauses = [.. DkgPeriods.Pauses(spec, role, period.Until)];
         SimDuration exposure = pauses.Aggregate(Overlap(period), (left, pause) => left - Overlap(pause));
         ExpectedEvents = nodes.Length * ((double)exposure.Nanoseconds / mean.Nanoseconds);
@@ -73,14 +73,16 @@ public sealed class EventScreen
     /// <summary>Adds the due events to the list. Without a list, returns whether any is due.</summary>
     private bool Find(Luck luck, List<DueEvent>? events)
     {
+        (Luck.Purpose gaps, Luck.Purpose ages) = (times.DrawsUnder(luck), RestoreRate.AgesUnder(luck));
         foreach ((int node, ulong key) in nodes)
         {
+            Luck.Purpose own = new(gaps.DrawPrepared(key));
             SimTime at = SimTime.Zero;
-            for (ulong count = 0; (at = times.Next(luck, key, at, count)) < period.Until; count++)
+            for (ulong count = 0; (at = times.After(at, own.Draw(count))) < period.Until; count++)
             {
                 if (at < period.From || (pauses.Length > 0 && IsPaused(at))) continue;
                 if (events is null) return true;
-                events.Add(new DueEvent(node, at, Restores?.BackupTime(luck, key, at, count) ?? at));
+                events.Add(new DueEvent(node, at, Restores?.BackupTime(new(ages.DrawPrepared(key)), at, count) ?? at));
             }
         }
 

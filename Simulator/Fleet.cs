@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using FlowSim.Epochs;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
@@ -37,6 +38,7 @@ internal sealed class Fleet
     public bool IsPast(int node, Message message) =>
         ReplicaOf(node)?.IsPast(message) ?? CoreOf(node).Core?.IsPast(message) == true;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool IsUp(int node) => processes[node].Running.Core is not null;
 
     /// <summary>When a node's pause ends; in the past if it is not paused.</summary>

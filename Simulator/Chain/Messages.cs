@@ -242,6 +242,7 @@ internal static class MessageKinds
     /// <summary>
     /// Whether this kind is handled by the main chain's replica or follower, rather than by a role's engine.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool IsOfMainChain(this MessageKind kind) =>
         kind is <= MessageKind.BlockResponse or MessageKind.Certificate;
 

@@ -18,14 +18,17 @@ public sealed record RestoreRate(
     private static readonly ulong Ages = Mix64.OfText("age of a backup");
 
     /// <summary>When the backup for a restore is taken.</summary>
-    /// <param name="node">The node's key.</param>
+    /// <param name="ages">The node's random stream, from <see cref="AgesUnder"/>.</param>
     /// <param name="at">When the restore is due.</param>
     /// <param name="count">The number of the node's earlier restores.</param>
-    internal SimTime BackupTime(Luck luck, ulong node, SimTime at, ulong count)
+    internal SimTime BackupTime(Luck.Purpose ages, SimTime at, ulong count)
     {
         long span = (OldestBackup - YoungestBackup).Nanoseconds;
-        return Before(at, YoungestBackup + new SimDuration(Luck.Below(luck.For(Ages).Draw(node, count), span + 1)));
+        return Before(at, YoungestBackup + new SimDuration(Luck.Below(ages.Draw(count), span + 1)));
     }
+
+    /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
+    internal static Luck.Purpose AgesUnder(Luck luck) => luck.For(Ages);
 
     internal static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }
@@ -82,7 +85,8 @@ internal sealed class RandomRestores
         var downtime = new SimDuration(
             operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)count)));
         int backup = firstBackup + count;
-        give(rate.BackupTime(luck, keys[node], at, (ulong)count), node, new Order.BackUp(backup, WaitsForState: true));
+        Luck.Purpose ages = RestoreRate.AgesUnder(luck).About(keys[node]);
+        give(rate.BackupTime(ages, at, (ulong)count), node, new Order.BackUp(backup, WaitsForState: true));
         give(at, node, new Order.Attend(now => operations.Restore(now, node, backup, downtime)));
     }
 }

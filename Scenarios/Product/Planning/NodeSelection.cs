@@ -55,10 +55,11 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         Luck.Below(purpose.Draw(node), 1_000_000) < perMillion;
 
     /// <summary>A node's rank among the candidates, ordered by their random draws.</summary>
+    /// <param name="candidates">Their keys, passed through <see cref="Mix64.Prepared"/>.</param>
     internal static int RankOf(Luck.Purpose purpose, ulong node, ulong[] candidates)
     {
         (ulong own, int rank) = (purpose.Draw(node), 0);
-        foreach (ulong other in candidates) rank += purpose.Draw(other) < own ? 1 : 0;
+        foreach (ulong other in candidates) rank += purpose.DrawPrepared(other) < own ? 1 : 0;
         return rank;
     }
 

@@ -118,21 +118,22 @@ public static class Nearest
 public sealed class NameIndex
 {
     private readonly Dictionary<string, int> exact = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> alike = new(StringComparer.Ordinal);
+    private readonly string[] names;
 
     public NameIndex(IReadOnlyList<string> names)
     {
-        for (int i = 0; i < names.Count; i++)
-        {
-            exact.TryAdd(names[i], i);
-            // If two names differ only in case or spacing, each can be found only by its exact spelling.
-            if (!alike.TryAdd(KeyOf(names[i]), i)) alike[KeyOf(names[i])] = -1;
-        }
+        this.names = [.. names];
+        for (int i = 0; i < names.Count; i++) exact.TryAdd(names[i], i);
     }
+
+    /// <summary>If two names differ only in case or spacing, each can be found only by its exact spelling.</summary>
+    private Dictionary<string, int> Alike => field ??= Enumerable.Range(0, names.Length)
+        .GroupBy(index => KeyOf(names[index]), StringComparer.Ordinal)
+        .ToDictionary(same => same.Key, same => same.Count() == 1 ? same.First() : -1, StringComparer.Ordinal);
 
     /// <summary>The index of a name, or -1.</summary>
     public int IndexOf(string written) =>
-        exact.TryGetValue(written, out int index) || alike.TryGetValue(KeyOf(written), out index) ? index : -1;
+        exact.TryGetValue(written, out int index) || Alike.TryGetValue(KeyOf(written), out index) ? index : -1;
 
     /// <summary>The normalized key of a name.</summary>
     public static string KeyOf(string name) =>

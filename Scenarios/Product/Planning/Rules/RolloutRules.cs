@@ -44,12 +44,12 @@ internal static class RolloutRules
     private static void RefuseTooLowLimit(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
         if (rollout.MaxOfflinePerMillion is not { } limit) return;
+        Dictionary<Role, UInt128> totals = [];
+        foreach (NodeSpec node in nodes) totals[node.Role] = totals.GetValueOrDefault(node.Role) + node.Weight;
         foreach (int index in rollout.Nodes.Members)
         {
             NodeSpec node = nodes[index];
-            UInt128 total = 0;
-            foreach (NodeSpec other in nodes) total += other.Role == node.Role ? other.Weight : 0;
-            if (node.Weight > total * (UInt128)limit / Million)
+            if (node.Weight > totals[node.Role] * (UInt128)limit / Million)
                 throw text.LimitAt.Error(FormattableString.Invariant(
                     $"{node.Name} alone is more than {limit / 10_000m:0.####}% of the {NodesFormat.NameOf(node.Role)} ")
                     + "weight, so 'max-offline' would never let it restart; write a larger share");

@@ -60,7 +60,7 @@ internal sealed class ExpectedStarts
         (announcement, Activation) = (AnnouncementOf(run), run.Scenario.ExpectedActivation!.Value);
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
-        joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0)];
+        joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
         earlyJoiners = run.Met.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.Met.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
         PlannerVersion planner = isForEstimate ? PlannerVersion.Current : StoredReading.Planner;
@@ -111,11 +111,12 @@ internal sealed class ExpectedStarts
     public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
     {
         int periods = Enum.GetValues<UpgradePeriod>().Length;
-        var known = new bool?[Enum.GetValues<OrderingEvent>().Length, periods, periods, 2];
+        var known = new bool?[Enum.GetValues<OrderingEvent>().Length * periods * periods * 2];
         return start =>
         {
             OrderingEvent what = EventOf(start.Kind);
-            return known[(int)what, PeriodOf(start.At), PeriodOf(start.State), start.IsImageNew ? 1 : 0] ??= matches(
+            int index = ((((int)what * periods) + PeriodOf(start.At)) * periods) + PeriodOf(start.State);
+            return known[(2 * index) + (start.IsImageNew ? 1 : 0)] ??= matches(
                 Ordering.Of(Role.Execution, what, start.At, start.IsImageNew, start.State, announcement, Activation));
         };
     }
@@ -124,6 +125,7 @@ internal sealed class ExpectedStarts
     public List<ExpectedStart> Under(ulong seed)
     {
         Luck luck = new(seed);
+        Luck.Purpose pauses = luck.For(Pauses);
         starts.Clear();
         foreach (Member member in members) starts.Add(member.Joins ? Join(member, luck) : Upgrade(member, luck));
         foreach ((CaseKind kind, EventScreen screen) in screens)
@@ -139,7 +141,7 @@ internal sealed class ExpectedStarts
                 {
                     // At activation, a node with the new image on disk only restarts; others wait for their operator.
                     bool isBack = at >= SimTime.Max(joined, Activation)
-                        + Pause(isForEstimate && isNew ? downtime : swapDelay, node, luck);
+                        + Pause(isForEstimate && isNew ? downtime : swapDelay, node, pauses);
                     if (isForEstimate && !isBack) continue;
                     isNew |= isBack;
                 }
@@ -153,7 +155,8 @@ internal sealed class ExpectedStarts
 
     private ExpectedStart Join(Member member, Luck luck)
     {
-        bool isEarly = NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
+        bool isEarly = earlyJoiners >= joiners.Length
+            || NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
         SimTime at = joinTimes[isEarly ? 0 : 1];
         bool isNew = NodeSelection.IsKept(luck.For(NewJoiners), member.Key, onNewImage);
         times[member.Node] = (at, isNew ? at : SimTime.Never);
@@ -181,8 +184,8 @@ internal sealed class ExpectedStarts
 
     private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Activation);
 
-    private SimDuration Pause(Quantiles time, int node, Luck luck) =>
-        new(time.Value(isForEstimate ? luck.For(Pauses).Draw((ulong)node) : ulong.MaxValue / 2));
+    private SimDuration Pause(Quantiles time, int node, Luck.Purpose pauses) =>
+        new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
     private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<Luck> Omits)[] Rollouts);
 }

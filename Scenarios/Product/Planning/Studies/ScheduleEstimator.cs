@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using FlowSim.Access;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
@@ -127,7 +128,7 @@ internal sealed class ScheduleEstimator
     private double Diverged(ulong seed, double[] byCause)
     {
         exposed.Clear();
-        foreach (ExpectedStart start in starts.Under(seed))
+        foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Under(seed)))
             if (isUnsafe(start)) exposed.Add(start);
 
         exposed.Sort((one, other) => (one.Node, one.At, one.Kind).CompareTo((other.Node, other.At, other.Kind)));
