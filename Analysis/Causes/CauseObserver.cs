@@ -31,6 +31,7 @@ internal sealed class CauseObserver : IMeter
     private CauseObserver(RunSpec spec)
     {
         (directory, nodes) = (new NodeDirectory(spec), new NodeConditions(spec));
+        Course = new CourseRecorder(directory);
         epochs = new EpochObstacles(spec, nodes, found);
         finality = new FinalityObstacles(directory, nodes, epochs);
         seals = new SealingObstacles(spec, nodes);
@@ -41,6 +42,8 @@ internal sealed class CauseObserver : IMeter
             at => at - finalization.Since < StallTracker.Onset ? seals.At(at) : null, found);
     }
 
+    public CourseRecorder Course { get; }
+
     public void On(in TraceEvent entry)
     {
         if (entry.At > due) SampleUntil(entry.At);
@@ -48,20 +51,24 @@ internal sealed class CauseObserver : IMeter
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
+                Course.Reached(entry.Node.Index, block.Height, entry.At);
                 if (block.Height > finality.Final.Height) Finalized(block, entry.At);
                 else if (block.Height <= seals.Sealed) seals.CaughtUpFurther(entry.Node.Index, entry.At);
                 break;
             case Notice.EnteredView entered:
+                if (entered.View > finality.View) Course.Entered(entered.View, entry.At);
                 finality.Enter(entered, entry.At);
                 break;
             case Notice.Approved approved:
                 seals.Worked(entry.Node.Index, approved.Approval.BlockId, approved);
                 break;
             case Notice.Executed executed:
+                Course.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 seals.Executed(entry.Node.Index, executed);
                 seals.CaughtUpFurther(entry.Node.Index, entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
+                Course.On(entry.Node.Index, entry.Notice, entry.At);
                 finalization.WasDiagnosed = true;
                 sealing?.WasDiagnosed = true;
                 break;
@@ -92,6 +99,7 @@ internal sealed class CauseObserver : IMeter
     private void OnRare(int node, Notice notice, SimTime at)
     {
         directory.On(notice);
+        Course.On(node, notice, at);
         nodes.On(node, notice);
         epochs.On(node, notice, at);
         finality.On(node, notice);
@@ -103,6 +111,7 @@ internal sealed class CauseObserver : IMeter
     private void Finalized(Block block, SimTime at)
     {
         Height before = seals.Sealed;
+        Course.Finalized(block, at);
         finality.Finalized(block);
         seals.Finalized(block);
         epochs.Finalized(block, at);

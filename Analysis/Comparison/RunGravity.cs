@@ -13,4 +13,9 @@ internal static class RunGravity
         (Harm.Halt.IsIn(run) ? Disruption.BehindHalt(run)?.Held : null) ?? default,
         run.Divergence?.Cases.Count(one => one.Divergence is not null || one.IsStuck) ?? 0,
         run.Disruptions?.MaxBy(one => one.Held)?.Held ?? default);
+
+    /// <summary>The gravest thing that a run does, such as "halts"; null if it has no harm and no diverged node.
+    /// </summary>
+    public static string? Label(Measurement run) => run.ForkedSince is not null ? "forks"
+        : Harm.Of(run).FirstOrDefault()?.Verb ?? (run.Divergence?.DivergedNodes > 0 ? "has diverged nodes" : null);
 }

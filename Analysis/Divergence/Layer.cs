@@ -21,7 +21,7 @@ public sealed class Layer(Layer? finality = null)
     /// The longest delay that counts as healthy. The assumption is that no healthy stage exceeds its normal latency by
     /// ten views of about a second.
     /// </summary>
-    public static readonly SimDuration Tolerance = SimDuration.FromSeconds(10);
+    public static readonly SimDuration Tolerance = SimDuration.FromMilliseconds(StepSeries.StallMilliseconds);
 
     /// <summary>Blocks over which the finalization rate is measured.</summary>
     private const int RateBlocks = 10;

@@ -10,7 +10,7 @@ public sealed class StartRecorder(Scene scene)
     /// <summary>
     /// The sync tolerance in heights: a node that is less far behind does not sync (module/chainsync, Tolerance).
     /// </summary>
-    private const ulong Near = 10;
+    internal const ulong Near = 10;
 
     private readonly List<OpenStart> all = [];
     private readonly OpenStart?[] current = new OpenStart?[scene.Run.Nodes.Count];
@@ -205,7 +205,7 @@ internal sealed class OpenStart(ProcessStart start)
     /// <summary>
     /// Incorrect blocks at most this many heights apart are stored as one range, to keep records small.
     /// </summary>
-    private const ulong Near = 10;
+    internal const ulong Near = 10;
 
     private readonly HashSet<BlockId> blocks = [];
     private readonly List<Detection> detections = [];

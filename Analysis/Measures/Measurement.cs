@@ -40,6 +40,10 @@ public sealed record Measurement(
     /// <summary>The longest disruptions and their causes; null in records of releases before 0.5.0.</summary>
     internal IReadOnlyList<Disruption>? Disruptions { get; init; }
 
+    /// <summary>The packed <see cref="RunCourse"/>; null in shard files and in records of releases before 0.5.0.
+    /// </summary>
+    internal byte[]? Course { get; init; }
+
     /// <summary>The first gossip mesh that stayed split; null if none did.</summary>
     public SplitMesh? SplitMesh { get; init; }
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Causes;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
@@ -19,16 +20,12 @@ internal sealed class IncorrectSeals : IMeter
     private Height finalized;
     private int count;
 
-    /// <summary>Whether a sealed chunk differs from its execution under the original rules.</summary>
-    public static bool IsIncorrect(Seal seal) => seal.Result.Chunks.Any(chunk =>
-        !Behaviour.Specified.Outcome(default, chunk.Start, chunk.Content).Matches(chunk.Outcome));
-
     public void On(in TraceEvent entry)
     {
         if (entry.Notice is not Notice.Finalized { Block: { Payload: Payload.Main payload } block }
             || block.Height <= finalized) return;
         finalized = block.Height;
-        count += payload.Seals.Count(IsIncorrect);
+        count += payload.Seals.Count(OriginalRules.IsIncorrect);
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, count);

@@ -111,6 +111,7 @@ public sealed class RunObserver : IProbe
             Outages = EndedOutages.Of(consensus.LongestStall, pipeline?.LongestSealingStall ?? SimDuration.Zero),
             Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,
+            Course = meters.OfType<CauseObserver>().Single().Course.Pack(end),
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             Starts = divergence?.Starts ?? [],

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>The chapters of a run's story on what nodes and their operators did.</summary>
 /// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
-internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog log, StoryWords words)
+internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
     /// <summary>A rollout with more waves is told as one event.</summary>
     private const int MostWaves = 3;
@@ -16,12 +16,12 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
 
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
-    private SimTime[] Responses => field ??= [.. log.Events.Where(one => OpensIncident(one.Notice))
+    private SimTime[] Responses => field ??= [.. log.Events.Where(OpensIncident)
         .Select(one => one.At).Where(at => at <= Disruption.BehindHalt(run)?.During.Until)];
 
     public IEnumerable<Chapter> All() =>
     [
-        .. from same in log.Events.GroupBy(entry => Decision(entry.Notice), StringComparer.Ordinal)
+        .. from same in log.Events.GroupBy(Decision, StringComparer.Ordinal)
            where same.Key is not null
            from one in same.Index()
            let kind = one.Index > 0 ? ChapterKind.Detail
@@ -30,13 +30,13 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
         .. Steps().GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
     ];
 
-    private static string? Decision(Notice notice) => notice switch
+    private static string? Decision(Landmark entry) => entry.Kind switch
     {
-        Notice.IncidentNoticed => "An alert reaches the operators.",
-        Notice.Diagnosed found => $"Operators' diagnosis: {ProcessNotices.Of(found.Cause)}.",
-        Notice.CalledOff => "Operators call off the upgrade.",
-        Notice.Sporked spork => Invariant($"Spork: all nodes restart from block {spork.Root.Height.Value}."),
-        Notice.WaveReviewed wave => Invariant($"The health gate stops a rollout after wave {wave.Wave + 1}."),
+        LandmarkKind.IncidentNoticed => "An alert reaches the operators.",
+        LandmarkKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Of((IncidentCause)entry.Value)}.",
+        LandmarkKind.CalledOff => "Operators call off the upgrade.",
+        LandmarkKind.Sporked => Invariant($"Spork: all nodes restart from block {entry.Block}."),
+        LandmarkKind.WaveReviewed => Invariant($"The health gate stops a rollout after wave {entry.Value + 1}."),
         _ => null,
     };
 
@@ -50,10 +50,10 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
         _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
     };
 
-    private Chapter Of((TraceEvent Entry, Step Step)[] same)
+    private Chapter Of((Landmark Entry, Step Step)[] same)
     {
-        (TraceEvent first, Step step) = same[0];
-        string[] nodes = words.Names(same.Select(one => one.Entry.Node.Index));
+        (Landmark first, Step step) = same[0];
+        string[] nodes = words.Names(same.Select(one => one.Entry.Node));
         SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
         string text = step.Lead + words.Clause(nodes, step.Predicate)
             + (step.Block is not { } block ? ""
@@ -61,78 +61,78 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, LandmarkLog lo
             + (last - first.At < Divergence.Layer.Tolerance ? "" : $" (the last at {words.Time(last)})");
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is ChapterKind.Plan && spec.Pipeline is not null
-            && !same.Any(one => spec.Nodes[one.Entry.Node.Index].Role is Role.Execution or Role.Verification);
+            && !same.Any(one => spec.Nodes[one.Entry.Node].Role is Role.Execution or Role.Verification);
         ChapterKind kind = isAside ? ChapterKind.Progress
             : step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
         return new Chapter(first.At, kind, StoryWords.Sentence(text)) { Nodes = nodes, Block = step.Block };
     }
 
-    private IEnumerable<(TraceEvent Entry, Step Step)> Steps()
+    private IEnumerable<(Landmark Entry, Step Step)> Steps()
     {
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
-        ILookup<NodeId, SimTime> starts =
-            log.Events.Where(one => one.Notice is Notice.Runs).ToLookup(one => one.Node, one => one.At);
+        ILookup<int, SimTime> starts =
+            log.Events.Where(one => one.Kind is LandmarkKind.Runs).ToLookup(one => one.Node, one => one.At);
         int decisive = Math.Max(1, Responses.Length);
-        foreach (TraceEvent entry in log.Events)
+        foreach (Landmark entry in log.Events)
         {
-            int node = entry.Node.Index;
-            if (OpensIncident(entry.Notice)) incident++;
-            isSporked |= entry.Notice is Notice.Sporked;
+            (int node, int value) = (entry.Node, unchecked((int)entry.Value));
+            if (OpensIncident(entry)) incident++;
+            isSporked |= entry.Kind is LandmarkKind.Sporked;
             ChapterKind repair = Math.Max(1, incident) == decisive ? ChapterKind.Response : ChapterKind.Progress;
-            Step? step = entry.Notice switch
+            Step? step = entry.Kind switch
             {
-                Notice.Runs { Image: var image } when (images[node] ?? image) != image => incident > 0
-                    ? new Step(repair, Restart(image))
+                LandmarkKind.Runs when (images[node] ?? value) != value => incident > 0
+                    ? new Step(repair, Restart(value))
                     {
-                        Lead = image < images[node] ? Repair : "",
+                        Lead = value < images[node] ? Repair : "",
                         Incident = incident,
                         Role = spec.Nodes[node].Role,
                     }
-                    : Planned(node, image, entry.At),
-                Notice.Mended { What: var remedy } => new Step(
-                    remedy is Remedy.MoreChunkWorkers ? ChapterKind.Detail : repair, Of(remedy))
+                    : Planned(node, value, entry.At),
+                LandmarkKind.Mended => new Step(
+                    (Remedy)value is Remedy.MoreChunkWorkers ? ChapterKind.Detail : repair, Of((Remedy)value))
                 {
                     Lead = Repair,
                     Incident = incident,
                 },
-                Notice.Ending when incident == 0 && BeginsOutage(entry, starts[entry.Node]) =>
+                LandmarkKind.Ending when incident == 0 && BeginsOutage(entry, starts[entry.Node]) =>
                     new Step(ChapterKind.Progress, "are stopped by operators") { Role = spec.Nodes[node].Role },
-                Notice.Restored { Backup: not null } => new Step(ChapterKind.Detail, "are restored from a backup"),
-                Notice.Bootstrapped when !isSporked => new Step(ChapterKind.Detail, "join from a snapshot"),
-                _ => Failure(entry.Notice),
+                LandmarkKind.Restored => new Step(ChapterKind.Detail, "are restored from a backup"),
+                LandmarkKind.Bootstrapped when !isSporked => new Step(ChapterKind.Detail, "join from a snapshot"),
+                _ => Failure(entry),
             };
-            if (entry.Notice is Notice.Runs runs) images[node] = runs.Image;
+            if (entry.Kind is LandmarkKind.Runs) images[node] = value;
             if (step is not null) yield return (entry, step);
         }
     }
 
-    private bool OpensIncident(Notice notice) =>
-        (notice, spec.Upgrade?.Runbook) is (Notice.Diagnosed, _) or (Notice.IncidentNoticed, null);
+    private bool OpensIncident(Landmark entry) =>
+        (entry.Kind, spec.Upgrade?.Runbook) is (LandmarkKind.Diagnosed, _) or (LandmarkKind.IncidentNoticed, null);
 
     /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
-    private bool BeginsOutage(TraceEvent stop, IEnumerable<SimTime> starts) =>
+    private bool BeginsOutage(Landmark stop, IEnumerable<SimTime> starts) =>
         starts.FirstOrDefault(at => at >= stop.At, log.EndedAt) is var back && back - stop.At >= EndedOutages.Shortest
         && run.Disruptions?.Any(one => one.During.From < back && stop.At < one.During.From + EndedOutages.Shortest)
             is true;
 
-    private Step? Failure(Notice notice) => notice switch
+    private Step? Failure(Landmark entry) => entry.Kind switch
     {
-        Notice.StoppedAtBoundary stop =>
-            new Step(ChapterKind.Progress, "stop for a version boundary", stop.Boundary.Value),
-        Notice.OutsideVersionRange stop => new Step(ChapterKind.Progress,
-            $"stop with an image that is too {(stop.IsTooNew ? "new" : "old")}", stop.Height.Value),
-        Notice.UnsupportedVersion stop =>
-            new Step(ChapterKind.Trouble, Invariant($"exit without support for version {stop.Version}")),
-        Notice.ChunkCrashed crash => new Step(ChapterKind.Trouble, "crash on a bug", crash.Height.Value),
-        Notice.RefusedToStart => new Step(ChapterKind.Trouble, "cannot start, as the database schema is too new"),
-        Notice.ExecutionFork fork => new Step(ChapterKind.Outcome, "exit on conflicting seals", fork.Seal.Height.Value),
-        Notice.Skipped skipped => new Step(ChapterKind.Trouble,
-            $"skip a planned operator action, because {SkippedText.Of(skipped.Reason)}"),
+        LandmarkKind.StoppedAtBoundary =>
+            new Step(ChapterKind.Progress, "stop for a version boundary", entry.Block),
+        LandmarkKind.OutsideVersionRange => new Step(ChapterKind.Progress,
+            $"stop with an image that is too {(entry.Value == 1 ? "new" : "old")}", entry.Block),
+        LandmarkKind.UnsupportedVersion =>
+            new Step(ChapterKind.Trouble, Invariant($"exit without support for version {entry.Value}")),
+        LandmarkKind.ChunkCrashed => new Step(ChapterKind.Trouble, "crash on a bug", entry.Block),
+        LandmarkKind.RefusedToStart => new Step(ChapterKind.Trouble, "cannot start, as the database schema is too new"),
+        LandmarkKind.ExecutionFork => new Step(ChapterKind.Outcome, "exit on conflicting seals", entry.Block),
+        LandmarkKind.Skipped => new Step(ChapterKind.Trouble,
+            $"skip a planned operator action, because {SkippedText.Of((SkipReason)entry.Value)}"),
         // With an upgrade, the divergence cases say more.
-        Notice.Diverged found when run.Divergence is null =>
-            new Step(ChapterKind.Trouble, "exit with a state that differs from the seal", found.Sealed.Height.Value),
-        Notice.ChunkFault when run.Divergence is null => new Step(ChapterKind.Trouble, "report chunk faults"),
+        LandmarkKind.Diverged when run.Divergence is null =>
+            new Step(ChapterKind.Trouble, "exit with a state that differs from the seal", entry.Block),
+        LandmarkKind.ChunkFault when run.Divergence is null => new Step(ChapterKind.Trouble, "report chunk faults"),
         _ => null,
     };
 

@@ -1,14 +1,13 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Faults;
-using FlowSim.ProtocolState;
 using FlowSim.Specs;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The chapters of a run's story on its plan: injected faults, activations and epochs.</summary>
-internal sealed class PlanChapters(RunSpec spec, Measurement run, LandmarkLog log, StoryWords words)
+internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
     /// <summary>Later faults give way to other chapters.</summary>
     private const int MainFaults = 3;
@@ -19,14 +18,11 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, LandmarkLog lo
         .. Faults().Where(one => one.At < log.EndedAt).OrderBy(one => one.At)
             .Select((one, i) => i < MainFaults ? one : one with { Kind = ChapterKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
-        .. from pair in log.Chain.Zip(log.Chain.Skip(1))
-           let block = pair.Second.Block
-           let isPhase = block.State is { } state && state.EpochCounter == pair.First.Block.State?.EpochCounter
-           from text in Between(pair.First.Block, block)
-           select new Chapter(pair.Second.At, isPhase ? ChapterKind.Detail : ChapterKind.Progress, text)
-           {
-               Block = block.Height.Value,
-           },
+        .. log.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(Switchover),
+        .. from one in log.Events
+           let text = OfChain(one)
+           where text is not null
+           select new Chapter(one.At, ChapterKind.Detail, text) { Block = one.Block },
     ];
 
     private IEnumerable<Chapter> Activation(RuleChange change)
@@ -98,22 +94,27 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, LandmarkLog lo
         Nodes = nodes,
     };
 
-    private IEnumerable<string> Between(Block parent, Block block)
+    private Chapter Switchover(Landmark one)
     {
-        if (parent.State is not KeyValueSnapshot before || block.State is not KeyValueSnapshot after)
-            return spec.Epochs.Index()
-                .Where(one => parent.View < one.Item.FirstView && one.Item.FirstView <= block.View)
-                .Select(one => Switchover((ulong)one.Index));
-        return EpochChanges.Between(before.Epochs, after.Epochs).Select(change => change switch
+        (string[] joined, string[] left) = (Become(LandmarkKind.Member), Become(LandmarkKind.NoLongerMember));
+        return new Chapter(one.At, ChapterKind.Progress,
+            Invariant($"Switchover: epoch {one.Value} starts with block {one.Block}")
+            + (joined is [] ? "" : $"; {words.Clause(joined, "join")}")
+            + (left is [] ? "." : $"; {words.Clause(left, "leave")}."))
         {
-            EpochChange.Transition => Switchover(after.EpochCounter),
-            EpochChange.SetupPhaseStarted => Invariant($"Epoch {after.EpochCounter + 1} is set up; its DKG begins."),
-            EpochChange.CommittedPhaseStarted => Invariant($"Epoch {after.EpochCounter + 1} is committed."),
-            _ => null,
-        }).Append(before.Version == after.Version ? null : Invariant($"Protocol version {after.Version} is active."))
-            .OfType<string>();
+            Block = one.Block,
+            Marked = [.. joined, .. left],
+        };
 
-        string Switchover(ulong epoch) =>
-            Invariant($"Switchover: epoch {epoch} starts with block {block.Height.Value}.");
+        string[] Become(LandmarkKind kind) =>
+            words.Names(log.Events.Where(any => any.At == one.At && any.Kind == kind).Select(any => any.Node));
     }
+
+    private static string? OfChain(Landmark one) => one.Kind switch
+    {
+        LandmarkKind.EpochSetUp => Invariant($"Epoch {one.Value} is set up; its DKG begins."),
+        LandmarkKind.EpochCommitted => Invariant($"Epoch {one.Value} is committed."),
+        LandmarkKind.ProtocolVersion => Invariant($"Protocol version {one.Value} is active."),
+        _ => null,
+    };
 }

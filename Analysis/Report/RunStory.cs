@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
 using static System.FormattableString;
 
@@ -19,6 +18,21 @@ internal sealed record Chapter(SimTime At, ChapterKind Kind, string Text)
 
     /// <summary>The height of the block concerned; null for none.</summary>
     public ulong? Block { get; init; }
+
+    /// <summary>When the nodes' states show what it says. A stall's cause is seen after the last progress.</summary>
+    public SimTime ShownAt { get; init; } = At;
+
+    /// <summary>Whether it tells the cause of what the headline begins with.</summary>
+    public bool IsKey { get; init; }
+
+    public bool IsTrouble => Kind is ChapterKind.Cause or ChapterKind.Trouble;
+
+    /// <summary>The nodes that a picture of this chapter highlights.</summary>
+    public IReadOnlyList<string> Marked
+    {
+        get => field ?? (IsTrouble ? Nodes : []);
+        init;
+    }
 }
 
 /// <summary>What was planned in a run, what went wrong and why, and how it was detected and repaired.</summary>
@@ -32,8 +46,17 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
     public TimeCompression? Compression { get; private init; }
 
-    /// <summary>Tells the story of a run that has just been simulated.</summary>
-    public static RunStory Of(RunSpec spec, Measurement run, LandmarkLog log, TimeCompression? compression)
+    /// <summary>How to read its times; null without time compression.</summary>
+    public string? TimeNote => Compression is { Factor: var factor }
+        ? Invariant($"Time is compressed {factor}x: timestamps are real; durations and blocks simulated.")
+        : null;
+
+    /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>
+    public Chapter KeyChapter => Chapters.FirstOrDefault(one => one.IsKey)
+        ?? Chapters.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Chapters[0];
+
+    /// <summary>Tells the story of a run.</summary>
+    public static RunStory Of(RunSpec spec, Measurement run, RunCourse log, TimeCompression? compression)
     {
         StoryWords words = new(spec, compression);
         TroubleChapters troubles = new(run, log, words);
@@ -42,7 +65,10 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             .. new PlanChapters(spec, run, log, words).All(), .. new NodeChapters(spec, run, log, words).All(),
             .. troubles.All(),
         ];
-        return new RunStory(troubles.Headline, [.. chapters.OrderBy(one => one.At)], troubles.View)
+        // A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
+        chapters = [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At), StringComparer.Ordinal)
+            .SelectMany(same => same.OrderBy(one => one.ShownAt))];
+        return new RunStory(troubles.Headline, chapters, troubles.View)
         {
             Compression = compression,
         };
@@ -56,8 +82,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         string[][] texts = [.. Chapters.Select((one, i) => StatementWriter.Wrapped(
             $"{times[i].PadLeft(margin)}  {one.Text}", Width, new string(' ', margin + 2)).ToArray())];
         List<string> lines = [.. StatementWriter.Wrapped(Headline, Width, "")];
-        if (Compression is { Factor: var factor })
-            lines.Add(Invariant($"Time is compressed {factor}x: timestamps are real; durations and blocks simulated."));
+        if (TimeNote is { } note) lines.Add(note);
         int room = most - lines.Count;
         if (texts.Sum(text => text.Length) > room) room--;
         SortedSet<int> shown = [];

@@ -9,7 +9,7 @@ using static FlowSim.Analysis.Report.StoryWords;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
-internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWords words)
+internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords words)
 {
     private readonly bool isHalted = Harm.Halt.IsIn(run);
 
@@ -27,16 +27,19 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
 
     /// <inheritdoc cref="RunStory.View"/>
     public ulong? View => Main?.View ?? (diverged is [{ Divergence.At: var at }, ..]
-        ? log.Chain.FirstOrDefault(one => one.At >= at).Block?.View.Value + 2
+        ? (ulong)log.Views.After(at)
         : null);
 
     /// <summary>The disruption behind a halt or a collection outage, or else the longest.</summary>
     private Disruption? Main => isHalted ? Disruption.BehindHalt(run)
         : disruptions.MaxBy(one => (one.Of is Progression.Collection && Harm.CollectionOutage.IsIn(run), one.Held));
 
-    private ulong? FirstIncorrectSeal => run[IncorrectSeals.Count.Name] > 0
-        ? Sealed(IncorrectSeals.IsIncorrect, "").FirstOrDefault()?.Block
-        : run.Divergence?.Heights?.FirstIncorrectSeal;
+    private (SimTime At, ulong Block)? FirstIncorrectSeal =>
+        log.Events.FindAll(one => one.Kind is LandmarkKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
+        : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
+        : null;
+
+    private bool LeadsWithDivergence => diverged.Length > 0 && !isHalted && !Harm.CollectionOutage.IsIn(run);
 
     public IEnumerable<Chapter> All() =>
         [.. Divergences(), .. Stuck(), .. disruptions.SelectMany(Of), .. Others(), End()];
@@ -70,7 +73,7 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
             yield return Outcome(first);
         if (isHalted)
             yield return Main is { } halt ? Outcome(halt) : $"The run halted: {CauseText.Name(default)}.";
-        if (FirstIncorrectSeal is { } height)
+        if (FirstIncorrectSeal is var (_, height))
             yield return Invariant($"An incorrect result was sealed for block {height}.");
         if (Harm.CalledOff.IsIn(run)) yield return "The upgrade was called off.";
         if (isHalted) yield break;
@@ -101,11 +104,11 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
         && !(isHalted && ReferenceEquals(one, Main))
         && one.Obstacle.Nodes.All(node => node.How is Involvement.Outdated or Involvement.Result)
         && log.Events.Any(entry => entry.At <= one.SeenAt
-            && entry.Notice is Notice.StoppedAtBoundary or Notice.OutsideVersionRange { IsTooNew: false });
+            && (entry.Kind, entry.Value) is (LandmarkKind.StoppedAtBoundary, _)
+                or (LandmarkKind.OutsideVersionRange, 0));
 
     private bool IsStillBehind(Disruption one) => one is { Of: Progression.Sealing, During.Until: { } until }
-        && log.Chain[^1].Block.Payload is Payload.Main last
-        && last.LastSeal.Height < log.Chain.Last(final => final.At <= until).Block.Height;
+        && log.Sealed.Last < log.Finalized.At(until);
 
     private IEnumerable<Chapter> Of(Disruption one)
     {
@@ -135,6 +138,10 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
         {
             Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
             Block = one.Obstacle.Height,
+            Marked = [.. one.Obstacle.Nodes.Where(node => node.How is not Involvement.Result
+                || one.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)],
+            ShownAt = one.SeenAt,
+            IsKey = isMain && !LeadsWithDivergence,
         };
         if (one.During.Until is not { } until) yield break;
         if (one.Of is Progression.Epochs)
@@ -145,7 +152,7 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
     }
 
     private ulong NextAt(Disruption stall) => stall.Of is Progression.Sealing ? stall.Obstacle.Height
-        : (log.Chain.LastOrDefault(one => one.At <= stall.During.From).Block?.Height.Value ?? 0) + 1;
+        : (ulong)log.Finalized.At(stall.During.From) + 1;
 
     /// <summary>A chapter for each role and cause. It gives the first block, and the nodes that diverged there.
     /// </summary>
@@ -163,6 +170,10 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
         return new Chapter(first.At, i == 0 ? ChapterKind.Cause : ChapterKind.Trouble, text + detection)
         {
             Nodes = all,
+            Marked = there,
+            ShownAt = same.Select(one => one.Divergence!)
+                .Last(one => one.Height == first.Height && one.At < first.At + Causes.StallTracker.Onset).At,
+            IsKey = i == 0 && LeadsWithDivergence,
             Block = first.Height,
         };
     });
@@ -183,28 +194,24 @@ internal sealed class TroubleChapters(Measurement run, LandmarkLog log, StoryWor
             yield return new Chapter(message.Since, ChapterKind.Trouble,
                 $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
         ChainHeights? heights = run.Divergence?.Heights;
-        ulong? incorrect = FirstIncorrectSeal;
-        foreach (Chapter one in (Chapter[])
-        [
-            .. Sealed(seal => seal.Height.Value == incorrect, "with an incorrect result"),
-            .. Sealed(seal => seal.Height.Value == heights?.UnplannedChange, "under the new rules, by chance"),
-            .. Sealed(seal => seal.IsEmergency, "without approvals, by emergency sealing"),
-        ]) yield return one;
+        if (FirstIncorrectSeal is var (at, wrong))
+            yield return Sealed(at, wrong, "with an incorrect result");
+        if (heights?.UnplannedChange is { } changed && (long)changed <= log.Sealed.Last)
+            yield return Sealed(StepSeries.Time(log.Sealed.Steps.First(one => one.Value >= (long)changed).At), changed,
+                "under the new rules, by chance");
+        foreach (Landmark one in log.Events.Where(one => one.Kind is LandmarkKind.EmergencySeal))
+            yield return Sealed(one.At, one.Block, "without approvals, by emergency sealing");
     }
 
-    private IEnumerable<Chapter> Sealed(Func<Seal, bool> isWanted, string how) => (
-        from final in log.Chain
-        from seal in (final.Block.Payload as Payload.Main)?.Seals ?? []
-        where isWanted(seal)
-        let text = Invariant($"Block {seal.Height.Value} is the first to be sealed {how}.")
-        select new Chapter(final.At, ChapterKind.Outcome, text) { Block = seal.Height.Value }).Take(1);
+    private static Chapter Sealed(SimTime at, ulong block, string how) =>
+        new(at, ChapterKind.Outcome, Invariant($"Block {block} is the first to be sealed {how}.")) { Block = block };
 
     private Chapter End()
     {
-        if (log.Chain is not [.., (_, var last)])
+        if (log.Finalized.Last == 0)
             return new Chapter(log.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
-        string text = Invariant($"The run ends with block {last.Height.Value} finalized")
-            + (last.Payload is Payload.Main main ? Invariant($" and block {main.LastSeal.Height.Value} sealed.") : ".");
-        return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = last.Height.Value };
+        string text = Invariant($"The run ends with block {log.Finalized.Last} finalized")
+            + (run.FinalizedBlocks is null ? Invariant($" and block {log.Sealed.Last} sealed.") : ".");
+        return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = (ulong)log.Finalized.Last };
     }
 }

@@ -96,5 +96,5 @@ public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> R
     public static IEnumerable<ScopedRuns> Of(IEnumerable<Measurement> runs, string? condition) =>
         runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal).Select(set => new ScopedRuns(
             new FindingScope(set.Key, condition),
-            [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews })]));
+            [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews, Course = null })]));
 }

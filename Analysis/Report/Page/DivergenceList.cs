@@ -89,20 +89,21 @@ internal sealed record Period(string Label, string Story, double From, double Un
 internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<double> Switchovers,
     IReadOnlyList<IReadOnlyList<Period>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)
 {
-    public static RunEvents Of(DivergenceLog log, SimTime end) => new(
-        [.. log.Phases.Select((one, i) => PhaseOf(one, i + 1 < log.Phases.Count ? log.Phases[i + 1].At : end))],
-        [.. log.Switchovers.Select(at => Short(at)!.Value)],
-        [.. RolloutsOf(log, end)],
-        [.. log.Cases.Where(one => one.Divergence is not null).Select(DrawnDivergence.Of)]);
-
-    private static Period PhaseOf(PhaseStart start, SimTime until)
+    public static RunEvents Of(PlayedRun run)
     {
-        bool isFallback = start.Phase is EpochPhase.Fallback;
-        string name = DivergenceText.NameOf(start.Phase);
-        return new Period(isFallback ? "EFM" : name, FormattableString.Invariant($"Epoch {start.Epoch}, ")
-            + (isFallback ? "epoch fallback mode" : $"{name} phase"), Short(start.At)!.Value, Short(until)!.Value)
-        { IsBad = isFallback };
+        (IReadOnlyList<EpochPeriod> epochs, DivergenceLog? log) = (run.Epochs(), run.Run.Divergence);
+        return new RunEvents(
+            [.. epochs.Select((one, i) => PhaseOf(one, i + 1 < epochs.Count ? epochs[i + 1].From : run.End))],
+            [.. run.Switchovers.Select(at => Short(at)!.Value)],
+            log is null ? [] : [.. RolloutsOf(log, run.End)],
+            [.. (log?.Cases ?? []).Where(one => one.Divergence is not null).Select(DrawnDivergence.Of)]);
     }
+
+    private static Period PhaseOf(EpochPeriod one, SimTime until) =>
+        new(one.Label, one.Text, Short(one.From)!.Value, Short(until)!.Value)
+        {
+            IsBad = one.Phase is EpochPhase.Fallback,
+        };
 
     /// <summary>
     /// Each rollout's waves, with simultaneous rollouts merged. A role with few nodes skips waves, so its rollout may

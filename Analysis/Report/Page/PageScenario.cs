@@ -119,6 +119,13 @@ internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, 
 /// <param name="More">How many further warnings the details list.</param>
 internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<string> First, int More)
 {
+    /// <summary>The worst run behind each error, and then each warning; null if it is not about single runs.</summary>
+    public IReadOnlyList<RunKey?> Runs { get; private init; } = [];
+
     public static PageWarnings Of(FirstScreen screen) =>
-        new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)], screen.MoreWarnings);
+        new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)], screen.MoreWarnings)
+        {
+            Runs = [.. screen.Errors.Concat(screen.First)
+                .Select(one => one.Occurrences.SelectMany(found => found.Runs).MaxBy(RunGravity.Of)?.Key)],
+        };
 }

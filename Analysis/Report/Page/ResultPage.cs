@@ -28,7 +28,8 @@ public static class ResultPage
     public static (string Script, string Style) Controls { get; } =
         (Template.Resource("controls.js"), Template.Resource("controls.css"));
 
-    private static readonly string Style = Theme + Controls.Style + Template.Resource("page.css");
+    private static readonly string Style =
+        Theme + Controls.Style + Template.Resource("page.css") + Template.Resource("player.css");
 
     /// <summary>The scenarios as the JSON that <c>FlowSim.show</c> draws in a page that is already open.</summary>
     public static string Data(IEnumerable<PageBlock> blocks) =>

@@ -1,10 +1,11 @@
 using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The node timeline of individual runs: each node's software over time, and the network's outages.</summary>
+/// <summary>The Run tab: each node's state and software over time in some runs, and the network's outages.</summary>
 /// <param name="Choices">The selectors that identify a run; the seed is last.</param>
 public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<SoftwareOfRun> Runs) : Panel
 {
@@ -13,11 +14,21 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
     /// </summary>
     private const int MostProcesses = 60_000;
 
+    /// <summary>Whether the records have the runs' courses.</summary>
+    [JsonInclude]
+    internal bool IsStored { get; init; }
+
     /// <summary>Builds the timeline; null if no run has an upgrade.</summary>
     /// <param name="by">The set selectors' names: one, or several for a grid.</param>
     /// <param name="valuesOf">A set's value for each selector.</param>
     public static Software? Of(
-        IReadOnlyList<Measurement> runs, IReadOnlyList<string> by, Func<string, IReadOnlyList<string>> valuesOf)
+        IReadOnlyList<Measurement> runs, IReadOnlyList<string> by, Func<string, IReadOnlyList<string>> valuesOf) =>
+        WithTimeline(runs) is [_, ..] shown
+            ? Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)], by, valuesOf)
+            : null;
+
+    /// <summary>The upgrades of the first seeds, whose timelines need no course.</summary>
+    internal static List<Measurement> WithTimeline(IReadOnlyList<Measurement> runs)
     {
         List<Measurement> shown = [];
         int processes = 0;
@@ -29,25 +40,44 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
             shown.AddRange(seed);
         }
 
-        if (shown.Count == 0) return null;
+        return shown;
+    }
+
+    /// <summary>Builds the tab, which opens on the first run. Runs under a condition add a selector.</summary>
+    internal static Software Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets, IReadOnlyList<string> by,
+        Func<string, IReadOnlyList<string>> valuesOf)
+    {
+        RunKey[] keys = [.. shown.Select(one => one.Run.Key)];
+        string own = keys[0].Scenario;
+        bool hasConditions = !keys.All(IsOwn);
+        string[] present = [.. sets.Intersect(keys.Select(key => key.Set), StringComparer.Ordinal)];
         Choice[] choices =
         [
-            .. by.Select((name, i) => new Choice(name, ValuesAt(i))),
-            new Choice("seed", [.. shown.Select(SeedOf).Distinct(StringComparer.Ordinal)]),
+            .. by.Select((name, i) => Choose(name, present.Select(set => valuesOf(set)[i]))),
+            .. hasConditions ? [Choose("condition", keys.Select(ConditionOf))] : (Choice[])[],
+            Choose("seed", keys.OrderBy(key => key.Seed).Select(SeedOf)),
         ];
-        return new Software(choices, [.. shown.Select(run => SoftwareOfRun.Of(run, PlaceOf(run)))]);
+        return new Software(choices, [.. shown.Select(one => SoftwareOfRun.Of(one, PlaceOf(one.Run.Key)) with
+        {
+            Scenario = IsOwn(one.Run.Key) ? null : one.Run.Key.Scenario,
+        })]);
 
-        string[] ValuesAt(int i) =>
-            [.. runs.Select(run => valuesOf(run.Key.Set)[i]).Distinct(StringComparer.Ordinal)];
+        bool IsOwn(RunKey key) => key.Scenario.Equals(own, StringComparison.Ordinal);
 
-        int[] PlaceOf(Measurement run) =>
+        string ConditionOf(RunKey key) => IsOwn(key) ? "base case" : key.Scenario.Split('@')[^1];
+
+        int[] PlaceOf(RunKey key) =>
         [
-            .. ((string[])[.. valuesOf(run.Key.Set), SeedOf(run)]).Select((value, i) =>
-                choices[i].Values.TakeWhile(one => !string.Equals(one, value, StringComparison.Ordinal)).Count()),
+            .. valuesOf(key.Set).Concat(hasConditions ? [ConditionOf(key)] : []).Append(SeedOf(key))
+                .Select((value, i) =>
+                    choices[i].Values.TakeWhile(one => !string.Equals(one, value, StringComparison.Ordinal)).Count()),
         ];
     }
 
-    private static string SeedOf(Measurement run) => run.Key.Seed.ToString(CultureInfo.InvariantCulture);
+    private static Choice Choose(string name, IEnumerable<string> values) =>
+        new(name, [.. values.Distinct(StringComparer.Ordinal)]);
+
+    private static string SeedOf(RunKey key) => key.Seed.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>A selector of runs, such as by set or seed, and its values.</summary>
@@ -69,24 +99,56 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     [JsonInclude]
     internal RunEvents? Events { get; init; }
 
-    public static SoftwareOfRun Of(Measurement run, IReadOnlyList<int> place)
+    /// <summary>Null for a run without its course.</summary>
+    [JsonInclude]
+    internal Playback? Played { get; init; }
+
+    /// <summary>The scenario's name with the run's condition; null in the base case.</summary>
+    [JsonInclude]
+    internal string? Scenario { get; init; }
+
+    /// <inheritdoc cref="RunGravity.Label"/>
+    [JsonInclude]
+    internal string? Harm { get; init; }
+
+    /// <summary>What qualifies its headline; usually empty.</summary>
+    [JsonInclude]
+    internal string Note { get; init; } = "";
+
+    /// <summary>Real seconds per simulated second.</summary>
+    [JsonInclude]
+    internal int Factor { get; init; }
+
+    public static SoftwareOfRun Of(Measurement run, IReadOnlyList<int> place) => Of(new PlayedRun(run), place);
+
+    internal static SoftwareOfRun Of(PlayedRun played, IReadOnlyList<int> place)
     {
-        UpgradeCourse course = run.Upgrade!;
-        string[] images = [.. run.Starts.Select(start => start.Image).Distinct(StringComparer.Ordinal)];
-        return new SoftwareOfRun(place, run.Key.Set, run.Key.Seed, Short(course.End)!.Value, images,
-            [.. course.Changes.Select(DrawnChange.Of)], [.. course.Layers.Select(DrawnLayer.Of)],
+        Measurement run = played.Run;
+        ILookup<string, DrawnProcess> processes = run.Starts.ToLookup(start => start.Node,
+            start => DrawnProcess.Of(start, Array.IndexOf(played.Images, start.Image)), StringComparer.Ordinal);
+        return new SoftwareOfRun(place, run.Key.Set, run.Key.Seed, Short(played.End)!.Value, played.Images,
+            [.. (run.Upgrade?.Changes ?? []).Select(DrawnChange.Of)], [.. played.Layers.Select(DrawnLayer.Of)],
             [
-                .. run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => new NodeHistory(
-                    node.Key, node.First().Role.ToString().ToLowerInvariant(),
-                    [.. node.Select(start => DrawnProcess.Of(start, Array.IndexOf(images, start.Image)))])),
+                .. played.Nodes.Select(node => new NodeHistory(node.Name, node.Role.ToString().ToLowerInvariant(),
+                    [.. run.Upgrade is null ? DrawnProcess.Of(node) : processes[node.Name]])
+                {
+                    States = [.. node.States.Select(one => (long[])[one.At, (long)one.Flags, one.Image])],
+                }),
             ])
-        { Events = run.Divergence is { } log ? RunEvents.Of(log, course.End) : null };
+        {
+            Events = RunEvents.Of(played),
+            Played = Playback.Of(played),
+            Harm = RunGravity.Label(run),
+            Note = $"{(played.IsInFlowGo ? "" : "This set is not in flow-go.")} {played.Story?.TimeNote}".Trim(),
+            Factor = played.Compression?.Factor ?? 1,
+        };
     }
 
-    /// <summary>Seconds rounded to one decimal; null for NaN.</summary>
-    internal static double? Short(double seconds) => double.IsNaN(seconds) ? null : Math.Round(seconds, 1);
+    /// <summary>Seconds rounded up to milliseconds, as in a <see cref="StepSeries"/>; null for NaN.</summary>
+    internal static double? Short(double seconds) =>
+        double.IsNaN(seconds) ? null : Short(new SimTime((long)Math.Round(seconds * 1e9)));
 
-    internal static double? Short(SimTime? time) => time is { } known ? Short(known.TotalSeconds) : null;
+    internal static double? Short(SimTime? time) => time is { } known ? StepSeries.Milliseconds(known) / 1e3 : null;
 }
 
 /// <summary>A <see cref="RuleChange"/> on the node timeline, with times in seconds.</summary>
@@ -114,7 +176,12 @@ public sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, IRe
 }
 
 /// <summary>A node with its processes.</summary>
-public sealed record NodeHistory(string Name, string Role, IReadOnlyList<DrawnProcess> Processes);
+public sealed record NodeHistory(string Name, string Role, IReadOnlyList<DrawnProcess> Processes)
+{
+    /// <summary>Each <see cref="NodeMoment"/>: its time, flags and image.</summary>
+    [JsonInclude]
+    internal long[][] States { get; init; } = [];
+}
 
 /// <summary>A process of a node.</summary>
 /// <param name="Image">The index of the process's image.</param>
@@ -129,7 +196,7 @@ public sealed record DrawnProcess(int Image, double From, double? Until, string 
     IReadOnlyList<double[]> Wrong, IReadOnlyList<DrawnDetection> Found)
 {
     public static DrawnProcess Of(ProcessStart start, int image) => new(image,
-        Math.Round(start.StartedAtSeconds, 1), SoftwareOfRun.Short(start.EndedAtSeconds),
+        SoftwareOfRun.Short(start.StartedAtSeconds)!.Value, SoftwareOfRun.Short(start.EndedAtSeconds),
         start.Class == RejoinClass.First ? "" : ClassMetrics.NameOf(start.Class).Replace('-', ' '),
         start.EndedBy?.ToString().ToLowerInvariant() ?? "",
         start.Role == Role.Execution ? SoftwareOfRun.Short(start.WorksSinceSeconds) : null,
@@ -141,6 +208,21 @@ public sealed record DrawnProcess(int Image, double From, double? Until, string 
             .. start.Detections.Select(found =>
                 new DrawnDetection(DivergenceCsv.NameOf(found.By), found.Node, Math.Round(found.AtSeconds, 1))),
         ]);
+
+    /// <summary>The periods in which a node was online, in a run without an upgrade.</summary>
+    internal static List<DrawnProcess> Of(NodeTrack node)
+    {
+        List<DrawnProcess> all = [];
+        foreach (NodeMoment state in node.States)
+        {
+            (double at, bool isUp) = (state.At / 1e3, !state.Flags.HasFlag(NodeFlags.Offline));
+            if (isUp == all is [.., { Until: null }]) continue;
+            if (isUp) all.Add(new DrawnProcess(0, at, null, "", "", at, [], []));
+            else all[^1] = all[^1] with { Until = at };
+        }
+
+        return all;
+    }
 }
 
 /// <summary>One detection of a diverged process.</summary>

@@ -9,12 +9,20 @@
  *   arms: ListedArm[] }} DivergenceList
  * @typedef {{ arm: number, role: string | null, kind: string | null, group: string | null }} CaseFilter
  *
- * @typedef {object} TimelineState The selection in the node timeline.
+ * @typedef {object} TimelineState The selection in the Run tab.
  * @property {string} [set]
  * @property {number} [seed]
- * @property {string} [scenario] Set for a run under a condition, which has no timeline.
+ * @property {string} [scenario] Set for a run under a condition.
  * @property {string} [row] The key of the chosen row: a node's name, a role, or a strip's label.
- * @property {number} [at] The chosen time.
+ * @property {number} [at] The cursor, in simulated seconds; at the key chapter until it is moved.
+ * @property {number} [chapter] The chosen one among simultaneous chapters.
+ * @property {string} [beside] The second set; empty for none.
+ * @property {string} [node] The node whose history is listed.
+ * @property {number} [side] The index of the run in which that node was chosen.
+ * @property {string} [aside] The list beside the timeline.
+ * @property {number} [speed]
+ * @property {boolean} [isPlaying]
+ * @property {string} [only] The part that takes all the room: 'nodes' or 'timeline'.
  * @property {CaseFilter} [filter]
  * @property {Divergence} [divergence] The selected divergence.
  */
@@ -55,8 +63,9 @@ const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
  * @param {ListedCase} chosen
  */
 const chooseCase = (scenario, arm, { seed, divergence }) => {
-  Object.assign(timelineState(scenario), { set: arm.set, seed, row: divergence.node, at: divergence.at, divergence,
-    scenario: arm.scenario === scenario.name ? undefined : arm.scenario });
+  const { only } = timelineState(scenario);
+  Object.assign(chooseRun(scenario, { ...arm, seed }), { row: divergence.node, node: divergence.node, side: 0,
+    at: divergence.at, divergence, aside: 'cases', only: only === 'nodes' ? undefined : only });
   const factor = scenario.divergences?.factor ?? 1, hours = (factor * divergence.at / 3600).toFixed(2);
   tell(`Seed ${seed}: ${divergenceText(divergence)}`
     + (factor > 1 ? ` These times are simulated; in real time it diverged at ${hours} h.` : ''),
@@ -72,7 +81,7 @@ const openCases = (scenario, filter) => {
   const arm = scenario.divergences?.arms[filter.arm], [first] = arm ? casesOf(arm, filter) : [];
   if (!arm || !first) return;
   timelineState(scenario).filter = filter;
-  chooseTab('Nodes');
+  chooseTab('Run');
   chooseCase(scenario, arm, first);
   redraw();
   /** @type {HTMLElement | null} */ (document.querySelector('#cases [aria-current=true]'))?.focus();

@@ -1,4 +1,4 @@
-// Upgrade mechanisms as the columns of a table. A cell opens the node timeline of the run that shows it.
+// Upgrade mechanisms as the columns of a table. A cell opens the run that shows it.
 
 /**
  * @typedef {{ text: string, tone: number, story: string,
@@ -15,9 +15,7 @@ kinds.mechanisms = ({ title, heading, columns, rows }, scenario) => {
   const cellOf = ({ text, tone, run, story }, label) => {
     const open = () => {
       if (!run) return;
-      Object.assign(timelineState(scenario),
-        { set: run.set, seed: run.seed, scenario: undefined, divergence: undefined, row: undefined });
-      chooseTab('Nodes');
+      openRun(scenario, run);
       tell(story, commandOf(scenario, run.set, 'replay', run.seed, null, run.node));
     };
     return element('td', { class: toneOf(tone) },
@@ -32,5 +30,5 @@ kinds.mechanisms = ({ title, heading, columns, rows }, scenario) => {
       element('th', { scope: 'row' }, label, ' ', element('span', { class: 'soft' }, meaning)),
       ...cells.map((cell, i) => cellOf(cell, `${columns[i]}, ${label}`)))))));
 
-  return [{ title, heading, hint: 'Click a cell for the node timeline of a run that shows it.', draw }];
+  return [{ title, heading, hint: 'Click a cell for a run that shows it.', draw }];
 };

@@ -35,6 +35,8 @@
  * @property {(host: HTMLElement) => void} [drawFitted] Draws what fits the first screen; the rest needs the tab.
  * @property {string} [heading] The title of its card.
  * @property {boolean} [isBare] Whether it makes its own cards.
+ * @property {boolean} [isTall] Whether it takes the room of the answer.
+ * @property {() => void} [leave] Called before another tab or scenario is shown.
  */
 
 /** @type {Record<string, (panel: any, scenario: Scenario) => Tab[]>} */
@@ -119,19 +121,24 @@ const redraw = () => {
   const all = selector => [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))];
   const stops = '[tabindex], button, select, input', scrollers = '.plot, #cases';
   const held = all(stops).findIndex(one => one === document.activeElement);
+  const menu = document.activeElement?.matches('#picture select') && document.activeElement.ariaLabel;
   const places = all(scrollers).map(one => [one.scrollLeft, one.scrollTop]), [x, y] = [scrollX, scrollY];
   byId('story').dataset.hint = tab?.hint ?? '';
+  document.body.classList.toggle('tall', Boolean(tab?.isTall));
   picture.replaceChildren();
   if (tab?.isBare) tab.draw(picture);
   else if (tab) drawCards(picture, [tab]);
   all(scrollers).forEach((one, i) => one.scrollTo(places[i]?.[0] ?? 0, places[i]?.[1] ?? 0));
-  all(stops)[held]?.focus({ preventScroll: true });
+  (all('select').find(one => menu && one.ariaLabel === menu) ?? all(stops)[held])?.focus({ preventScroll: true });
   scrollTo(x, y);
 };
+
+const leaveTab = () => page.tabs.find(one => one.title === page.tab)?.leave?.();
 
 /** @param {string} title */
 const chooseTab = title => {
   if (title !== page.tab) {
+    leaveTab();
     tell('', '');
     byId('picture').replaceChildren();
   }
@@ -164,33 +171,40 @@ const showTabs = tabs => {
   chooseTab(titles.includes(page.tab) ? page.tab : titles[0] ?? '');
 };
 
-/** @typedef {{ errors: string[], first: string[], more: number }} Warnings `PageWarnings` in C#. */
+/**
+ * @typedef {{ errors: string[], first: string[], more: number, runs?: (RunKey | null)[] }} Warnings
+ *   `PageWarnings` in C#.
+ */
 
 /**
  * @param {string} kind
  * @param {string[]} sentences
+ * @param {Content[][]} links What follows each.
  */
-const warningsOf = (kind, sentences) =>
-  sentences.map(text => element('li', {}, element('span', { class: 'tag' }, kind), ' ', text));
+const warningsOf = (kind, sentences, links) => sentences.map((text, i) =>
+  element('li', {}, element('span', { class: 'tag' }, kind), ' ', text, ...links[i] ?? []));
 
 /**
  * @param {string} question
  * @param {string} size
  * @param {Warnings} warnings
  * @param {string[]} sentences The answer, then its details.
+ * @param {Scenario} [scenario]
  */
-const showHeader = (question, size, warnings, [answer, ...more], hasDetails = false) => {
+const showHeader = (question, size, warnings, [answer, ...more], scenario) => {
+  const links = (warnings.runs ?? []).map(run => run && scenario?.pictures.some(one => one.kind === 'software')
+    ? [' ', button(() => openRun(scenario, run), { class: 'link to-run' }, 'Show a run')] : []);
   byId('question').textContent = question;
   byId('size').textContent = size;
-  byId('errors').replaceChildren(...warningsOf('Error', warnings.errors));
-  byId('failures').replaceChildren(...warningsOf('Warning', warnings.first));
+  byId('errors').replaceChildren(...warningsOf('Error', warnings.errors, links));
+  byId('failures').replaceChildren(...warningsOf('Warning', warnings.first, links.slice(warnings.errors.length)));
   if (warnings.more > 0) {
     byId('failures').lastElementChild?.append(' ',
       detailsLink(`${warnings.more} more warning${warnings.more === 1 ? '' : 's'}`));
   }
   byId('answer').replaceChildren(...unbroken(answer));
   byId('answer').className = answer.length > 80 ? 'long' : '';
-  const short = hasDetails ? fitting(more, 300) : more;
+  const short = scenario?.details ? fitting(more, 300) : more;
   byId('more-answers').replaceChildren(...unbroken(short.join(' ')),
     ...(short.length < more.length ? [' ', detailsLink(`${more.length - short.length} more`)] : []));
 };
@@ -209,14 +223,16 @@ const detailsLink = text => button(() => chooseTab('Details'), { class: 'link' }
 /**
  * Shows a scenario, or for '' the overview of the file.
  * @param {string} name
+ * @param {string} query The part of the address that links to a moment of a run.
  */
-const showScenario = async name => {
+const showScenario = async (name, query = '') => {
   const turn = ++page.turn, block = page.blocks.find(one => one.scenario === name);
   if (name !== page.name) {
+    page.name = name;
+    leaveTab();
     page.tab = '';
     tell('', '');
   }
-  page.name = name;
   const check = document.getElementById('check');
   const [news, ...scenarios] = await Promise.all([check && !block ? unpack(check.textContent ?? '') : null,
     ...(block ? [block] : page.blocks).map(scenarioOf)]);
@@ -229,7 +245,8 @@ const showScenario = async name => {
     const sentences = scenario.answer.slice(0, scenario.overview?.charts[0]?.kind === 'settings' ? 1 : Infinity);
     showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '',
       scenario.warnings ?? { errors: [], first: scenario.failures, more: 0 },
-      hasAnswer ? sentences : [scenario.question || name], Boolean(scenario.details));
+      hasAnswer ? sentences : [scenario.question || name], scenario);
+    if (readAddress(scenario, query)) page.tab = 'Run';
     showTabs(tabsOf(scenario));
   } else {
     showFile(scenarios, news);
@@ -238,11 +255,14 @@ const showScenario = async name => {
 };
 
 /** Navigates by URL fragment, so that the Back button works. @param {string} name */
-const goTo = name => { location.hash = encodeURIComponent(name); };
+const goTo = name => { addressWindow().location.hash = encodeURIComponent(name); };
 
-/** The scenario in the URL fragment, or else the default. */
-const addressed = () => page.blocks.find(block => `#${encodeURIComponent(block.scenario)}` === location.hash)?.scenario
-  ?? (hasFileOverview() ? '' : page.blocks[0].scenario);
+/** Shows the scenario in the URL fragment, or else the default. */
+const showAddressed = () => {
+  const [name, query] = addressWindow().location.hash.split('?');
+  const block = page.blocks.find(one => `#${encodeURIComponent(one.scenario)}` === name);
+  return block ? showScenario(block.scenario, query) : showScenario(hasFileOverview() ? '' : page.blocks[0].scenario);
+};
 
 const hasFileOverview = () => page.blocks.length > 1 || document.getElementById('news') !== null;
 
@@ -260,7 +280,7 @@ const show = async blocks => {
       ...names.map(name => element('option', { value: name }, name)));
   }
   choice.hidden = !hasFileOverview();
-  await showScenario(page.name && names.includes(page.name) ? page.name : addressed());
+  await (page.name && names.includes(page.name) ? showScenario(page.name) : showAddressed());
 };
 
 Object.assign(window, { FlowSim: { show } });
@@ -272,7 +292,7 @@ addEventListener('DOMContentLoaded', () => {
     // If clipboard access is denied, the command stays selected.
     navigator.clipboard?.writeText(byId('command').textContent ?? '').catch(() => {});
   });
-  addEventListener('hashchange', () => page.blocks.length > 0 && showScenario(addressed()));
+  addressWindow().addEventListener('hashchange', () => page.blocks.length > 0 && showAddressed());
   addEventListener('resize', redraw);
   matchMedia('print').addEventListener('change', redraw);
   show([...document.querySelectorAll('script[data-scenario]')].map(block =>

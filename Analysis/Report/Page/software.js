@@ -9,6 +9,8 @@ const timelineKeys = run => {
   /** @type {[boolean, string, Key['symbol']][]} */
   const keys = [
     [true, 'offline', box('none')],
+    [run.all.some(node => node.states?.some(state => state[1] & outsideFlags)), 'not a member',
+      (x, y) => shape('g', {}, box('old')(x, y), box('faded')(x, y))],
     [run.layers.some(layer => layer.still.length > 0), 'stall', box('still')],
     [run.layers.some(layer => layer.out.length > 0), 'slow', box('out')],
     [Boolean(run.events?.divergences.length), 'first wrong block', (x, y) => firstWrongSign(x, y, 7)],
@@ -55,103 +57,77 @@ const timelineEvents = (run, windowEnd, x, top, bottom) => {
 };
 
 /**
- * @param {{ choices: { name: string, values: string[] }[], runs: Run[] }} panel
+ * @param {HTMLElement} host
  * @param {Scenario} scenario
+ * @param {Run} run
+ * @param {number} seconds The length of the time axis.
+ * @param {number} height Exceeded only if the rows need it.
+ * @param {() => number} now The cursor's time.
+ * @param {(at: number) => void} seek Moves the cursor.
+ * @returns {(at: number) => void} Draws the cursor.
  */
-kinds.software = (panel, scenario) => {
-  const state = timelineState(scenario), gap = 5, head = 18;
+const drawTimeline = (host, scenario, run, seconds, height, now, seek) => {
+  const state = timelineState(scenario), gap = 2, head = 14, foot = 17;
+  const width = host.clientWidth;
+  const left = isNarrow() ? 126 : 156;
+  // Below the nodes, their legend already has the images.
+  const legend = legendOf(timelineKeys(run).slice(state.only ? 0 : run.images.length), width);
+  /** @param {TimelineRow[]} all @param {0 | 1} end */
+  const heightOf = (all, end) => all.reduce((sum, row) => sum + row.heights[end] + (row.isFirst ? gap : 0), 0);
+  const top = head + 2, free = isNarrow() ? 440 : height - top - foot - legend.height;
+  const rows = [12, 8, 3, state.divergence || !run.played ? 1 : 0]
+    .map(most => timelineRows(run, state.divergence?.node, most, scenario.divergences?.withholdsStalls ?? false))
+    .find((all, i) => i === 3 || heightOf(all, 0) <= free) ?? [];
+  const least = heightOf(rows, 0), stretch = Math.max(0, Math.min(1, (free - least) / (heightOf(rows, 1) - least)));
+  let bottom = top;
+  const placed = rows.map(row => {
+    const y = bottom + (row.isFirst ? gap : 0), tall = row.heights[0] + stretch * (row.heights[1] - row.heights[0]);
+    bottom = y + tall;
+    return { ...row, y, tall };
+  });
+  const x = scaleOf([0, seconds], left, width - 14, 0);
+  const chart = fill(chartOf(width, Math.floor(bottom + foot + legend.height - 3), 'Nodes over time. '
+    + 'Up and down arrows choose a row, left and right a time.'), { tabindex: 0, role: 'application' }, []);
+  chart.dataset.subject = `${run.set}, seed ${run.seed}`;
+  const cursor = shape('path', { class: 'now' }), chosen = shape('rect', { class: 'chosen' });
+  const drawn = placed.flatMap(row => row.draw(x, row.y, row.tall));
+  const factor = run.factor ?? scenario.divergences?.factor ?? 1;
+  chart.append(fill(legend.group, { transform: `translate(0 ${bottom + foot})` }, []), chosen,
+    xAxis(x, top, bottom, '', width), shape('text', { x: left - 12, y: bottom + 14, 'text-anchor': 'end' },
+      factor > 1 ? `real time (s) ÷ ${factor}` : 'simulated time (s)'),
+    ...placed.filter(row => row.label).map(row => clipped({ x: left - 8, 'text-anchor': 'end',
+      y: row.node && !row.isNamed ? row.y + 11 : row.y + row.tall / 2 + 4.5, class: row.isNamed ? 'bad' : '' },
+    row.label, left - 10, 13, row.isNamed)),
+    ...drawn.filter(one => one.tagName !== 'text'),
+    ...timelineEvents(run, scenario.divergences?.until, x, top, bottom),
+    ...drawn.filter(one => one.tagName === 'text'), cursor);
+  host.append(chart);
 
   /**
-   * @param {HTMLElement} host
-   * @param {Run} run
+   * @param {number} index
+   * @param {number} at
    */
-  const drawRun = (host, run) => {
-    const room = roomIn(host), width = room.width - (isNarrow() ? 0 : 16);
-    const left = isNarrow() ? 126 : 156, legend = legendOf(timelineKeys(run), width);
-    /** @param {TimelineRow[]} all @param {0 | 1} end */
-    const heightOf = (all, end) => all.reduce((sum, row) => sum + row.heights[end] + (row.isFirst ? gap : 0), 0);
-    const top = legend.height + head, free = isNarrow() ? 440 : room.height - top - axisHeight;
-    const rows = [12, 8, 5, 3]
-      .map(most => timelineRows(run, state.divergence?.node, most, scenario.divergences?.withholdsStalls ?? false))
-      .find((all, i) => i === 3 || heightOf(all, 0) <= free) ?? [];
-    const least = heightOf(rows, 0), stretch = Math.max(0, Math.min(1, (free - least) / (heightOf(rows, 1) - least)));
-    let bottom = top;
-    const placed = rows.map(row => {
-      const y = bottom + (row.isFirst ? gap : 0), tall = row.heights[0] + stretch * (row.heights[1] - row.heights[0]);
-      bottom = y + tall;
-      return { ...row, y, tall };
-    });
-    const x = scaleOf([0, run.seconds], left, width - 14, 0);
-    const chart = fill(chartOf(width, Math.floor(bottom + axisHeight), 'Software of each node over time. '
-      + 'Up and down arrows choose a row, left and right a time.'), { tabindex: 0, role: 'application' }, []);
-    chart.dataset.subject = `${run.set}, seed ${run.seed}`;
-    const cursor = shape('rect', { class: 'cursor' }), chosen = shape('rect', { class: 'chosen' });
-    const drawn = placed.flatMap(row => row.draw(x, row.y, row.tall));
-    const factor = scenario.divergences?.factor ?? 1, real = factor > 1 ? `; real time is ${factor} × this` : '';
-    chart.append(legend.group, chosen, xAxis(x, top, bottom, `simulated time (s)${real}`, width),
-      ...placed.filter(row => row.label).map(row => clipped({ x: left - 8, 'text-anchor': 'end',
-        y: row.node && !row.isNamed ? row.y + 11 : row.y + row.tall / 2 + 4.5, class: row.isNamed ? 'bad' : '' },
-      row.label, left - 10, 13, row.isNamed)),
-      ...drawn.filter(one => one.tagName !== 'text'),
-      ...timelineEvents(run, scenario.divergences?.until, x, top, bottom),
-      ...drawn.filter(one => one.tagName === 'text'), cursor);
-    host.append(chart);
-
-    const mark = () => {
-      const row = placed.find(one => one.key === state.row);
-      if (!row) return;
-      fill(chosen, { x: 0, y: row.y, width, height: row.tall }, []);
-      fill(cursor, { x: x.at(state.at ?? 0) - 8, y: row.y - 1, width: 16, height: row.tall + 2, rx: 3 }, []);
-    };
-    /**
-     * @param {number} index
-     * @param {number} at
-     */
-    const explain = (index, at) => {
-      const row = placed[Math.max(0, Math.min(placed.length - 1, index))];
-      Object.assign(state, { row: row.key, at: Math.max(0, Math.min(run.seconds, at)) });
-      mark();
-      const verb = row.node ? 'replay' : 'explain';
-      tell(row.say(state.at ?? 0), commandOf(scenario, run.set, verb, run.seed, null, row.node ?? null));
-    };
-    chart.addEventListener('click', event => {
-      const box = chart.getBoundingClientRect();
-      explain(placed.findLastIndex(row => row.y <= event.clientY - box.top),
-        (event.clientX - box.left - x.from) / (x.to - x.from) * run.seconds);
-    });
-    chart.addEventListener('keydown', event => {
-      const step = { ArrowRight: [0, 1], ArrowLeft: [0, -1], ArrowDown: [1, 0], ArrowUp: [-1, 0],
-        Enter: [0, 0] }[event.key];
-      if (!step) return;
-      event.preventDefault();
-      explain(placed.findIndex(row => row.key === state.row) + step[0], (state.at ?? 0) + step[1] * run.seconds / 50);
-    });
-    mark();
+  const explain = (index, at) => {
+    const row = placed[Math.max(0, Math.min(placed.length - 1, index))];
+    state.row = row.key;
+    seek(at);
+    tell(row.say(Math.min(run.seconds, now())), runCommand(scenario, run, row.node));
   };
-
-  /** @param {HTMLElement} host */
-  const draw = host => {
-    // Initially show a run in which a node diverged.
-    const first = panel.runs.find(one => one.events?.divergences.length) ?? panel.runs[0];
-    const ofSet = panel.runs.filter(one => one.set === (state.set ?? first.set));
-    const run = state.scenario ? undefined : ofSet.find(one => one.seed === (state.seed ?? first.seed));
-    const { place } = run ?? ofSet[0] ?? first, last = place.length - 1;
-    const choices = panel.choices.map((choice, i) => selector(choice.name,
-      choice.values.map(value => i === last ? `seed ${value}` : value), i === last && !run ? -1 : place[i], at => {
-        const wanted = place.with(i, at);
-        const next = panel.runs.find(one => one.place.join() === wanted.join())
-          ?? panel.runs.find(one => one.place[i] === at) ?? first;
-        Object.assign(state,
-          { set: next.set, seed: next.seed, scenario: undefined, divergence: undefined, row: undefined });
-        tell('', '');
-      }));
-    const plot = element('div', { class: 'plot' }), head = host.parentElement?.querySelector('h2');
-    head?.after(...choices);
-    host.append(element('div', { class: 'split' }, plot, ...caseList(scenario, run?.set ?? state.set ?? first.set)));
-    if (run) drawRun(plot, run);
-    else plot.append('Only the first seeds of the base case have a timeline here. The command below replays this run.');
+  chart.addEventListener('click', event => {
+    const box = chart.getBoundingClientRect();
+    explain(placed.findLastIndex(row => row.y <= event.clientY - box.top),
+      (event.clientX - box.left - x.from) / (x.to - x.from) * seconds);
+  });
+  chart.addEventListener('keydown', event => {
+    const step = { ArrowRight: [0, 1], ArrowLeft: [0, -1], ArrowDown: [1, 0], ArrowUp: [-1, 0],
+      Enter: [0, 0] }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    explain(placed.findIndex(row => row.key === state.row) + step[0], now() + step[1] * seconds / 50);
+  });
+  return at => {
+    const row = placed.find(one => one.key === state.row);
+    fill(chosen, { x: 0, y: row?.y ?? 0, width, height: row?.tall ?? 0 }, []);
+    fill(cursor, { d: `M${x.at(at)} ${top - 2}V${bottom + 2}` }, []);
   };
-
-  return [{ title: 'Nodes', heading: 'Node timeline', draw,
-    hint: 'Click a row for what it ran then, or a divergence for its first wrong block.' }];
 };

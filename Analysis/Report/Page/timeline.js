@@ -6,11 +6,13 @@
  * @typedef {{ name: string, still: Span[], out: Span[] }} Layer
  * @typedef {{ image: number, from: number, until: number | null, came: string, ended: string, works: number | null,
  *   wrong: number[][], found: { by: string, node: string, at: number }[] }} Process
- * @typedef {{ name: string, role: string, processes: Process[] }} NodeHistory
+ * @typedef {{ name: string, role: string, processes: Process[], states?: NodeMoment[] }} NodeHistory
  * @typedef {{ phases: Period[], switchovers: number[], rollouts: Period[][], divergences: Divergence[] }} RunEvents
  * @typedef {{ place: number[], set: string, seed: number, seconds: number, images: string[], layers: Layer[],
  *   changes: { height: number | null, announced: number | null, passed: number | null }[], all: NodeHistory[],
- *   events: RunEvents | null }} Run
+ *   events: RunEvents | null, played?: Playback | null, scenario?: string | null, harm?: string | null,
+ *   factor?: number, note?: string }} Run
+ *   The optional members are absent in a scenario that an earlier release left in the report.
  *
  * @typedef {object} TimelineRow
  * @property {string} key
@@ -78,13 +80,13 @@ const stripes = (x, y, width, height) => shape('g', {}, shape('rect', { x, y, wi
       `M${(x + 1 + 4 * i).toFixed(1)} ${y}v${height}`).join('') }));
 
 /**
- * Epoch phases, or the waves of a rollout.
+ * Epoch phases, partitions, or the waves of a rollout.
  * @param {string} label
  * @param {Period[]} periods
  * @returns {TimelineRow}
  */
 const periodRow = (label, periods) => ({
-  key: label, label, heights: [18, 22],
+  key: label, label, heights: [14, 22],
   draw: (x, y, tall) => periods.flatMap((period, i) => {
     const from = x.at(period.from), width = Math.max(1, x.at(period.until) - from - 1);
     const text = [period.label, period.label.replace('wave ', '')].find(one => widthOf(one, 12) + 4 <= width) ?? '';
@@ -94,7 +96,7 @@ const periodRow = (label, periods) => ({
   }),
   say: at => periods.filter(period => period.from <= at && at <= period.until).map(period =>
     `${period.story}: ${secondsText(period.from)} to ${secondsText(period.until)}.`).join(' ')
-    || `No wave is under way at ${secondsText(at)}.`,
+    || `No ${label} at ${secondsText(at)}.`,
 });
 
 /**
@@ -111,15 +113,17 @@ const layerRow = (run, layer, isWithheld) => {
   const total = spans => secondsText(lengths(spans).reduce((sum, one) => sum + one, 0));
   const label = layer.name === 'finality' ? 'finalization' : layer.name, stalls = layer.still.length;
   const isOpen = layer.still.at(-1)?.[1] === null, longest = secondsText(Math.max(...lengths(layer.still)));
-  const short = layer.out.length === 0 ? 'normal' : isOpen ? 'stalled to the end'
+  // Only runs with an upgrade measure slow periods.
+  const hasSlow = run.images.length > 0, out = hasSlow ? layer.out : layer.still;
+  const short = out.length === 0 ? (hasSlow ? 'normal' : 'no stall') : isOpen ? 'stalled to the end'
     : isWithheld ? 'length withheld (time compression)'
     : stalls === 0 ? `slow for ${total(layer.out)}` : stalls === 1 ? `${longest} stall` : `longest stall ${longest}`;
   const long = short
     + (isOpen || isWithheld || stalls === 0 ? ''
       : (stalls > 1 ? ` (${stalls} stalls, ${total(layer.still)} in all)` : '')
-    + (layer.out.at(-1)?.[1] === null ? '; not recovered' : `; ${total(layer.out)} with recovery`));
+    + (!hasSlow ? '' : layer.out.at(-1)?.[1] === null ? '; not recovered' : `; ${total(layer.out)} with recovery`));
   return {
-    key: layer.name, label, heights: [18, 24], say: () => `${label}: ${long}.`,
+    key: layer.name, label, heights: [13, 24], say: () => `${label}: ${long}.`,
     draw: (x, y, tall) => {
       /**
        * @param {Span[]} spans
@@ -128,11 +132,11 @@ const layerRow = (run, layer, isWithheld) => {
       const bars = (spans, name) => spans.map(([from, until]) => shape('rect', { x: x.at(from), y: y + 2,
         width: Math.max(1, x.at(until ?? run.seconds) - x.at(from)), height: tall - 4, class: name }));
       // Put the label in the widest gap between outages.
-      const gap = [...layer.out, [run.seconds]].map(([until], i) =>
-        ({ from: x.at(i === 0 ? 0 : layer.out[i - 1][1] ?? run.seconds), to: x.at(until), isFirst: i === 0 }))
+      const gap = [...out, [run.seconds]].map(([until], i) =>
+        ({ from: x.at(i === 0 ? 0 : out[i - 1][1] ?? run.seconds), to: x.at(until), isFirst: i === 0 }))
         .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
       const text = [long, short].find(one => widthOf(one, 13) + 12 < gap.to - gap.from) ?? (isNarrow() ? '' : short);
-      const isBefore = gap.isFirst && layer.out.length > 0 && widthOf(text, 13) + 12 < gap.to - gap.from;
+      const isBefore = gap.isFirst && out.length > 0 && widthOf(text, 13) + 12 < gap.to - gap.from;
       return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
         ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
         shape('text', { x: isBefore ? gap.to - 6 : Math.min(gap.from + 6, x.to - widthOf(text, 13)),
@@ -157,8 +161,9 @@ const sayNode = (run, node, at) => {
   const found = (one?.found ?? []).map(finding => `Detected at ${secondsText(finding.at)} by `
     + `${finding.node === node.name ? 'itself' : finding.node} (${detectors[finding.by]}).`);
   return [`${node.name} at ${secondsText(at)}:`, !last ? 'not started yet.'
-    : !one ? `offline since ${secondsText(last.until ?? 0)}: ${stopCauses[last.ended]}.`
-      : `runs ${run.images[one.image]} since ${secondsText(one.from)}${one.came ? ` (${one.came})` : ''}.`,
+    : !one ? `offline since ${secondsText(last.until ?? 0)}${last.ended ? `: ${stopCauses[last.ended]}` : ''}.`
+      : run.images.length === 0 ? `online since ${secondsText(one.from)}.`
+        : `runs ${run.images[one.image]} since ${secondsText(one.from)}${one.came ? ` (${one.came})` : ''}.`,
   ...(wrong.length > 0 ? [...wrong.slice(0, 2), ...(wrong.length > 2 ? ['…'] : []),
     ...(found.length > 0 ? found.slice(0, 2) : ['Not detected while this process ran.'])]
     : divergence ? [divergenceText(divergence)] : [])].join(' ');
@@ -171,10 +176,11 @@ const sayNode = (run, node, at) => {
  * @returns {TimelineRow}
  */
 const nodeRow = (run, node, isNamed) => ({
-  key: node.name, node: node.name, label: isNamed ? node.name : '', isNamed, heights: isNamed ? [15, 20] : [3, 14],
+  key: node.name, node: node.name, label: isNamed ? node.name : '', isNamed, heights: isNamed ? [12, 20] : [1.5, 14],
   say: at => sayNode(run, node, at),
   draw: (x, y, tall) => {
-    const middle = y + tall / 2, height = tall - (tall > 6 ? 2 : 1), r = Math.max(2, Math.min(4, tall / 2));
+    const middle = y + tall / 2, height = tall - (tall > 6 ? 2 : tall > 3 ? 1 : 0);
+    const r = Math.max(2, Math.min(4, tall / 2));
     /**
      * @param {Process} one
      * @param {number} from
@@ -189,7 +195,10 @@ const nodeRow = (run, node, isNamed) => ({
       return [...bar(one, one.from, works, height / 3), ...bar(one, works, end, height),
         ...one.wrong.map(([, , from, until]) =>
           stripes(x.at(from), middle - height / 2, Math.max(3, x.at(until) - x.at(from)), height))];
-    }), ...node.processes.flatMap(one => [...endSign(one.ended, x.at(one.until ?? run.seconds), middle, r),
+    }), ...(node.states ?? []).flatMap(([from, flags], i, all) => flags & outsideFlags && !(flags & divergedFlag)
+      ? [shape('rect', { x: x.at(from / 1000), y, height: tall, class: 'faded',
+        width: x.at(all[i + 1] ? all[i + 1][0] / 1000 : run.seconds) - x.at(from / 1000) })] : []),
+    ...node.processes.flatMap(one => [...endSign(one.ended, x.at(one.until ?? run.seconds), middle, r),
       ...one.found.map(finding => shape('circle', { cx: x.at(finding.at), cy: middle, r, class: 'found' }))]),
     ...(run.events?.divergences ?? []).filter(one => one.node === node.name)
       .map(one => firstWrongSign(x.at(one.at), middle, r + 3))];
@@ -205,12 +214,13 @@ const nodeRow = (run, node, isNamed) => ({
  */
 const bandRow = (run, nodes, label) => {
   const names = new Set(nodes.map(node => node.name));
+  const running = run.images.length > 0 ? run.images.map(image => `running ${image}`) : ['online'];
   const divergences = (run.events?.divergences ?? []).filter(one => names.has(one.node));
   return {
-    key: `${nodes[0].role} nodes`, label, heights: [22, 64],
+    key: `${nodes[0].role} nodes`, label, heights: [13, 64],
     say: at => {
       const up = nodes.flatMap(node => processAt(node, at) ?? []);
-      const counts = [...run.images.map((image, i) => [up.filter(one => one.image === i).length, `running ${image}`]),
+      const counts = [...running.map((text, i) => [up.filter(one => one.image === i).length, text]),
         [nodes.length - up.length, 'offline'],
         [divergences.filter(one => one.at <= at && (one.repaired ?? Infinity) > at).length, 'diverged']];
       const told = counts.filter(([count]) => count).map(one => one.join(' '));
@@ -220,7 +230,7 @@ const bandRow = (run, nodes, label) => {
       const columns = Math.ceil((x.to - x.from) / 2), each = run.seconds / columns, floor = y + tall - 1;
       const up = Array.from({ length: columns }, (_, i) =>
         nodes.map(node => processAt(node, (i + 0.5) * each)?.image ?? -1));
-      return [...run.images.map((_, image) => shaded(run, image, shape('path', { d: `M${x.from} ${floor}`
+      return [...running.map((_, image) => shaded(run, image, shape('path', { d: `M${x.from} ${floor}`
         + up.map((images, i) =>
           `V${(floor - (tall - 2) * images.filter(one => one >= image).length / nodes.length).toFixed(1)}`
           + `H${x.at((i + 1) * each).toFixed(1)}`).join('') + `V${floor}z` }))),
@@ -244,15 +254,18 @@ const timelineRows = (run, chosen, mostNamed, withholdsStalls) => {
     ...run.all.filter(node => node.processes.some(one => one.wrong.length > 0)).map(node => node.name)])];
   const named = new Set([...(chosen && wrong.includes(chosen) && wrong.indexOf(chosen) >= mostNamed ? [chosen] : []),
     ...wrong].slice(0, mostNamed));
+  const cuts = (run.played?.partitions ?? []).map(({ from, until }) =>
+    ({ label: 'cut', story: 'Partition', from, until: until ?? run.seconds, isBad: true }));
   return [
     ...(phases.length > 0 ? [periodRow('epoch phase', phases)] : []),
+    ...(cuts.length > 0 ? [periodRow('partition', cuts)] : []),
     ...rollouts.map((waves, i) => periodRow(rollouts.length > 1 ? `rollout ${i + 1}` : 'rollout', waves)),
     ...run.layers.map((layer, i) => ({ ...layerRow(run, layer, withholdsStalls), isFirst: i === 0 })),
-    ...['consensus', 'collection', 'execution', 'verification', 'access'].flatMap(role => {
+    ...roleNames.flatMap(role => {
       const nodes = run.all.filter(node => node.role === role), rest = nodes.filter(node => !named.has(node.name));
       const label = `${rest.length} ${rest.length < nodes.length ? 'other ' : ''}${role}`;
       return [...(rest.length > mostLines ? [bandRow(run, rest, label)] : rest.map((node, i) => {
-        const row = nodeRow(run, node, false), least = Math.max(row.heights[0], 15 / rest.length);
+        const row = nodeRow(run, node, false), least = Math.max(row.heights[0], 12 / rest.length);
         return { ...row, label: i === 0 ? label : '',
           heights: /** @type {[number, number]} */ ([least, Math.max(least, 14)]) };
       })), ...nodes.filter(node => named.has(node.name)).map(node => nodeRow(run, node, true))]

@@ -53,6 +53,18 @@ internal sealed class PlotCanvas(Plot plot)
         (line.LineColor, line.LineWidth) = (color, width);
     }
 
+    public void Path((double X, double Y)[] points, Color color, float width) =>
+        plot.Add.ScatterLine(Array.ConvertAll(points, one => new Coordinates(one.X, -one.Y)), color).LineWidth = width;
+
+    public void Shape((double X, double Y)[] corners, Color fill, Color outline, float width)
+    {
+        Polygon shape = plot.Add.Polygon(Array.ConvertAll(corners, one => new Coordinates(one.X, -one.Y)));
+        (shape.FillColor, shape.LineColor, shape.LineWidth) = (fill, outline, width);
+    }
+
+    public void Ring(double x, double y, double radius, Color color, float width) =>
+        plot.Add.Marker(x, -y, MarkerShape.OpenCircle, (float)(2 * radius), color).MarkerLineWidth = width;
+
     public void Mark(double x, double y, int series, bool isHollow = false)
     {
         MarkerShape shape = Shapes[series % Shapes.Length];
@@ -67,6 +79,12 @@ internal sealed class PlotCanvas(Plot plot)
         (label.LabelFontSize, label.LabelFontName) = (TextSize, EmbeddedFont.Family);
         (label.LabelAlignment, label.LabelFontColor) = (alignment, Colors.Black);
         return label;
+    }
+
+    public void Write(string text, double x, double y, Alignment alignment, float size, Color color)
+    {
+        Text label = Write(text, x, y + Drop * (size / TextSize - 1), alignment);
+        (label.LabelFontSize, label.LabelFontColor) = (size, color);
     }
 
     /// <summary>Writes lines from <paramref name="y"/> down, and returns where they end.</summary>

@@ -39,6 +39,7 @@ internal sealed class RunJson
     public string? RuleAnswers { get; init; }
     public IReadOnlyList<long>? Clamps { get; init; }
     public IReadOnlyList<long>? SaturatedMs { get; init; }
+    public byte[]? Course { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -74,6 +75,7 @@ internal sealed class RunJson
             RuleAnswers = run.RuleAnswers,
             Clamps = run.Clamps?.Numbers,
             SaturatedMs = run.Saturation?.Numbers,
+            Course = run.Course,
         };
     }
 
@@ -99,6 +101,7 @@ internal sealed class RunJson
             RuleAnswers = RuleAnswers,
             Clamps = RuleClamps.Of(Clamps),
             Saturation = Saturation.Of(SaturatedMs),
+            Course = Course,
         });
 
     /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>

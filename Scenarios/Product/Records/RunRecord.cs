@@ -40,10 +40,18 @@ public sealed record RunRecord(
     /// A copy without checkpoints, per-view series and histogram. Maps and grids keep thousands of runs in memory and
     /// need none of these.
     /// </summary>
-    public RunRecord Compact() => this with
+    public RunRecord Compact() => Compact(keepsCourse: false);
+
+    /// <inheritdoc cref="Compact()"/>
+    internal RunRecord Compact(bool keepsCourse) => this with
     {
         Checkpoints = [],
-        Measurement = Measurement with { Finality = new DurationHistogram(), Views = new ViewSeries(1, []) },
+        Measurement = Measurement with
+        {
+            Finality = new DurationHistogram(),
+            Views = new ViewSeries(1, []),
+            Course = keepsCourse ? Measurement.Course : null,
+        },
     };
 }
 

@@ -1,7 +1,7 @@
 using System.Threading;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Timeline;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -21,17 +21,17 @@ internal static class ToldRun
     {
         PlannedRun run = one.Run;
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        LandmarkLog log = new();
+        LastEvent last = new();
         IReadOnlyList<IProbe> oracles = one.IsCached ? [] : OracleCatalogue.All(run.Spec);
         RunResult result;
         try
         {
-            result = Simulation.Run(run.Spec, [observer, log, .. oracles], cancel: cancel);
+            result = Simulation.Run(run.Spec, [observer, last, .. oracles], cancel: cancel);
         }
         catch (InvariantViolation broken) when (RunRecorder.IsResult(broken, observer))
         {
-            observer.End(log.EndedAt);
-            return RunStory.Of(run.Spec, observer.Measure(), log, run.Scenario.Compression) with
+            observer.End(last.At);
+            return Of(observer.Measure()) with
             {
                 Headline = $"More nodes were faulty than the protocol tolerates: {broken.Message.TrimEnd('.')}.",
                 View = observer.HighestView,
@@ -39,7 +39,10 @@ internal static class ToldRun
         }
 
         one.Confirm(result.Digest, error, cancel);
-        return RunStory.Of(run.Spec, observer.Measure(result), log, run.Scenario.Compression);
+        return Of(observer.Measure(result));
+
+        RunStory Of(Measurement measured) =>
+            RunStory.Of(run.Spec, measured, RunCourse.Of(measured.Course)!, run.Scenario.Compression);
     }
 
     /// <summary>The printed story.</summary>
@@ -51,4 +54,12 @@ internal static class ToldRun
             ? [FormattableString.Invariant($"Events: {replay} --views {Math.Max(view, 6) - 5}..{view + 1}")]
             : (string[])[],
     ];
+
+    /// <summary>Knows when a run ended that a violation cut short.</summary>
+    private sealed class LastEvent : IProbe
+    {
+        public SimTime At { get; private set; }
+
+        public void On(in TraceEvent entry) => At = entry.At;
+    }
 }

@@ -16,6 +16,9 @@ namespace FlowSim.Scenarios.Running;
 public sealed record OnRecord(
     Scenario Scenario, int Planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs)
 {
+    /// <summary>A larger plan drops its runs' courses from memory, and reads those that it shows again.</summary>
+    private const int MostCourses = 1_000;
+
     /// <summary>Looks up a scenario's runs.</summary>
     /// <param name="plan">All runs of its file.</param>
     /// <param name="isWhole">Whether to keep per-view data, if the scenario's reports use it.</param>
@@ -64,7 +67,7 @@ public sealed record OnRecord(
         foreach (PlannedRun run in planned)
         {
             if (find(run) is { } record)
-                runs.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact()));
+                runs.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact(plan.Count <= MostCourses)));
         }
 
         // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
@@ -85,6 +88,7 @@ public sealed record OnRecord(
             : (run.Item1, run.Item2 with { Measurement = run.Item2.Measurement with { EscapesVariant = true } }))];
         return new OnRecord(scenario, planned.Length, runs)
         {
+            Find = find,
             Divergence = scenario is { Strata: null, OrderingArms: [] }
                 ? DivergenceEvaluation.Of(planned, runs)
                 : null,
@@ -192,6 +196,9 @@ public sealed record OnRecord(
          {
              IsRanked = Scenario.Conditions.Concat(WorldParts).Contains(one.Variant, StringComparer.Ordinal),
          }).Distinct();
+
+    /// <summary>Reads a run's whole record again.</summary>
+    internal Func<PlannedRun, RunRecord?>? Find { get; private init; }
 
     /// <summary>The runs that failed during this command.</summary>
     internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];

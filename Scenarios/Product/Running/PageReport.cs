@@ -61,7 +61,9 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         if (outcome.Judged is { } study) judged.Add((study, outcome.Runs));
         Results.Add(outcome.Result);
         if (search is not null) searches.Add(search.PageKey);
-        Add(outcome.On!, PageOf(outcome).With(outcome.Result, outcome.Judged));
+        PageScenario page = PageOf(outcome).With(outcome.Result, outcome.Judged);
+        Software? played = RunTabOf(outcome, page.Warnings!.Runs.OfType<RunKey>());
+        Add(outcome.On!, played is null ? page : page with { Pictures = [played, .. page.Pictures] });
     }
 
     /// <summary>Merges the new report sections with the existing ones.</summary>
@@ -87,20 +89,18 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         JudgedStudy? study = outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
         Panel?[] pictures = outcome switch
         {
-            { Map: { } map } => [Map.Of(map, outcome.Result.Sets), Software.Of(runs, ["cell"], set => [set])],
-            { Result.Limitations: not null } => [Software.Of(runs, ["mechanism", "ordering"],
-                set => [.. ScenarioGrid.PartsOf(set).Take(2)])],
+            { Map: { } map } => [Map.Of(map, outcome.Result.Sets)],
+            { Result.Limitations: not null } => [],
             { Grid: { } grid } =>
             [
-                Software.Of(runs, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
                 on.IsStudy || on.Scenario.Compression is not null ? null
                     : new Tables([.. GridTables.Of(grid).Select(on.WithLength)]),
             ],
-            _ when study is null => [Software.Of(runs, ["set"], set => [set])],
+            _ when study is null => [],
             _ =>
             [
                 outcome.Result.Tune is { } tune ? Trades.Of(study, tune) : null,
-                .. PageScenario.PicturesOf(study, runs, Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness)),
+                Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness), Lanes.Of(runs), Journey.Of(study.Study),
                 outcome.Controller is { } single ? new Controller(single) : null,
             ],
         };
@@ -108,6 +108,19 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             [.. pictures.Append(SlidersOf(outcome)).OfType<Panel>()],
             study is null ? null : Margins.Of(study, on.ExpectedMetrics))
         { Subject = Subject };
+    }
+
+    private static Software? RunTabOf(ScenarioOutcome outcome, IEnumerable<RunKey> warned)
+    {
+        PlayedRuns runs = new(outcome);
+        return outcome switch
+        {
+            { Map: not null } => runs.Panel(warned, ["cell"], set => [set]),
+            { Result.Limitations: not null } =>
+                runs.Panel(warned, ["mechanism", "ordering"], set => [.. ScenarioGrid.PartsOf(set).Take(2)]),
+            { Grid: not null } => runs.Panel(warned, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
+            _ => runs.Panel(warned, ["set"], set => [set]),
+        };
     }
 
     private static Sliders? SlidersOf(ScenarioOutcome outcome) => outcome switch

@@ -114,6 +114,13 @@ internal static class ReportFiles
     {
         IReadOnlyList<Measurement> runs = outcome.Runs;
         if (outcome.IsOfVariants) return;
+        if (outcome.On is not null && reports.Draws("run"))
+        {
+            if (new PlayedRuns(outcome).First is { Course: not null } played)
+                reports.Figure("run", () => new RunPlot(played));
+            else reports.Delete("run.png", "run.svg");
+        }
+
         if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map));
         if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
             reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });

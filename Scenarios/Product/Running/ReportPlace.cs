@@ -279,11 +279,14 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// </summary>
     public void Figure(string name, Func<Picture> figure)
     {
-        if (!hasFigures && !new[] { ".png", ".svg" }.Any(kind => File.Exists(Path.Combine(path, name + kind)))) return;
+        if (!Draws(name)) return;
         Picture drawn = figure();
         Attempt(name + ".png", drawn.WritePng);
         Attempt(name + ".svg", drawn.WriteSvg);
     }
+
+    internal bool Draws(string name) =>
+        hasFigures || new[] { ".png", ".svg" }.Any(kind => File.Exists(Path.Combine(path, name + kind)));
 
     /// <summary>
     /// Writes a file or records why it failed, such as the drawing library's missing native dependencies.

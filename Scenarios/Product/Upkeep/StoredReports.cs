@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -112,9 +113,22 @@ internal sealed class StoredReports(
         ReportFolder reports = Reports(name, version, gaps);
         ReportFiles.Markdown(own, reports);
         ReportFiles.Csv(own, reports);
+        if (own.Runs.Count > 0) shown.Write($"Report: {WritePage(own, scenario.File, reports)}\n");
         if (!hasOtherSeeds) return;
         reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
         if (own.Report is ReportKind.Summary) reports.Text("views.csv", text => reports.Csv.Views(text, runs));
+    }
+
+    /// <summary>Writes a scenario's HTML report, and returns its path.</summary>
+    private string WritePage(ScenarioOutcome own, string file, ReportFolder reports)
+    {
+        const string Name = "report.html";
+        PageReport page = new([.. own.On!.Runs.Select(run => run.Run)], new PageCommand(Quote.Argument(file), ""));
+        page.Add(own);
+        using MemoryStream html = new();
+        ResultPage.Write(html, Path.GetFileName(file), Program, page.Beside([]));
+        reports.Bytes(Name, html.ToArray());
+        return reports.PathOf(Name);
     }
 
     /// <summary>Writes the metrics of one scenario variant's runs, and their comparison by parameter set.</summary>

@@ -128,7 +128,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (finished.ContainsKey(run.Key)) return true;
         (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
         if (record is null && failure is null) return false;
-        if (finished.TryAdd(run.Key, (OnRecord.ShowsViews(run.Scenario) ? record : record?.Compact(), failure))
+        if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsCourse: true);
+        if (finished.TryAdd(run.Key, (record, failure))
             && (record?.Measurement is not { ForkedSince: null } measured || Harm.Halt.IsIn(measured)))
             haltedSeeds.Add(run.Spec.Seed);
         return true;

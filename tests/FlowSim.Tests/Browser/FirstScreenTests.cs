@@ -70,7 +70,8 @@ public sealed class FirstScreenTests
         Assert.That(await report.Texts("svg text.bad"), Does.Contain(run[3].Value));
         Assert.That(await report.Value<string>("document.querySelector('svg.chart').dataset.subject"),
             Is.EqualTo($"{run[1].Value}, seed {run[2].Value}"));
-        Assert.That(await report.Texts("svg text"), Is.SupersetOf((string[])["switchover", "wave 1", "setup"]));
+        Assert.That(await report.Texts("svg.chart :is(text, title)"),
+            Is.SupersetOf((string[])["switchover", "Rollout, wave 1", "setup"]));
         Assert.That(await report.Scrolling("html, .plot"), Is.Empty);
         Assert.That(studies.Of("divergence").Call("replay", "--set", run[1].Value, "--seed", run[2].Value).Output,
             Does.Contain($"DIVERGED {run[3].Value}: first incorrect result at height {height} "));

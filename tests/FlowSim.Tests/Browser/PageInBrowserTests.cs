@@ -132,7 +132,7 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("all");
         await report.ChooseScenario("fleet");
-        await report.Page.FocusAsync("#picture svg[tabindex]");
+        await report.Page.FocusAsync("#picture svg.chart");
         // Two layers, and the nodes of two roles and the other execution nodes, stand above it.
         await report.Press([.. Enumerable.Repeat("ArrowDown", 2 + 7 + 7 + 6 + 1)]);
         await report.Press([.. Enumerable.Repeat("ArrowRight", 25)]);

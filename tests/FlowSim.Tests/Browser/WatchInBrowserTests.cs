@@ -69,6 +69,10 @@ public sealed class WatchInBrowserTests
                   .map(box => box.tagName)
                 """), Is.Empty, "nothing needs scrolling");
 
+            await report.EvaluateExpressionAsync("chooseTab('Run')");
+            Assert.That(await report.QuerySelectorAllAsync(".node .idle"), Has.Length.EqualTo(2), "one in each set");
+            await page.WaitForFunctionAsync("() => location.hash.includes('&seed=')", Patient);
+
             await page.ClickAsync("#download");
             string download = elsewhere.PathOf("s-live.yaml");
             while (!File.Exists(download)) await Task.Delay(20, end.Token);

@@ -18,8 +18,8 @@ public sealed class RunCommandTests
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
             {
                 "controller-error.png", "controller-error.svg", "controller.png", "controller.svg", "decides.png",
-                "decides.svg", "finality.png", "finality.svg", "result.json", "runs.csv", "summary.md",
-                "view-duration.png", "view-duration.svg", "views.csv",
+                "decides.svg", "finality.png", "finality.svg", "result.json", "run.png", "run.svg", "runs.csv",
+                "summary.md", "view-duration.png", "view-duration.svg", "views.csv",
             }));
             Assert.That(tiny.DerivedFiles().Values, Has.All.Not.Empty);
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "runs.csv")).Count(), Is.EqualTo(5));

@@ -95,7 +95,7 @@ public sealed class PlantedCauseTests
         Disruption stall = told.Run.Disruptions!.MaxBy(one => one.Held)!;
 
         told.AssertTold(stall, "timeout-back-off",
-            told.Log.Chain.Last(one => one.At <= stall.During.From).Block.Height.Next, "consensus-003");
+            told.Chain.Last(one => one.At <= stall.During.From).Block.Height.Next, "consensus-003");
         Assert.That(stall.Held.TotalSeconds, Is.GreaterThan(40));
         Assert.That(new Told(keys + "100 }", "consensus-003").Run["longest-finality-gap"], Is.LessThan(20));
         Assert.That(new Told(keys + "100, hotstuff-min-timeout: 12s }", "consensus-003").Story.Headline,
@@ -111,7 +111,7 @@ public sealed class PlantedCauseTests
 
         Assert.That(lost.During, Is.EqualTo(new Outage(SimTime.FromSeconds(20), SimTime.FromSeconds(90))));
         told.AssertTold(lost, "lost-cluster-quorum",
-            told.Log.Chain.First(one => one.At > lost.During.From).Block.Height, "collection-002, collection-004");
+            told.Chain.First(one => one.At > lost.During.From).Block.Height, "collection-002, collection-004");
         Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions, Is.Empty);
     }
 
@@ -123,7 +123,7 @@ public sealed class PlantedCauseTests
         Told told = new(keys, nodes, seconds: 130);
 
         told.AssertTold(told.Run.Disruptions!.Single(one => one.Of is Progression.Epochs), "epoch-fallback",
-            told.Log.Chain.First(one => one.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
+            told.Chain.First(one => one.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
         Told healthy = new(keys, "consensus-001", seconds: 130);
         Assert.That(healthy.Run.Disruptions, Is.Empty);
         Assert.That(string.Join(' ', healthy.Story.Lines(20)),
@@ -147,7 +147,7 @@ public sealed class PlantedCauseTests
             $"protocol: {{ {Epochs}, governance: [ {{ at: 30s, recover: {{ first-view-ahead: 5 }} }} ] }}", "");
 
         told.AssertTold(told.Run.Disruptions!.Single(), "invalid-epoch-event",
-            told.Log.Chain.First(one => ((Payload.Main)one.Block.Payload!).Seals
+            told.Chain.First(one => ((Payload.Main)one.Block.Payload!).Seals
                 .Any(seal => seal.Result.ServiceEvents.OfType<ServiceEvent.EpochRecover>().Any())).Block.Height, "");
         Assert.That(new Told(Protocol, "").Run.Disruptions, Is.Empty);
     }
@@ -241,13 +241,14 @@ public sealed class PlantedCauseTests
         public Told(RunSpec spec)
         {
             RunObserver observer = new(default, spec, 0);
-            Run = observer.Measure(Simulation.Run(spec, [observer, Log, this]));
-            Story = RunStory.Of(spec, Run, Log, compression: null);
+            Run = observer.Measure(Simulation.Run(spec, [observer, this]));
+            Story = RunStory.Of(spec, Run, RunCourse.Of(Run.Course)!, compression: null);
             FinalView = spec.Epochs[0].FinalView.Value;
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(18)));
         }
 
-        public LandmarkLog Log { get; } = new();
+        /// <summary>The first finalization of each height.</summary>
+        public List<(SimTime At, Block Block)> Chain { get; } = [];
 
         public List<ExecutionResult> Results { get; } = [];
 
@@ -257,13 +258,15 @@ public sealed class PlantedCauseTests
 
         public ulong FinalView { get; }
 
-        public Block Last => Log.Chain[^1].Block;
+        public Block Last => Chain[^1].Block;
 
         public bool IsHalted => Harm.Halt.IsIn(Run);
 
         public void On(in TraceEvent entry)
         {
             if (entry.Notice is Notice.Executed executed) Results.Add(executed.Result);
+            if (entry.Notice is Notice.Finalized { Block: var block } && (Chain is [] || block.Height > Last.Height))
+                Chain.Add((entry.At, block));
         }
 
         public void AssertHalt(string cause, Height block, string nodes)

@@ -1,0 +1,95 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>The kinds of <see cref="Landmark"/>. Run records store the number, so a new kind goes last.</summary>
+internal enum LandmarkKind : byte
+{
+    Started, Stopped, FellBehind, CaughtUp, NotYetMember, Member, NoLongerMember,
+
+    // The notices of the same names.
+    Runs, Restored, Bootstrapped, StoppedAtBoundary, OutsideVersionRange, UnsupportedVersion, ChunkCrashed, Diverged,
+    ChunkFault, ExecutionFork, RefusedToStart, IncidentNoticed, Diagnosed, Mended, CalledOff, Sporked, Skipped,
+    WaveReviewed, Ending,
+
+    // Changes of the finalized chain. An epoch precedes its phase.
+    Epoch, Phase, Switchover, EpochSetUp, EpochCommitted, ProtocolVersion, EmergencySeal, IncorrectSeal,
+}
+
+/// <summary>A rare event of a run.</summary>
+/// <param name="Node">The index of the node that it concerns, or that reported it.</param>
+/// <param name="Value">The image, version, epoch, wave or enum value that the kind needs; otherwise 0.</param>
+/// <param name="Block">The height of the block concerned; otherwise 0.</param>
+internal readonly record struct Landmark(SimTime At, LandmarkKind Kind, int Node, long Value, ulong Block);
+
+/// <summary>What a run's story, its Run tab and its picture need of its trace.</summary>
+/// <remarks>Every run records it, so that a report simulates nothing again. It stays packed until it is shown.
+/// </remarks>
+internal sealed class RunCourse
+{
+    private const byte Version = 1;
+
+    public SimTime EndedAt { get; set; }
+
+    public List<Landmark> Events { get; } = [];
+
+    /// <summary>The newest view that any node entered.</summary>
+    public StepSeries Views { get; } = new();
+
+    /// <summary>The index of that view's leader; -1 if it is unknown.</summary>
+    public StepSeries Leaders { get; } = new();
+
+    /// <summary>The greatest height that a leader published.</summary>
+    public StepSeries Proposed { get; } = new();
+
+    /// <summary>The greatest height that any node finalized.</summary>
+    public StepSeries Finalized { get; } = new();
+
+    /// <summary>The greatest height that two nodes executed, as a seal needs two receipts.</summary>
+    public StepSeries Executed { get; } = new();
+
+    /// <summary>The greatest height whose seal any node finalized.</summary>
+    public StepSeries Sealed { get; } = new();
+
+    public StepSeries[] Series => [Views, Leaders, Proposed, Finalized, Executed, Sealed];
+
+    /// <summary>Unpacks a course; null for none, and for a later version's.</summary>
+    public static RunCourse? Of(byte[]? packed)
+    {
+        if (packed is not [Version, ..]) return null;
+        using BinaryReader bytes = new(new MemoryStream(packed, 1, packed.Length - 1));
+        RunCourse course = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
+        long at = 0;
+        for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
+        {
+            at += bytes.Read7BitEncodedInt64();
+            course.Events.Add(new Landmark(new SimTime(at), (LandmarkKind)bytes.ReadByte(), bytes.Read7BitEncodedInt(),
+                bytes.Read7BitEncodedInt64(), unchecked((ulong)bytes.Read7BitEncodedInt64())));
+        }
+
+        foreach (StepSeries series in course.Series) series.Read(bytes);
+        return course;
+    }
+
+    public byte[] Pack()
+    {
+        using MemoryStream packed = new();
+        using BinaryWriter bytes = new(packed);
+        bytes.Write(Version);
+        bytes.Write7BitEncodedInt64(EndedAt.Nanoseconds);
+        bytes.Write7BitEncodedInt(Events.Count);
+        SimTime last = SimTime.Zero;
+        foreach (Landmark one in Events)
+        {
+            bytes.Write7BitEncodedInt64((one.At - last).Nanoseconds);
+            bytes.Write((byte)one.Kind);
+            bytes.Write7BitEncodedInt(one.Node);
+            bytes.Write7BitEncodedInt64(one.Value);
+            bytes.Write7BitEncodedInt64(unchecked((long)one.Block));
+            last = one.At;
+        }
+
+        foreach (StepSeries series in Series) series.Write(bytes);
+        return packed.ToArray();
+    }
+}

@@ -1,0 +1,98 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>A whole number over time, which starts at 0. A long series is downsampled, but keeps its stalls exact.
+/// </summary>
+internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacity)
+{
+    /// <summary>A longer gap between two steps is a stall.</summary>
+    public const long StallMilliseconds = 10_000;
+
+    private readonly List<Step> steps = [];
+
+    public IReadOnlyList<Step> Steps => steps;
+
+    /// <summary>The series is exact at multiples of this many milliseconds.</summary>
+    public long Resolution { get; private set; } = 1;
+
+    public long Last => steps.Count == 0 ? 0 : steps[^1].Value;
+
+    /// <summary>Rounds up, so that at a whole millisecond exactly the events up to then have happened.</summary>
+    public static long Milliseconds(SimTime at) => at.Nanoseconds / 1_000_000 + Math.Sign(at.Nanoseconds % 1_000_000);
+
+    public static SimTime Time(long milliseconds) => new(milliseconds * 1_000_000);
+
+    public void Add(SimTime at, long value)
+    {
+        long now = Milliseconds(at);
+        Append(new Step(now, value, now - (steps.Count == 0 ? 0 : steps[^1].At) > StallMilliseconds));
+        if (steps.Count <= capacity) return;
+        Step[] all = [.. steps];
+        // Stalls are never merged, so each needs room for both of its ends.
+        capacity = Math.Max(capacity, 8 * all.Count(one => one.EndsStall));
+        while (Resolution * capacity < 2 * now) Resolution *= 2;
+        steps.Clear();
+        foreach (Step step in all) Append(step);
+    }
+
+    public long At(SimTime at) => steps.FindLast(one => one.At <= Milliseconds(at)).Value;
+
+    /// <summary>The next value after a time, interpolated if the series is downsampled.</summary>
+    public long After(SimTime at)
+    {
+        int next = steps.FindIndex(one => one.At > Milliseconds(at));
+        if (next <= 0) return At(at) + 1;
+        (Step from, Step to) = (steps[next - 1], steps[next]);
+        return from.Value + 1 + (to.Value - from.Value) * (Milliseconds(at) - from.At) / (to.At - from.At);
+    }
+
+    public IEnumerable<Outage> Stalls(SimTime end)
+    {
+        long last = 0;
+        foreach (Step step in steps)
+        {
+            if (step.EndsStall) yield return new Outage(Time(last), Time(step.At));
+            last = step.At;
+        }
+
+        if (Milliseconds(end) - last > StallMilliseconds) yield return new Outage(Time(last), null);
+    }
+
+    /// <summary>Writes the differences between steps, with the values in zigzag encoding.</summary>
+    public void Write(BinaryWriter bytes)
+    {
+        bytes.Write7BitEncodedInt64(Resolution);
+        bytes.Write7BitEncodedInt(steps.Count);
+        Step last = default;
+        foreach (Step step in steps)
+        {
+            long change = step.Value - last.Value;
+            bytes.Write7BitEncodedInt64(2 * (step.At - last.At) + (step.EndsStall ? 1 : 0));
+            bytes.Write7BitEncodedInt64((change << 1) ^ (change >> 63));
+            last = step;
+        }
+    }
+
+    public void Read(BinaryReader bytes)
+    {
+        Resolution = bytes.Read7BitEncodedInt64();
+        Step last = default;
+        for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
+        {
+            (long time, long change) = (bytes.Read7BitEncodedInt64(), bytes.Read7BitEncodedInt64());
+            last = new Step(last.At + time / 2, last.Value + ((change >> 1) ^ -(change & 1)), time % 2 == 1);
+            steps.Add(last);
+        }
+    }
+
+    private void Append(Step step)
+    {
+        if (steps is [.., { EndsStall: false } last] && !step.EndsStall
+            && (last.At + Resolution - 1) / Resolution == (step.At + Resolution - 1) / Resolution) steps[^1] = step;
+        else steps.Add(step);
+    }
+
+    /// <summary>A value, from a time in milliseconds on.</summary>
+    internal readonly record struct Step(long At, long Value, bool EndsStall);
+}

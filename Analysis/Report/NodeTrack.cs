@@ -1,0 +1,108 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What holds for a node at a moment. The report's script knows the same bits.</summary>
+[Flags]
+internal enum NodeFlags
+{
+    None = 0, Offline = 1, CatchingUp = 2, Diverged = 4, NotYetMember = 8, NoLongerMember = 16, Paused = 32,
+}
+
+/// <summary>A node's state from a time in milliseconds on.</summary>
+/// <param name="Image">The index of its current or last image among those that ran.</param>
+internal readonly record struct NodeMoment(long At, NodeFlags Flags, int Image);
+
+/// <summary>A node's states during a run, from time 0 on.</summary>
+internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMoment> States)
+{
+    private const NodeFlags Outside = NodeFlags.NotYetMember | NodeFlags.NoLongerMember;
+
+    /// <summary>The tracks of all nodes. Without a course, only processes and divergences are known.</summary>
+    public static NodeTrack[] Of(Measurement run, RunSpec? spec, RunCourse? course, string[] images)
+    {
+        IEnumerable<(string Name, Role Role)> nodes = course is null
+            ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()
+            : spec!.Nodes.Select(node => (node.Name, node.Role));
+        ILookup<string, Change> changes = (course is null ? Processes(run, images) : Events(run, spec!, course, images))
+            .Concat(Divergences(run)).ToLookup(one => one.Node, StringComparer.Ordinal);
+        return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, Applied(changes[node.Name])))];
+    }
+
+    public NodeMoment At(SimTime at) => States.Last(one => one.At <= StepSeries.Milliseconds(at));
+
+    private static List<NodeMoment> Applied(IEnumerable<Change> changes)
+    {
+        (NodeFlags flags, int image) = (NodeFlags.Offline, 0);
+        List<NodeMoment> states = [new(0, flags, image)];
+        foreach (Change change in changes.OrderBy(one => one.At))
+        {
+            (flags, image) = ((flags & ~change.Clears) | change.Sets, change.Image ?? image);
+            // Only a running member is expected to keep up.
+            NodeFlags hidden = flags.HasFlag(NodeFlags.Offline) ? NodeFlags.CatchingUp | NodeFlags.Paused
+                : (flags & (Outside | NodeFlags.Paused)) is NodeFlags.None ? NodeFlags.None : NodeFlags.CatchingUp;
+            NodeMoment next = new(StepSeries.Milliseconds(change.At), flags & ~hidden, image);
+            if (states[^1].At == next.At) states.RemoveAt(states.Count - 1);
+            if (states is not [.., var last] || last with { At = next.At } != next) states.Add(next);
+        }
+
+        return states;
+    }
+
+    private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RunCourse course, string[] images) =>
+        course.Events.Select(one => (one.Kind, new Change(spec.Nodes[one.Node].Name, one.At)) switch
+        {
+            (LandmarkKind.Started, var change) => change with { Clears = NodeFlags.Offline },
+            (LandmarkKind.Stopped, var change) => change with { Sets = NodeFlags.Offline },
+            (LandmarkKind.Runs, var change) => change with
+            {
+                Image = Array.IndexOf(images, spec.Upgrade!.Images[(int)one.Value].Name),
+            },
+            (LandmarkKind.FellBehind, var change) => change with { Sets = NodeFlags.CatchingUp },
+            (LandmarkKind.CaughtUp, var change) => change with { Clears = NodeFlags.CatchingUp },
+            (LandmarkKind.NotYetMember, var change) => change with { Sets = NodeFlags.NotYetMember },
+            (LandmarkKind.NoLongerMember, var change) => change with { Sets = NodeFlags.NoLongerMember },
+            (LandmarkKind.Member, var change) => change with { Clears = Outside },
+            (LandmarkKind.Diverged, var change) when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
+            _ => null,
+        }).OfType<Change>().Concat(Periods(NodeFlags.Paused,
+            from fault in spec.NodeFaults
+            where fault.Effect.IsFrozen && fault.During.From <= course.EndedAt
+            from node in fault.Nodes.Members.ToArray()
+            select (spec.Nodes[node].Name,
+                new Outage(fault.During.From, fault.During.Until <= course.EndedAt ? fault.During.Until : null))));
+
+    private static IEnumerable<Change> Processes(Measurement run, string[] images)
+    {
+        foreach (ProcessStart start in run.Starts)
+        {
+            yield return new Change(start.Node, Time(start.StartedAtSeconds), Clears: NodeFlags.Offline,
+                Image: Array.IndexOf(images, start.Image));
+            if (!double.IsNaN(start.EndedAtSeconds))
+                yield return new Change(start.Node, Time(start.EndedAtSeconds), NodeFlags.Offline);
+        }
+
+        static SimTime Time(double seconds) => new((long)Math.Round(seconds * 1e9));
+    }
+
+    private static IEnumerable<Change> Divergences(Measurement run) => Periods(NodeFlags.Diverged,
+        from one in run.Divergence?.Cases ?? []
+        where one.Divergence is not null
+        select (one.Node, new Outage(one.Divergence!.At, one.Divergence.RepairedAt)));
+
+    private static IEnumerable<Change> Periods(NodeFlags flag, IEnumerable<(string Node, Outage During)> periods)
+    {
+        foreach (var node in periods.GroupBy(one => one.Node, one => one.During, StringComparer.Ordinal))
+        {
+            foreach (Outage period in Outage.Union(node))
+            {
+                yield return new Change(node.Key, period.From, flag);
+                if (period.Until is { } until) yield return new Change(node.Key, until, Clears: flag);
+            }
+        }
+    }
+
+    private sealed record Change(
+        string Node, SimTime At, NodeFlags Sets = NodeFlags.None, NodeFlags Clears = NodeFlags.None, int? Image = null);
+}

@@ -1,0 +1,53 @@
+using FlowSim.Analysis.Measures;
+using static FlowSim.Analysis.Report.Page.SoftwareOfRun;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>What the Run tab adds to the node timeline of a run: its story, its chain and its partitions.</summary>
+/// <param name="Opens">The index of the chapter that is shown first.</param>
+/// <param name="Omitted">How many minor chapters are left out.</param>
+/// <param name="Resolution">The milliseconds between the samples of a long run's series; otherwise 1.</param>
+/// <param name="Series">The view, its leader, and the heights from proposed to sealed.</param>
+internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Chapters, int Opens, int Omitted,
+    long Resolution, IReadOnlyList<DrawnSteps> Series, IReadOnlyList<DrawnPartition> Partitions)
+{
+    private const int MostChapters = 100;
+
+    public static Playback? Of(PlayedRun run)
+    {
+        if (run is not { Course: { } course, Story: { } story }) return null;
+        Chapter key = story.KeyChapter;
+        Chapter[] kept = [.. story.Chapters.Index().OrderBy(one => (one.Item != key, one.Item.Kind)).Take(MostChapters)
+            .OrderBy(one => one.Index).Select(one => one.Item)];
+        var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index, StringComparer.Ordinal);
+        return new Playback(story.Headline,
+            [.. kept.Select(one => new DrawnChapter(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Compression),
+                one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],
+            Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, course.Series.Max(one => one.Resolution),
+            [.. course.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
+            [.. run.Partitions.Select(one => new DrawnPartition(Short(one.During.From)!.Value,
+                one.During.Until <= run.End ? Short(one.During.Until) : null, one.Sides, one.Names))]);
+    }
+}
+
+/// <summary>A chapter of the story.</summary>
+/// <param name="At">The simulated second at which the picture shows what it says.</param>
+/// <param name="Time">Its time as <c>explain</c> prints it.</param>
+/// <param name="Nodes">The indexes of the nodes to highlight.</param>
+internal sealed record DrawnChapter(double At, string Time, string Text, bool IsTrouble, int[] Nodes);
+
+/// <summary>A <see cref="StepSeries"/> as differences between its steps, which compress well.</summary>
+internal sealed record DrawnSteps(long[] Times, long[] Values)
+{
+    public static DrawnSteps Of(StepSeries series)
+    {
+        DrawnSteps drawn = new(new long[series.Steps.Count], new long[series.Steps.Count]);
+        StepSeries.Step last = default;
+        for (int i = 0; i < drawn.Times.Length; last = series.Steps[i++])
+            (drawn.Times[i], drawn.Values[i]) = (series.Steps[i].At - last.At, series.Steps[i].Value - last.Value);
+        return drawn;
+    }
+}
+
+/// <summary>A <see cref="PartitionPeriod"/> in seconds; without an end if it outlasts the run.</summary>
+internal sealed record DrawnPartition(double From, double? Until, int[] Sides, string[] Names);

@@ -1,0 +1,111 @@
+// Which runs and which moment the Run tab shows: its selectors, the links to it, and the address.
+
+/**
+ * @typedef {{ choices: { name: string, values: string[] }[], runs: Run[], isStored?: boolean }} RunPanel
+ * @typedef {{ scenario?: string | null, set: string, seed: number }} RunKey
+ */
+
+/**
+ * Selects a run, at its key chapter.
+ * @param {Scenario} scenario
+ * @param {RunKey} run
+ */
+const chooseRun = (scenario, run) => Object.assign(timelineState(scenario), {
+  set: run.set, seed: run.seed, scenario: run.scenario === scenario.name ? undefined : run.scenario ?? undefined,
+  at: undefined, chapter: undefined, divergence: undefined, row: undefined, node: undefined, aside: undefined,
+  isPlaying: false,
+});
+
+/**
+ * @param {Scenario} scenario
+ * @param {RunKey} run
+ */
+const openRun = (scenario, run) => {
+  chooseRun(scenario, run);
+  chooseTab('Run');
+};
+
+/**
+ * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it.
+ * @param {RunPanel} panel
+ * @param {TimelineState} state
+ */
+const chosenRuns = ({ runs }, state) => {
+  const ofSet = runs.filter(one => one.set === state.set);
+  const run = state.set === undefined ? runs[0]
+    : ofSet.find(one => one.seed === state.seed && (one.scenario ?? undefined) === state.scenario);
+  const others = runs.filter(one => one !== run && one.seed === run?.seed && one.scenario === run.scenario
+    && one.all[0]?.states);
+  const beside = state.beside === '' ? undefined
+    : others.find(one => one.set === state.beside) ?? others.find(one => one.harm !== run?.harm) ?? others.at(0);
+  return { run, others, beside, near: run ?? ofSet[0] ?? runs[0] };
+};
+
+/**
+ * The selectors of the set and the seed. Another set opens on its worst run, unless the same seed has the same harm.
+ * @param {RunPanel} panel
+ * @param {Scenario} scenario
+ */
+const runSelectors = (panel, scenario) => {
+  const { run, near: { place, seed } } = chosenRuns(panel, timelineState(scenario));
+  /** @param {number[]} wanted */
+  const seedsOf = wanted => panel.runs.filter(one => one.place.slice(0, -1).every((at, i) => at === wanted[i]));
+  /** @param {Run} next */
+  const go = next => {
+    chooseRun(scenario, next);
+    tell('', '');
+  };
+  const seeds = seedsOf(place).sort((a, b) => a.seed - b.seed);
+  const all = [...panel.choices.slice(0, -1).map((choice, i) => selector(choice.name, choice.values, place[i], at => {
+    const own = seedsOf(place.with(i, at)), worst = own.find(one => one.harm);
+    go(own.find(one => one.seed === seed && (!worst || one.harm === worst.harm)) ?? worst ?? own[0]
+      ?? panel.runs.find(one => one.place[i] === at) ?? panel.runs[0]);
+  })), selector('seed', seeds.map(one => `seed ${one.seed} ${one.harm ?? ''}`), run ? seeds.indexOf(run) : -1,
+    at => go(seeds[at]))];
+  for (const one of [all[0], all[all.length - 1]]) one.hidden = false;
+  return all;
+};
+
+/**
+ * The selector of the set that plays beside the chosen one.
+ * @param {RunPanel} panel
+ * @param {TimelineState} state
+ */
+const besideSelector = (panel, state) => {
+  const { others, beside } = chosenRuns(panel, state);
+  /** @param {Run} run */
+  const nameOf = ({ place }) => panel.choices.slice(0, -1).flatMap(({ name, values }, i) =>
+    values.length > 1 && name !== 'condition' ? [values[place[i]]] : []).join(', ');
+  return selector('Second set', ['no second set', ...others.map(nameOf)],
+    beside ? 1 + others.indexOf(beside) : 0, at => { state.beside = others[at - 1]?.set ?? ''; });
+};
+
+/** The window with the address bar: in `watch`, the report is in a frame. */
+const addressWindow = () => frameElement ? parent : window;
+
+/**
+ * Makes the address link to a moment of a run, or without a run to the scenario.
+ * @param {Scenario} scenario
+ * @param {Run} [run]
+ */
+const writeAddress = (scenario, run) => {
+  const { at, beside, node } = timelineState(scenario), { history, location } = addressWindow();
+  const parts = Object.entries({ set: run?.set, seed: run?.seed, in: run?.scenario ?? undefined, beside, node, t: at })
+    .flatMap(([name, value]) => value === undefined ? [] : [[name, String(value)]]);
+  const hash = `#${encodeURIComponent(scenario.name)}${run ? `?${new URLSearchParams(parts)}` : ''}`;
+  history.replaceState(null, '', new URL(hash, location.href));
+};
+
+/**
+ * Selects the moment that an address links to.
+ * @param {Scenario} scenario
+ * @param {string} query
+ * @returns {boolean} Whether it links to one.
+ */
+const readAddress = (scenario, query) => {
+  const { set, seed, in: variant, beside, node, t } = Object.fromEntries(new URLSearchParams(query));
+  if (set === undefined || !/^\d+$/.test(seed)) return false;
+  Object.assign(chooseRun(scenario, { scenario: variant, set, seed: Number(seed) }),
+    { beside, node, side: 0, aside: node && 'node', at: Number(t) >= 0 ? Number(t) : undefined });
+  return true;
+};

@@ -1,0 +1,141 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.ProtocolState;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A run as the Run tab and its picture show it.</summary>
+internal sealed class PlayedRun
+{
+    /// <param name="spec">The run's inputs; null to leave out its course.</param>
+    public PlayedRun(Measurement run, RunSpec? spec = null, TimeCompression? compression = null)
+    {
+        (Run, Compression, Course) = (run, compression, spec is null ? null : RunCourse.Of(run.Course));
+        IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
+            .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
+        Images = [.. run.Starts.Select(start => start.Image).Union(started, StringComparer.Ordinal)];
+        Nodes = NodeTrack.Of(run, spec, Course, Images);
+        if (spec is null || Course is null) return;
+        Story = RunStory.Of(spec, run, Course, compression);
+        (HasPipeline, Partitions) = (spec.Pipeline is not null, [.. PartitionPeriod.Of(spec, End)]);
+    }
+
+    /// <summary>The order in which the roles are drawn.</summary>
+    public static IReadOnlyList<Role> Roles { get; } =
+        [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];
+
+    public Measurement Run { get; }
+
+    /// <summary>The name of its set as reports give it; null for the name in commands.</summary>
+    public string? Label { get; init; }
+
+    public bool IsInFlowGo { get; init; } = true;
+
+    public TimeCompression? Compression { get; }
+
+    /// <summary>Null if the record has none, or the report has no room for it.</summary>
+    public RunCourse? Course { get; }
+
+    /// <summary>Null without a course.</summary>
+    public RunStory? Story { get; }
+
+    /// <summary>The images that ran, in order of appearance; empty without an upgrade.</summary>
+    public string[] Images { get; }
+
+    public IReadOnlyList<NodeTrack> Nodes { get; }
+
+    public IReadOnlyList<PartitionPeriod> Partitions { get; } = [];
+
+    public bool HasPipeline { get; }
+
+    public SimTime End => Course?.EndedAt ?? Run.Upgrade?.End ?? SimTime.Zero;
+
+    /// <summary>The stalls of each stage. Only an upgrade's record also has the periods of recovery.</summary>
+    public IReadOnlyList<LayerCourse> Layers => Run.Upgrade?.Layers ?? (Course is null ? [] :
+    [
+        .. new[] { ("finality", Course.Finalized), ("execution", Course.Executed), ("sealing", Course.Sealed) }
+            .Take(HasPipeline ? 3 : 1).Select(one => new LayerCourse(one.Item1, [.. one.Item2.Stalls(End)], [])),
+    ]);
+
+    public IEnumerable<SimTime> Switchovers =>
+        Course?.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(one => one.At)
+            ?? Run.Divergence?.Switchovers ?? [];
+
+    /// <summary>The epochs and their phases, in order.</summary>
+    public IReadOnlyList<EpochPeriod> Epochs()
+    {
+        if (Course is null)
+            return [.. (Run.Divergence?.Phases ?? []).Select(one => new EpochPeriod(one.At, one.Epoch, one.Phase))];
+        List<EpochPeriod> all = [new(SimTime.Zero, 0, null)];
+        foreach (Landmark one in Course.Events)
+        {
+            if (one.Kind is LandmarkKind.Epoch) all.Add(new EpochPeriod(one.At, (ulong)one.Value, null));
+            if (one.Kind is not LandmarkKind.Phase) continue;
+            if (all[^1].Phase is not null) all.Add(all[^1] with { From = one.At });
+            all[^1] = all[^1] with { Phase = (EpochPhase)one.Value };
+        }
+
+        return all;
+    }
+}
+
+/// <summary>An epoch or one of its phases, until the next one begins.</summary>
+/// <param name="Phase">Null if epochs follow a fixed schedule.</param>
+internal sealed record EpochPeriod(SimTime From, ulong Epoch, EpochPhase? Phase)
+{
+    public string Label => Phase switch
+    {
+        null => Invariant($"epoch {Epoch}"),
+        EpochPhase.Fallback => "EFM",
+        { } phase => DivergenceText.NameOf(phase),
+    };
+
+    public string Text => Invariant($"Epoch {Epoch}")
+        + (Phase is null ? "" : Phase is EpochPhase.Fallback ? ", epoch fallback mode" : $", {Label} phase");
+}
+
+/// <summary>A period in which the same links lose all messages.</summary>
+/// <param name="Sides">Each node's side. The nodes of a side have lost the same links.</param>
+/// <param name="Names">Each side's label.</param>
+internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Names)
+{
+    /// <summary>The last side takes the nodes of all further ones.</summary>
+    private const int MostSides = 5;
+
+    public static IEnumerable<PartitionPeriod> Of(RunSpec spec, SimTime end)
+    {
+        LinkFault[] cuts = [.. spec.LinkFaults.Where(one =>
+            one.LosesAll && one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)];
+        SimTime[] edges = [.. cuts.SelectMany(cut => new[] { cut.During.From, cut.During.Until }).Distinct().Order()];
+        foreach ((SimTime from, SimTime until) in edges.Zip(edges.Skip(1)).Where(edge => edge.First < end))
+        {
+            LinkFault[] active = [.. cuts.Where(cut => cut.During.Contains(from))];
+            if (active.Length == 0) continue;
+            int[][] groups = [.. Enumerable.Range(0, spec.Nodes.Count).GroupBy(
+                    node => string.Concat(active.Select(cut =>
+                        (cut.Senders.Contains(node) ? "s" : "-") + (cut.Receivers.Contains(node) ? "r" : "-"))),
+                    StringComparer.Ordinal)
+                .Select(same => same.ToArray()).OrderByDescending(same => same.Length)];
+            int[] sides = new int[spec.Nodes.Count];
+            foreach ((int side, int[] members) in groups.Index())
+            {
+                foreach (int node in members) sides[node] = Math.Min(side, MostSides - 1);
+            }
+
+            yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MostSides).Select(
+                (same, i) => i == MostSides - 1 && groups.Length > MostSides ? "others" : Name(active, same[0], i))]);
+        }
+    }
+
+    private static string Name(LinkFault[] cuts, int node, int side) =>
+        (cuts.Any(cut => cut.Senders.Contains(node)), cuts.Any(cut => cut.Receivers.Contains(node))) switch
+        {
+            (false, false) => "not cut off",
+            (true, false) => "outbound cut",
+            (false, true) => "inbound cut",
+            _ => $"side {(char)('A' + side)}",
+        };
+}

@@ -1,0 +1,214 @@
+using FlowSim.Analysis.Measures;
+using ScottPlot;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.Plots.NodeGlyphs;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>One run on a slide: all nodes before, at and after its key event, above the chain's progress.</summary>
+internal sealed record RunPlot(PlayedRun Played) : Picture
+{
+    private const double Edge = 36, Left = 196, Gap = 36, GridHeight = 340, ChartHeight = 150, RoleGap = 9;
+    private const float Large = 30, Small = 19;
+
+    private static readonly Color Rule = Color.FromHex("#dde1e7");
+
+    /// <summary>16:9, unless long texts need more.</summary>
+    public override int Height
+    {
+        get
+        {
+            EmbeddedFont.Register();
+            using Plot trial = new();
+            return Draw(new PlotCanvas(trial));
+        }
+    }
+
+    /// <summary>The key chapter, with the most important earlier one and the last one, unless they are close.</summary>
+    internal Chapter[] Moments
+    {
+        get
+        {
+            (Chapter key, IReadOnlyList<Chapter> all) = (Played.Story!.KeyChapter, Played.Story.Chapters);
+            SimDuration apart = (Played.End - SimTime.Zero).Times(1, 30);
+            return [.. new[]
+            {
+                all.Where(one => one.ShownAt + apart < key.ShownAt).Reverse().MinBy(one => one.Kind), key,
+                all.LastOrDefault(one => one.ShownAt > key.ShownAt + apart),
+            }.OfType<Chapter>()];
+        }
+    }
+
+    protected override Plot Draw(bool isSvg)
+    {
+        EmbeddedFont.Register();
+        Plot plot = new();
+        PlotCanvas canvas = new(plot);
+        canvas.Finish(Draw(canvas));
+        return plot;
+    }
+
+    private static double Paragraph(PlotCanvas canvas, string text, double x, double y, double width, float size,
+        Color color)
+    {
+        foreach (string line in PlotCanvas.Wrap(text, width * PlotCanvas.TextSize / size))
+        {
+            canvas.Write(line, x, y + 0.65 * size, Alignment.MiddleLeft, size, color);
+            y += 1.3 * size;
+        }
+
+        return y;
+    }
+
+    private static void Badge(PlotCanvas canvas, int index, double x, double y)
+    {
+        canvas.Ring(x, y, 14, Ink, 2);
+        canvas.Write(Invariant($"{index + 1}"), x, y, Alignment.MiddleCenter, Small, Ink);
+    }
+
+    /// <summary>Round values from 0 to a maximum.</summary>
+    private static IEnumerable<double> Ticks(double most, int count)
+    {
+        double step = 0.1;
+        for (int i = 0; step * count < most; i++) step *= i % 3 == 1 ? 2.5 : 2;
+        return Enumerable.Range(0, (int)(most / step) + 1).Select(i => i * step);
+    }
+
+    private int Draw(PlotCanvas canvas)
+    {
+        RunKey key = Played.Run.Key;
+        double y = Paragraph(canvas, Played.Story!.Headline, Edge, 22, Width - 2 * Edge, Large, Ink);
+        y = 26 + Paragraph(canvas, $"{key.Scenario}, {Played.Label ?? key.Set}"
+            + (Played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo) + Invariant($", seed {key.Seed}: one simulated run of ")
+            + DivergenceText.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}",
+            Edge, y + 2, Width - 2 * Edge, Small, Soft);
+        NodeGlyphs glyphs = new(canvas, Played.Images);
+        y = glyphs.Legend(Edge, Panels(canvas, glyphs, y) + 22, Small) + 36;
+        int height = (int)Math.Max(Width * 9 / 16, y + ChartHeight + 76);
+        Chart(canvas, y, height - 76);
+        return height;
+    }
+
+    /// <summary>Draws the nodes at each moment, and returns where the captions end.</summary>
+    private double Panels(PlotCanvas canvas, NodeGlyphs glyphs, double top)
+    {
+        Chapter[] moments = Moments;
+        double width = (Width - Left - Edge + Gap) / moments.Length - Gap, size = 44;
+        Role[] roles = [.. PlayedRun.Roles.Where(role => Played.Nodes.Any(node => node.Role == role))];
+        PartitionPeriod?[] cuts =
+            [.. moments.Select(one => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(one.ShownAt)))];
+        while (size > 2 && (roles.Sum(HeightOf) > GridHeight || cuts.Any(cut => 3 * size * cut?.Names.Length > width)))
+            size--;
+        double first = top + (cuts.Any(cut => cut is not null) ? 50 : 26);
+        double last = first + roles.Sum(HeightOf), end = last;
+        foreach ((int i, Chapter moment) in moments.Index())
+        {
+            double left = Left + i * (width + Gap), y = first;
+            Badge(canvas, i, left + 14, top);
+            canvas.Write($"{StoryWords.Time(moment.ShownAt, Played.Compression)} · "
+                + Played.Epochs().Last(one => one.From <= moment.ShownAt).Text, left + 38, top, Alignment.MiddleLeft,
+                Small, Ink);
+            int[] columns = Columns(cuts[i]);
+            double[] lefts = [.. columns.Select((_, side) => left + (columns[..side].Sum() + side) * size)];
+            foreach ((int side, string name) in (cuts[i]?.Names ?? []).Index())
+            {
+                canvas.Write(name, lefts[side], first - 16, Alignment.MiddleLeft, 16, Bad);
+                if (side > 0) canvas.Line(lefts[side] - size / 2, first - 24, lefts[side] - size / 2, last - 6, Bad, 3);
+            }
+
+            foreach (Role role in roles)
+            {
+                if (i == 0)
+                    canvas.Write(Invariant($"{Members(role, null, 0).Count()} {DivergenceText.NameOf(role)}"),
+                        Left - 14, y + size / 2, Alignment.MiddleRight, Small, Soft);
+                Cells(glyphs, moment, size, [.. columns.SelectMany((count, side) => Members(role, cuts[i], side)
+                    .Select((node, k) => (node, lefts[side] + (k % count + 0.5) * size,
+                        y + (Math.Floor((double)k / count) + 0.5) * size)))]);
+                y += HeightOf(role);
+            }
+
+            end = Math.Max(end, Paragraph(canvas, moment.Text, left, last, width, Small, moment.IsTrouble ? Bad : Ink));
+        }
+
+        return end;
+
+        // Each side gets two columns, and a share of the others.
+        int[] Columns(PartitionPeriod? cut) => cut is null ? [(int)(width / size)] : [.. cut.Names.Select((_, side) =>
+            2 + Math.Max(0, (int)(width / size) + 1 - 3 * cut.Names.Length) * cut.Sides.Count(one => one == side)
+                / cut.Sides.Length)];
+
+        double HeightOf(Role role) => RoleGap + Math.Max(Small, size * cuts.Max(cut => Columns(cut)
+            .Select((count, side) => (Members(role, cut, side).Count() + count - 1) / count).Max()));
+    }
+
+    private IEnumerable<int> Members(Role role, PartitionPeriod? cut, int side) => Enumerable
+        .Range(0, Played.Nodes.Count).Where(node => Played.Nodes[node].Role == role && (cut?.Sides[node] ?? 0) == side);
+
+    private void Cells(NodeGlyphs glyphs, Chapter moment, double size, (int Node, double X, double Y)[] cells)
+    {
+        long leader = Played.Course!.Leaders.At(moment.ShownAt);
+        foreach ((int node, double x, double y) in cells.OrderBy(cell => cell.Node == leader))
+        {
+            NodeMoment state = Played.Nodes[node].At(moment.ShownAt);
+            if (moment.Marked.Contains(Played.Nodes[node].Name, StringComparer.Ordinal)) glyphs.Mark(x, y, size);
+            glyphs.Draw(state.Flags, state.Image, x, y, size);
+            if (node == leader) glyphs.Leader(x, y, size);
+        }
+    }
+
+    /// <summary>Draws the finalized and the sealed height over time, above the epoch's phases.</summary>
+    private void Chart(PlotCanvas canvas, double top, double bottom)
+    {
+        const double Right = Width - Edge - 170;
+        RunCourse course = Played.Course!;
+        double seconds = Math.Max(0.001, Played.End.TotalSeconds), most = Math.Max(4, course.Finalized.Last);
+        double real = seconds * (Played.Compression?.Factor ?? 1);
+        (string unit, double length) = real < CompressionText.HoursFrom.TotalSeconds ? ("s", real) : ("h", real / 3600);
+        foreach (Outage stall in Outage.Union(Played.Layers.SelectMany(layer => layer.Standstills)))
+            Band(stall.From, stall.Until ?? Played.End, top, bottom, Marked, "stall");
+        IReadOnlyList<EpochPeriod> epochs = Played.Epochs();
+        foreach ((int i, EpochPeriod one) in epochs.Index())
+            Band(one.From, epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End, bottom + 5, bottom + 31, Rule,
+                one.Text, one.Label);
+        foreach (double tick in Ticks(most, 4))
+        {
+            canvas.Line(Left, Y(tick), Right, Y(tick), Rule, 1);
+            canvas.Write(Invariant($"block {tick:N0}"), Left - 14, Y(tick), Alignment.MiddleRight, Small, Soft);
+        }
+
+        foreach (double tick in Ticks(length, 10))
+            canvas.Write(Invariant($"{tick:#,0.#} {unit}"), Left + (Right - Left) * tick / length, bottom + 50,
+                Alignment.MiddleCenter, Small, Soft);
+        double label = Math.Min(bottom - 26, Y(course.Finalized.Last));
+        Curve(course.Finalized, "finalized", New, 6, label);
+        if (Played.HasPipeline) Curve(course.Sealed, "sealed", Warn, 3, Math.Max(label + 26, Y(course.Sealed.Last)));
+        foreach ((int i, Chapter moment) in Moments.Index())
+        {
+            canvas.Line(X(moment.ShownAt), top - 6, X(moment.ShownAt), bottom, Ink, 1.5f);
+            Badge(canvas, i, X(moment.ShownAt), top - 20);
+        }
+
+        double X(SimTime at) => Left + (Right - Left) * at.TotalSeconds / seconds;
+
+        double Y(double height) => bottom - (bottom - top) * height / most;
+
+        void Band(SimTime from, SimTime until, double upper, double lower, Color color, params string[] labels)
+        {
+            (double left, double right) = (X(from), X(until));
+            canvas.Shape([(left, upper), (right, upper), (right, lower), (left, lower)], color, Colors.White, 2);
+            // Keep the label away from the curves.
+            double y = course.Finalized.At(from) > most / 2 ? lower - 13 : upper + 13;
+            if (labels.FirstOrDefault(one => EmbeddedFont.WidthOf(one, 16) + 6 < right - left) is { } fitting)
+                canvas.Write(fitting, (left + right) / 2, y, Alignment.MiddleCenter, 16, Ink);
+        }
+
+        void Curve(StepSeries series, string name, Color color, float width, double y)
+        {
+            const int Points = 600;
+            canvas.Path([.. Enumerable.Range(0, Points + 1)
+                .Select(i => SimTime.Zero + (Played.End - SimTime.Zero).Times(i, Points))
+                .Select(at => (X(at), Y(series.At(at))))], color, width);
+            canvas.Write(Invariant($"{name} {series.Last:N0}"), Right + 12, y, Alignment.MiddleLeft, Small, color);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Chooses the runs of a scenario that its Run tab and its picture show.</summary>
+internal sealed class PlayedRuns
+{
+    /// <summary>Limits on the report's size, in bytes of packed courses: for each set's worst run, and for the others.
+    /// </summary>
+    private const int MostBytes = 2_000_000, MostBytesOfOthers = 600_000;
+
+    /// <summary>Runs in which nothing went wrong are played for this many seeds.</summary>
+    private const int HealthySeeds = 2;
+
+    private readonly Dictionary<RunKey, (OnRecord On, PlannedRun Plan, Measurement Run)> all = [];
+    private readonly IReadOnlyList<Measurement> own;
+    private readonly ScenarioResult result;
+
+    /// <summary>The base case's runs: those that the user asked for first, and among them the worst.</summary>
+    private readonly Measurement[] ranked;
+
+    public PlayedRuns(ScenarioOutcome outcome)
+    {
+        (OnRecord on, IReadOnlyList<Measurement> runs, result) = (outcome.On!, outcome.Runs, outcome.Result);
+        foreach (OnRecord there in on.Others.Prepend(on))
+        {
+            foreach (var (plan, record) in there.Runs) all[plan.Key] = (there, plan, record.Measurement);
+        }
+
+        own = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
+        ranked = [.. own.OrderByDescending(run => (on.Asked?.Contains(run.Key) ?? true, RunGravity.Of(run)))];
+    }
+
+    /// <summary>The run on which the Run tab opens; null without runs.</summary>
+    public PlayedRun? First => ranked is [var first, ..] ? Play(first.Key) : null;
+
+    /// <summary>The Run tab's runs: the first one, those that warnings point to, each set's worst, and others while
+    /// there is room. Each comes with another set's run of the same seed.</summary>
+    public Software? Panel(IEnumerable<RunKey> warned, IReadOnlyList<string> by,
+        Func<string, IReadOnlyList<string>> valuesOf)
+    {
+        if (ranked.Length == 0) return null;
+        string[] sets = [.. own.Select(run => run.Key.Set).Distinct(StringComparer.Ordinal)];
+        RunKey[] keys = [.. ranked.Select(run => run.Key)];
+        RunKey[] worst = [.. keys.DistinctBy(key => key.Set, StringComparer.Ordinal)];
+        ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
+        OrderedDictionary<RunKey, PlayedRun> shown = [];
+        long bytes = 0;
+        Add(Beside(warned.Prepend(keys[0]), 2), long.MaxValue);
+        Add(worst.Concat(Beside(worst, 2)), MostBytes);
+        Add(Beside([keys[0], .. ranked.Where(run => RunGravity.Label(run) is not null).Select(run => run.Key),
+            .. keys.Where(key => seeds.Contains(key.Seed))], sets.Length), MostBytesOfOthers);
+        foreach (Measurement run in Software.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
+            shown.Add(run.Key, Play(run.Key, hasCourse: false));
+        return Software.Of([.. shown.Values], sets, by, valuesOf) with
+        {
+            IsStored = shown[keys[0]].Course is not null,
+        };
+
+        IEnumerable<RunKey> Beside(IEnumerable<RunKey> runs, int most) => runs.SelectMany(key =>
+            sets.Select(set => key with { Set = set }).Prepend(key).Distinct().Take(most));
+
+        void Add(IEnumerable<RunKey> runs, long limit)
+        {
+            foreach (RunKey key in runs.TakeWhile(_ => bytes < limit))
+            {
+                if (!all.ContainsKey(key) || shown.ContainsKey(key)) continue;
+                PlayedRun played = shown[key] = Play(key);
+                // A run without a course counts too, so that a sharded study is not read again in full.
+                bytes += played.Run.Course?.Length ?? MostBytesOfOthers / 20;
+            }
+        }
+    }
+
+    private PlayedRun Play(RunKey key, bool hasCourse = true)
+    {
+        (OnRecord on, PlannedRun plan, Measurement run) = all[key];
+        if (hasCourse) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
+        var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set.Equals(key.Set, StringComparison.Ordinal));
+        return new PlayedRun(run, hasCourse ? plan.Spec : null, on.Scenario.Compression)
+        {
+            Label = arm?.Name,
+            IsInFlowGo = result.IsInFlowGo(key.Set)
+                && result.Limitations?.Mechanisms.Any(one => one.InFlowGo is FlowGoSupport.No
+                    && key.Set.StartsWith(one.Name + '+', StringComparison.Ordinal)) is not true,
+        };
+    }
+}
