@@ -11,13 +11,14 @@ namespace FlowSim.Analysis.Comparison;
 internal static class HaltCensoring
 {
     private static readonly Dictionary<string, MetricDefinition> OfWindow = WindowMetrics.All
-        .Where(metric => metric != WindowMetrics.Halted).ToDictionary(metric => metric.Name, StringComparer.Ordinal);
+        .Where(metric => metric != WindowMetrics.Halted && metric != WindowMetrics.HaltRisk)
+        .ToDictionary(metric => metric.Name, StringComparer.Ordinal);
 
     /// <summary>
     /// For each whole-run metric with a preferred direction, whether a halt makes its value a lower or an upper bound.
     /// Without the halt, counts would have grown, and latencies omit whatever never finished.
     /// </summary>
-    private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
+    private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All.Except(CriticalChunks.Kind.Metrics)
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
         .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);
 

@@ -95,7 +95,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             Unfinished = censored,
         };
 
-        Estimate? Of(double[] values) => metric.Unit is "share" && ceiling > 0
+        Estimate? Of(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
             ? ClusteredRate.OfShares(values) is { } rate ? rate with { IsRange = true } : null
             : values.Any(double.IsInfinity) ? new Estimate(0, 0, double.PositiveInfinity, metric.Unit, values.Length)
             : BoundedMean.Of(values, 0, values.Append(ceiling).Max(), metric.Unit);
@@ -211,6 +211,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// </summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
+        : HaltEstimator.Ceiling(this, metric) is { } capped ? capped
         : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
             [.. Values(metric.Name).Select(one => one.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
         : Values(metric.Name).Select(one => one.Value).Append(

@@ -28,7 +28,10 @@ public static class WindowValues
                 ruledOut.Add(metric.Name);
         }
 
-        sheet.Put(WindowMetrics.Halted, RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0);
+        int halted = RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0;
+        sheet.Put(WindowMetrics.Halted, halted);
+        RiskBasis? risk = HaltEstimator.BasisOf(run, plan, compression);
+        if (risk is not null) sheet.Put(WindowMetrics.HaltRisk, risk.Of(WindowMetrics.HaltRisk) ?? halted);
         sheet.Put(WindowMetrics.IncorrectSeal, window.HasIncorrectSeal(run.Divergence) ? 1 : 0);
         // Runs recorded by FlowSim 0.2.0 have no case groups, and do not say which nodes were stuck.
         if (cases.All(one => one.Case.Group is not null))
@@ -48,6 +51,7 @@ public static class WindowValues
         {
             Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)],
             RuledOut = ruledOut,
+            Risk = risk,
             Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count),
             PlannedPause = plan.Upgrade?.Operators is { } operators
                 ? Math.Max(Layer.Tolerance.TotalSeconds,
@@ -77,7 +81,9 @@ public static class WindowValues
     public static Measurement WithDowntime(Measurement run, RunSpec plan) =>
         run.ForkedSince is not null || run.Find(DivergenceMetrics.SealingLost.Name) is not { } lost ? run : run with
         {
-            Values = [.. run.Values, new MetricValue(WindowMetrics.Downtime.Name, lost.Value, lost.Bound)],
+            Values = [.. run.Values, run.Risk.Of(WindowMetrics.Downtime) is { } estimate
+                ? new MetricValue(WindowMetrics.Downtime.Name, estimate)
+                : new MetricValue(WindowMetrics.Downtime.Name, lost.Value, lost.Bound)],
             PlannedOutage = OutageLength.Planned(plan.Upgrade!.Runbook, plan.Upgrade.Operators),
         };
 

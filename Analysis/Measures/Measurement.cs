@@ -105,6 +105,9 @@ public sealed record Measurement(
     /// <summary>The mean outage length in seconds that the plan implies; null if unknown.</summary>
     internal double? PlannedOutage { get; init; }
 
+    /// <summary>How the run's halt risk is found; null without <c>halt-risk: by-critical-chunks</c>.</summary>
+    internal RiskBasis? Risk { get; init; }
+
     /// <summary>The runs whose weighted sum is the expected downtime, this one first; empty if no condition has a
     /// probability.</summary>
     internal IReadOnlyList<WeightedRun> Terms { get; init; } = [];

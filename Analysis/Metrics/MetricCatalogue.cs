@@ -1,3 +1,4 @@
+using System.Threading;
 using FlowSim.Analysis.Causes;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
@@ -23,6 +24,7 @@ public static class MetricCatalogue
         RecoveryObserver.Kind,
         ScriptedRecoveries.Kind,
         IncorrectSeals.Kind,
+        CriticalChunks.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
@@ -79,6 +81,9 @@ public sealed class RunObserver : IProbe
     /// <inheritdoc cref="Cast.ToleratesFaults"/>
     public bool ToleratesFaults => consensus.ToleratesFaults;
 
+    /// <summary>Ends the additional simulations that <see cref="Measure"/> may need.</summary>
+    internal CancellationToken Cancel { get; init; }
+
     public void On(in TraceEvent entry)
     {
         foreach (IMeter meter in listeners.For(entry.Notice)) meter.On(in entry);
@@ -97,6 +102,7 @@ public sealed class RunObserver : IProbe
     {
         SimTime end = endedAt ?? throw new InvalidOperationException("The run has not ended.");
         var sheet = new MetricSheet();
+        meters.OfType<CriticalChunks>().SingleOrDefault()?.Cancel = Cancel;
         foreach (IMeter meter in meters) meter.Report(sheet, end, result);
         GossipWatch gossip = meters.OfType<GossipWatch>().Single();
         ArrivalObserver arrivals = meters.OfType<ArrivalObserver>().Single();

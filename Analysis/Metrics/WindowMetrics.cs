@@ -40,14 +40,20 @@ public static class WindowMetrics
     public static readonly MetricDefinition Downtime = Of("expected-downtime", "s", "expected downtime",
         "The mean of `sealing-lost`, whose median would hide outages. If conditions have a `chance`, it is their "
         + "weighted sum with the base case. It covers the whole run, and is measured only if some set has "
-        + "`recovery: runbook`, or if the scenario names it.", Absolute(Good.Lower, 10, TenViews));
+        + "`recovery: runbook`, or if the scenario names it. With `critical-chunks`, it is estimated: "
+        + "`planned-downtime` plus `halt-risk` times the length of an outage.", Absolute(Good.Lower, 10, TenViews));
 
     internal static readonly MetricDefinition Actions = Of("operator-actions", "actions", "operator actions",
         "How often an operator had to attend to a node: image swaps, planned restarts, restores and repairs. All work "
         + "during one stop counts once. It covers the whole run.", Absolute(Good.Lower, 0.5, Chosen));
 
+    internal static readonly MetricDefinition HaltRisk = Of("halt-risk", "share", "halt risk",
+        "The estimated probability of a halt: 1 - (1 - p)^K, for a share p of changed chunks and K `critical-chunks`. "
+        + "Where these are not measured, it is `halted`.", Absolute(Good.Lower, 0.0001, Chosen)) with
+    { Needs = CriticalChunks.Asked, Decimals = 5 };
+
     public static readonly IReadOnlyList<MetricDefinition> All =
-        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime, Actions];
+        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime, Actions, HaltRisk];
 
     /// <summary>
     /// The default primary metrics of a study without a recovery runbook, unless <c>PrimaryOfRules</c> applies.

@@ -62,6 +62,9 @@ internal sealed class ArmLabels
             Arms = [.. terms.Arms.Select(arm => arm with { Set = Of(arm.Set) })],
             BreakEvens = [.. terms.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })],
         },
+        HaltRisk = result.HaltRisk is not { } risk ? null : new HaltRiskResult(
+            [.. risk.Arms.Select(arm => arm with { Set = Of(arm.Set), SaferThan = Of(arm.SaferThan) })],
+            [.. risk.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })]),
         Contrasts = Of(result.Contrasts),
         Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
         Limits = [.. result.Limits.Select(one => one with { Set = Of(one.Set), Limit = InProse(one.Limit) })],

@@ -86,7 +86,7 @@ internal static class ArmTable
         if (isStarred && MetricCatalogue.Named(metric) == WindowMetrics.Downtime
             && mean is { Low: { } low, High: { } high, Censoring: Bound.None })
             value += Invariant($" ({RecoveryText.Minutes(low)} to {RecoveryText.Minutes(high)})");
-        if (mean.Statistic is Statistic.Share)
+        if (mean.Statistic is Statistic.Share && MetricCatalogue.Named(metric) != WindowMetrics.HaltRisk)
         {
             value = role is null ? Invariant($"{mean.Value * mean.Runs:0}/{mean.Runs}")
                 : ArmOf(result, set, condition)?.Of(role.Value)?.Nodes is { } nodes

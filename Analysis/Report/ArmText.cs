@@ -150,6 +150,7 @@ internal sealed class ArmText(ScenarioResult result)
         string where = Digits.Under(gain, result);
         string? what = Same(gain.Metric, WindowMetrics.Diverged.Name) ? "of execution nodes diverge"
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
+            : Same(gain.Metric, WindowMetrics.HaltRisk.Name) ? "of upgrades halt"
             : Same(gain.Metric, WindowMetrics.Downtime.Name) ? "of downtime per upgrade"
             : null;
         if (what is null)

@@ -84,6 +84,7 @@ public static class CsvFormat
                 .. Qualification.OfStudy(
                     (report?.Compression ?? result?.TimeCompression) is { } compression && one.IsBiased(compression),
                     result?.IsInFlowGo(one.Set) ?? true),
+                .. Qualification.OfRisk(result, one.Set, one.Condition, one.Metric?.Name),
             ];
         }
 

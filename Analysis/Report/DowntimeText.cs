@@ -135,6 +135,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         }
         else if (!Same(ArmText.MainMetric(result), Metric) || result.Decision is null) yield break;
 
+        if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
         Measurement[] runs =
             [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)];
         yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to last "

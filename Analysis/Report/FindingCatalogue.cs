@@ -78,6 +78,12 @@ public static class FindingCatalogue
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
         new("ignored-flag", Warning, StudyFindings.IgnoredFlags, text => text.Each(),
             "A [pasted flag](../compare-parameters.md#parameters) that changes the protocol was not simulated."),
+        new("estimate-contradicted", Warning, HaltRiskFindings.Contradicted, text => text.Each(),
+            "The number of runs that halted does not fit the [estimated halt risk](../rare-causes.md#halt-risk), "
+            + "which is `value`."),
+        new("direct-runs", Warning, HaltRiskFindings.Direct, text => text.Each(),
+            "[Critical chunks](../rare-causes.md#halt-risk) do not cover something in a set (the `cause`), so its "
+            + "halt risk is the share of its runs that halted."),
         new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
             _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "

@@ -19,7 +19,7 @@ public static class ResultText
         Statement statement = Body(labelled, isShort);
         // The report's conclusion may be quoted alone, so mark each set in it that flow-go lacks.
         if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
-        statement = statement.WithOutages(labelled).WithRules(labelled).WithOverrides(labelled);
+        statement = statement.WithHaltRisk(labelled).WithOutages(labelled).WithRules(labelled).WithOverrides(labelled);
         return statement with
         {
             Answer = WithHarms(labelled, statement, Qualified(labelled, statement.Answer, diagnostics)),

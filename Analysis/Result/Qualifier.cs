@@ -25,6 +25,9 @@ public enum Qualifier
 
     /// <summary>The set uses a consensus rule, strategy or safeguard that flow-go does not have.</summary>
     NotInFlowGo,
+
+    /// <summary>The value is estimated from critical chunks, not counted in direct runs.</summary>
+    ByCriticalChunks,
 }
 
 /// <summary>Derives the qualifiers of estimates.</summary>
@@ -39,13 +42,18 @@ internal static class Qualification
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
         Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
 
+    /// <summary>The qualifier of a set's value that comes from critical chunks.</summary>
+    public static Qualifier[] OfRisk(ScenarioResult? result, string set, string? condition, string? metric) =>
+        Present((Qualifier.ByCriticalChunks, metric is not null && result?.HaltRisk?.Arms.Any(arm =>
+            (arm.Set, arm.Condition) == (set, condition ?? result.Conditions[0]) && arm.Estimates(metric)) == true));
+
     /// <summary>Adds the study's caveats, such as compression bias, to every estimate of a result.</summary>
     public static ScenarioResult Applied(ScenarioResult result) => result with
     {
         Estimates = [.. result.Estimates.Select(one => one with
         {
-            OfStudy = OfStudy(IsBiased(result.TimeCompression, MetricCatalogue.Named(one.Metric)),
-                result.IsInFlowGo(one.Set)),
+            OfStudy = [.. OfStudy(IsBiased(result.TimeCompression, MetricCatalogue.Named(one.Metric)),
+                result.IsInFlowGo(one.Set)), .. OfRisk(result, one.Set, one.Condition, one.Metric)],
         })],
     };
 

@@ -156,6 +156,10 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DowntimeResult? Downtime { get; init; }
 
+    /// <summary>The halt risk by share of changed chunks; null without <c>halt-risk: by-critical-chunks</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HaltRiskResult? HaltRisk { get; init; }
+
     /// <summary>The drawbacks and large side effects of the leading sets, gravest first per comparison.</summary>
     public IReadOnlyList<Drawback> Drawbacks { get; init; } = [];
 

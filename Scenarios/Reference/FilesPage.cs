@@ -30,6 +30,8 @@ internal static class FilesPage
         Write(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
             + "a sweep follows `verdict`, with durations in seconds and shares from 0 to 1.",
             [.. ArmsCsv.Columns, .. ArmsCsv.Last]);
+        Write(HaltRiskSweep.File, "The estimates from critical chunks, by share of changed chunks.",
+            HaltRiskSweep.Columns);
         Write(OrderingsCsv.File, "One row per mechanism and [ordering](../orderings.md).", OrderingsCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
         Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "

@@ -251,6 +251,7 @@ internal static class MetricsPage
         ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
         ("Recovery", [.. RecoveryMetrics.All, ScriptedRecoveries.Count]),
+        ("Halt risk", CriticalChunks.Kind.Metrics),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
     ];
 

@@ -58,6 +58,9 @@ public sealed record UpgradeSpec
     /// blocks have the same affected chunks.</summary>
     public bool DrawsChunksByHeight { get; init; }
 
+    /// <summary>Whether the run's critical chunks are counted. Only observers read it.</summary>
+    internal bool CountsCriticalChunks { get; init; }
+
     /// <summary>Whether every image can decode the given message kind from every other image.</summary>
     internal bool AllImagesRead(MessageKind kind) =>
         Images.All(reader => Images.All(sender => reader.Reads(kind, sender)));

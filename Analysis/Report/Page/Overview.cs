@@ -95,7 +95,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         };
         Panel?[] more =
             [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), isImpact ? null : rates?.Impact()];
-        return own with { More = [.. own.More, .. more.OfType<Panel>()] };
+        return (own with { More = [.. own.More, .. more.OfType<Panel>()] }).WithHaltRisk(result);
     }
 
     /// <summary>An overview of the first numbers and charts; null charts are skipped.</summary>

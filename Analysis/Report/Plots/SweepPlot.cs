@@ -80,6 +80,30 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         return arms.Length < 2 ? null : new SweepPlot(result) { Arms = arms };
     }
 
+    /// <summary>The plot of the estimates from critical chunks against the share of changed chunks.</summary>
+    internal static SweepPlot OfHaltRisk(ScenarioResult result)
+    {
+        HaltRiskSweep.Point[] points = HaltRiskSweep.Of(result = new ArmLabels(result).Labelled());
+        return new SweepPlot(result with
+        {
+            Arms = [],
+            Limits = [],
+            Downtime = null,
+            PrimaryMetrics = [.. points.Select(at => at.Metric.Name).Distinct(StringComparer.Ordinal)],
+            Estimates = [.. points.Select(at =>
+                new MetricEstimate(at.Metric.Name, at.Metric.Unit, Key(at), at.Arm.Condition, at.Mean))],
+        })
+        {
+            Arms = [.. points.DistinctBy(Key, StringComparer.Ordinal).Select(at => new StudyArm(Key(at), at.Arm.Set, "")
+            {
+                Factors = [new FactorLevel(HaltRiskSweep.Factor, HaltRiskText.Percent(at.Share), at.Share)],
+                IsInFlowGo = result.IsInFlowGo(at.Arm.Set),
+            })],
+        };
+
+        static string Key(HaltRiskSweep.Point at) => Invariant($"{at.Arm.Set} {at.Share}");
+    }
+
     /// <summary>The panels, row by row.</summary>
     internal SweepPanel[] Panels()
     {
@@ -135,6 +159,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         string[] proposed = [.. Arms.Where(arm => !arm.IsInFlowGo && IsInFlowGo(arm.Series))
             .Select(arm => Named(arm.Factors)).Distinct(StringComparer.Ordinal)];
         if (proposed.Length > 0) yield return $"Not in flow-go: {string.Join("; ", proposed)}.";
+        if (Result.HaltRisk?.Estimated is [_, ..] estimated) yield return HaltRiskText.Assumptions(estimated);
         if (Result.TimeCompression is not null) yield return "The study's durations were compressed.";
         if (Rows.Length * Facets.Length > panels.Length)
             yield return Invariant($"These are the first {panels.Length} of {Rows.Length * Facets.Length} panels.");

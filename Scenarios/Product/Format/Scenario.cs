@@ -237,16 +237,22 @@ public sealed record Scenario
     /// <summary>The primary metrics and equivalence margins.</summary>
     public required Criteria Criteria
     {
-        get => Arms.Count > 0 && field.Decides.Count == 0
+        get => Deciding(Arms.Count > 0 && field.Decides.Count == 0
             ? field with { Decides = UsualDecides(HasRunbook, ChangesOnlyRules) }
-            : field.Decides.Contains(SealingLost, StringComparer.Ordinal) && HasRunbook ? field with
-            {
-                Decides = [.. field.Decides.Select(name => name.Equals(SealingLost, StringComparison.Ordinal)
-                    ? WindowMetrics.Downtime.Name
-                    : name).Distinct(StringComparer.Ordinal)],
-            }
-            : field;
+            : field);
         init;
+    }
+
+    /// <summary>Replaces primary metrics by their expected values, where the scenario has those.</summary>
+    private Criteria Deciding(Criteria written)
+    {
+        string[] names = [.. written.Decides.Select(name =>
+            name.Equals(SealingLost, StringComparison.Ordinal) && HasRunbook ? WindowMetrics.Downtime.Name
+            : name.Equals(WindowMetrics.Halted.Name, StringComparison.Ordinal)
+                && Sets.All(set => (set.Upgrade ?? Upgrade)?.CountsCriticalChunks == true) ? WindowMetrics.HaltRisk.Name
+            : name)];
+        return names.SequenceEqual(written.Decides, StringComparer.Ordinal) ? written
+            : written with { Decides = [.. names.Distinct(StringComparer.Ordinal)] };
     }
 
     /// <summary>Whether operators follow the runbook in some set.</summary>

@@ -230,7 +230,7 @@ internal static class StudyFormat
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
             RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key, RunbookFormat.InStudy,
-            .. ProcedureFormat.Keys], Build)
+            .. ProcedureFormat.Keys, HaltRiskFormat.Key], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -265,6 +265,7 @@ internal static class StudyFormat
             Orderings = at.Or(OrderingFormat.Key, null!),
             Procedure = ProcedureFormat.Of(at),
             Runbook = at.Or(RunbookFormat.InStudy, null),
+            CountsCriticalChunks = HaltRiskFormat.OfStudy(at),
             StopsLate = at.Or(OldImageStops, false),
             Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor

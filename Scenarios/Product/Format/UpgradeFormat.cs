@@ -78,7 +78,7 @@ public static class UpgradeFormat
         return new Section<WrittenUpgrade>("upgrade",
             [
                 Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified, Reference,
-                AffectedChunks,
+                AffectedChunks, HaltRiskFormat.Key,
             ],
             at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
         {
@@ -103,6 +103,7 @@ public static class UpgradeFormat
             Recoveries = at.Or(Recovery, default).Scripts ?? [],
             HasNetworkReference = at.Or(Reference, false),
             DrawsChunksByHeight = at.Or(AffectedChunks, false),
+            CountsCriticalChunks = at.Or(HaltRiskFormat.Key, false),
         };
         if (text.HasNetworkReference && text.Strategy is not RollingUpgrade)
             throw at.Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
@@ -149,6 +150,9 @@ public sealed record WrittenUpgrade(
 
     /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
     internal bool DrawsChunksByHeight { get; init; }
+
+    /// <inheritdoc cref="UpgradeSpec.CountsCriticalChunks"/>
+    internal bool CountsCriticalChunks { get; init; }
 
     /// <summary>The images that runs use; a grid may have overridden their fractions of affected chunks.</summary>
     public IReadOnlyList<Image> Images { get; init; } = [.. ImageTexts.Select(text => text.Image)];

@@ -32,6 +32,9 @@ internal sealed record WrittenStudy(
     /// </summary>
     public bool StopsLate { get; init; }
 
+    /// <summary>Whether the halt risk is estimated from critical chunks.</summary>
+    public bool CountsCriticalChunks { get; init; }
+
     /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 

@@ -72,6 +72,7 @@ internal sealed class ResolvedUpgrade(
             Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
             HasNetworkReference = text.HasNetworkReference,
             DrawsChunksByHeight = text.DrawsChunksByHeight,
+            CountsCriticalChunks = text.CountsCriticalChunks,
         };
         PlannedUpgrade plan = new(scenario, text, spec, starters, nodes, isOfOneSeed);
         if (!isOfOneSeed) PlanRules.Refuse(new UpgradeOfAnySeed(plan));

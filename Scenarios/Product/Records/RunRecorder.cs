@@ -25,7 +25,7 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
     public RunRecord Simulate(
         RunKey key, bool isWatched, IReadOnlyList<IProbe> others, Seams seams, CancellationToken cancel)
     {
-        var observer = new RunObserver(key, spec, warmupViews);
+        var observer = new RunObserver(key, spec, warmupViews) { Cancel = cancel };
         IReadOnlyList<IProbe> oracles = isWatched ? OracleCatalogue.All(spec) : [];
         try
         {

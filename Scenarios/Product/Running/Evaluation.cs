@@ -71,9 +71,10 @@ internal static class Evaluation
                     rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null
                     && !frame.SetsWithRules.Contains(arm.Set, StringComparer.Ordinal),
             })]);
-            framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         }
 
+        result = result with { HaltRisk = HaltRiskResult.Of(result, judged) };
+        if (on.IsStudy) framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         return framed with
         {
             Result = result,

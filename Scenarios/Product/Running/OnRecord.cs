@@ -124,7 +124,8 @@ public sealed record OnRecord(
     /// and for scenarios that refer to such a metric.
     /// </summary>
     private static bool HasWindowMetrics(Scenario scenario) =>
-        scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow);
+        scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow)
+        || scenario.Upgrade?.CountsCriticalChunks == true;
 
     /// <summary>Whether a scenario's reports need per-view data.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };

@@ -75,6 +75,9 @@ internal static class ReportFiles
         // Include the runs of conditions that have a probability, so that readers can recompute the expected downtime.
         if (outcome.HasRunsFile)
             reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
+        if (outcome.Result.HaltRisk?.Estimated is [_, ..])
+            reports.Text(HaltRiskSweep.File, text => HaltRiskSweep.Write(text, outcome.Result));
+        else reports.Delete([HaltRiskSweep.File, $"{HaltRiskSweep.Name}.png", $"{HaltRiskSweep.Name}.svg"]);
         if (outcome.Result.RareCause is { } risks)
         {
             reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));
@@ -122,6 +125,8 @@ internal static class ReportFiles
         }
 
         if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map));
+        if (outcome.Result.HaltRisk?.Estimated is [_, ..])
+            reports.Figure(HaltRiskSweep.Name, () => SweepPlot.OfHaltRisk(outcome.Result));
         if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
             reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });
         else if (outcome.Rates.Result?.Divergence is { } rates)

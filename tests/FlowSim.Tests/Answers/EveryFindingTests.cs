@@ -28,6 +28,13 @@ public sealed partial class EveryFindingTests
             Problems = [new ResultProblem(ProblemKind.ExpectationMissed, 1, 10) { Metric = P50, Max = 1, Value = 3 }],
         },
         ["override-cancelled"] = () => Plain() with { Cancelled = [new("slow", "a", "processing.build")] },
+        ["direct-runs"] = () => WithRisk(new("a", "calm", new(0, 10, null)) { DirectBecause = "restores" }),
+        ["estimate-contradicted"] = () => WithRisk(new("a", "calm", new(5, 10, null))
+        {
+            AsWritten = new(0.001, new(0.01, Statistic.Share, 10) { Low = 0, High = 0.03 }, null),
+            ByShare = [.. HaltRiskResult.Shares.Select(share =>
+                new ShareRisk(share, new(share, Statistic.Share, 10) { Low = 0, High = 1 }, null))],
+        }),
         ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
         ["not-robust"] = () => With(ProblemKind.VerdictReversed),
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
@@ -181,6 +188,8 @@ public sealed partial class EveryFindingTests
                 [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
     }
+
+    private static ScenarioResult WithRisk(ArmHaltRisk arm) => Plain() with { HaltRisk = new([arm], []) };
 
     private static ScenarioResult With(ProblemKind kind) =>
         Plain() with { Problems = [new ResultProblem(kind, 1, 10) { Detail = "something went wrong" }] };

@@ -276,6 +276,7 @@ scenarios:
       rollout: { waves: 1 }
       verifiers: by-operator
       verifier-restarts: { before: 10s, after: 10s }
+      halt-risk: by-critical-chunks
       early: { execution: 1, verification: 1, before: 10s }
       outdated: { execution: 1, verification: 1 }
       operators: { downtime: 5s, swap-delay: 5s }
@@ -441,6 +442,7 @@ scenarios:
     upgrade:
       reference: network
       affected-chunks: by-height
+      halt-risk: by-critical-chunks
       images:
         - { name: old, version: 0.41.0 }
         - { name: new, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 0.5 } ] }

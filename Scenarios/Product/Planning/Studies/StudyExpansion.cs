@@ -180,6 +180,7 @@ internal static class StudyExpansion
             .With("operators", operators
                 .With("quiet-dkg", At(study.At, study is not { RestartsEvery: null, Restores: null }))
                 .With("restores", study.Restores))
+            .With(HaltRiskFormat.Key.Key, study.CountsCriticalChunks ? At(study.At, HaltRiskFormat.Word) : null)
             .With("affected-chunks", clock.IsOfRelease020 ? null : At(study.At, "by-height"));
     }
 

@@ -108,8 +108,8 @@ internal static class StudyNotes
             + (world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
         (long Share, SimDuration Time, string Key, string Span, string Effect)[] causes =
         [
-            (study.Change.ChunksAffected, waves.Length, "'chunks-affected", "of the rollout",
-                "will show exposure but hardly any divergence from the change"),
+            (study.CountsCriticalChunks ? 0 : study.Change.ChunksAffected, waves.Length, "'chunks-affected",
+                "of the rollout", "will show exposure but hardly any divergence from the change"),
             (study.Change.Bug?.ChunksAffected ?? 0, real.WindowUntil - real.WavesFrom,
                 "the bug's 'chunks-affected", "after the first wave begins", "will seldom trigger the bug"),
         ];

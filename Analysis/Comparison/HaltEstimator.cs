@@ -1,0 +1,77 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Estimates halt risk and downtime from critical chunks, by conditional Monte Carlo: a run's outcome is
+/// replaced by its expected value over all releases that change the same share of chunks.</summary>
+internal static class HaltEstimator
+{
+    /// <summary>A run's basis; null unless its plan asks for the estimate.</summary>
+    public static RiskBasis? BasisOf(Measurement run, RunSpec plan, TimeCompression? compression)
+    {
+        if (plan.Upgrade is not { CountsCriticalChunks: true } upgrade) return null;
+        if ((CriticalChunks.Obstacle(plan) ?? (compression is null ? null : "time compression")) is { } obstacle)
+            return new RiskBasis.Direct(obstacle);
+        return run[CriticalChunks.Count.Name] is not { } critical
+            ? new RiskBasis.Direct("runs that stall or diverge for another reason")
+            : new RiskBasis.Counted(
+                (double)upgrade.Images[1].ForEveryBlock.SensitivityPerBillion / CriticalChunks.Billion, (int)critical,
+                (int)run[CriticalChunks.Transition.Name]!, (double)run[CriticalChunks.PlannedDowntime.Name]!,
+                upgrade.Runbook is null ? null : OutageLength.Planned(upgrade.Runbook, upgrade.Operators));
+    }
+
+    /// <summary>A run's estimate of a metric; null if it has none.</summary>
+    public static double? Of(this RiskBasis? basis, MetricDefinition metric) => basis is not RiskBasis.Counted run
+        ? null
+        : metric == WindowMetrics.HaltRisk ? Risk(run)
+        : metric == WindowMetrics.Downtime ? run.PlannedSeconds + Risk(run) * run.OutageSeconds
+        : null;
+
+    /// <summary>The estimates of counted runs at another share of changed chunks, as runs to be compared.</summary>
+    public static SetOfRuns At(SetOfRuns set, double share) => new(set.Name,
+    [
+        .. from run in set.Runs
+           let basis = (RiskBasis.Counted)run.Risk! with { Share = share }
+           select run with
+           {
+               Risk = basis,
+               Terms = [],
+               Values =
+               [
+                   .. from metric in (MetricDefinition[])[WindowMetrics.HaltRisk, WindowMetrics.Downtime]
+                      where basis.Of(metric) is not null
+                      select new MetricValue(metric.Name, basis.Of(metric)!.Value),
+               ],
+           },
+    ]);
+
+    /// <summary>The most critical chunks that confidence intervals assume for a run: all those of the longest
+    /// transition.</summary>
+    public static int Cap(IReadOnlyList<RiskBasis.Counted> runs) => runs.Max(run => run.Transition);
+
+    /// <summary>A metric's value in a run at the <see cref="Cap"/>; null if the set has no estimate of it.</summary>
+    public static double? Ceiling(SetOfRuns set, MetricDefinition metric)
+    {
+        if (metric != WindowMetrics.Downtime) return Worst(set.Runs, metric);
+        WeightedRun[][] terms = [.. set.Runs.Where(run => run.Risk is not null && run[metric.Name] is not null)
+            .SelectMany(WeightedDowntime.TermsOf).GroupBy(term => term.Condition, StringComparer.Ordinal)
+            .Select(condition => condition.ToArray())];
+        double?[] worst = [.. terms.Select(runs => Worst(runs.Select(term => term.Run), metric))];
+        return worst.All(one => one is null) ? null : terms.Zip(worst, (runs, capped) => runs[0].Chance * (capped
+            ?? OutageLength.Ceiling([.. runs.Select(term => term.Downtime()!.Value.Value)],
+                set.UnseenOutage ?? OutageLength.Unseen(set.Runs)))).Sum();
+    }
+
+    private static double Risk(RiskBasis.Counted run) =>
+        run.Share == 1 ? Math.Min(1, run.Critical) : 1 - GoMath.Pow(1 - run.Share, run.Critical);
+
+    private static double? Worst(IEnumerable<Measurement> runs, MetricDefinition metric)
+    {
+        if (runs.Any(run => run.Risk.Of(metric) is null)) return null;
+        RiskBasis.Counted[] counted = [.. runs.Select(run => (RiskBasis.Counted)run.Risk!)];
+        int cap = Cap(counted);
+        return counted.Max(run => (run with { Critical = cap }).Of(metric));
+    }
+}

@@ -1,0 +1,119 @@
+using System.Threading;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Counts the chunks that would halt sealing if the release changed them.</summary>
+/// <remarks>The observed run cannot tell, as verifiers drop the chunks of sealed blocks. So its seed is simulated again
+/// with every chunk changed and, if a changed chunk disturbed it, with none.</remarks>
+internal sealed class CriticalChunks(RunSpec spec) : IMeter
+{
+    public const long Billion = 1_000_000_000;
+
+    public static readonly MetricDefinition Count = new("critical-chunks", "chunks",
+        "Chunks that would halt sealing if the release changed them: those that never get their approvals when the "
+        + "seed is simulated again with every chunk changed. Not measured where the halt risk needs direct runs.",
+        Criterion.Absolute(Good.Lower, 0.5, MarginReasons.Chosen), Unfinished.Nothing, 1)
+    { IsOccasional = true, Label = "critical chunks" };
+
+    public static readonly MetricDefinition Transition = new("transition-chunks", "chunks",
+        "Chunks that are finalized but unsealed at some time while execution and verification nodes leave the old "
+        + "image. No other chunk can be critical.", Criterion.HowOften, Unfinished.Nothing, 1)
+    { IsOccasional = true, Label = "transition chunks" };
+
+    public static readonly MetricDefinition PlannedDowntime = new("planned-downtime", "s",
+        "`sealing-lost` if the release changes no chunk.",
+        Criterion.Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.Nothing, 1)
+    { IsOccasional = true, Label = "planned downtime" };
+
+    public static readonly Requirement Asked =
+        new("'halt-risk: by-critical-chunks'", spec => spec.Upgrade?.CountsCriticalChunks == true);
+
+    public static readonly MeterKind Kind =
+        new([Count, Transition, PlannedDowntime], (spec, _) => new CriticalChunks(spec))
+        { Needs = Asked, Frequent = [typeof(Notice.Finalized)] };
+
+    private readonly Stalls own = new();
+
+    /// <summary>Ends the additional simulations.</summary>
+    public CancellationToken Cancel { get; set; }
+
+    /// <summary>What keeps critical chunks from giving a run's halt risk; null for nothing.</summary>
+    public static string? Obstacle(RunSpec spec)
+    {
+        UpgradeSpec upgrade = spec.Upgrade!;
+        return spec switch
+        {
+            _ when upgrade.Strategy is not HeightCoordinatedUpgrade || spec.Pipeline is null =>
+                "a strategy other than hcu",
+            _ when upgrade.Images.Any(image => image.Bugs.Count > 0) || spec.Pipeline.Deviations.Count > 0 => "bugs",
+            _ when upgrade.Operators.Restores is not null => "restores",
+            _ when upgrade.Rollouts.Any(one => Executes(one.Nodes)) => "early or staged execution nodes",
+            _ when spec.Nodes.Any(node => node.FirstEpoch > 0) => "joiners",
+            _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",
+            { Pipeline: { Sealing.EmergencySealing: true } or { EmergencySealers: not null } } => "emergency sealing",
+            { Pipeline.Verification.DescendantApproval: false } => "withheld approvals",
+            _ when upgrade.Acts.Count + upgrade.Recoveries.Count > 0 => "scripted operator actions",
+            _ when upgrade.Images is not [{ Behaviours.Count: 0 }, { Behaviours.Count: 1 }] =>
+                "anything but one change of execution rules",
+            _ => null,
+        };
+
+        bool Executes(NodeSet nodes) => nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution);
+    }
+
+    public void On(in TraceEvent entry) => own.On(entry);
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
+    {
+        if (Obstacle(spec) is not null || Planned(end) is not { } planned) return;
+        RunSpec saturated = Changing(Billion);
+        if (SaturatedRun.Count(saturated with { Upgrade = saturated.Upgrade! with { Runbook = null } }, Cancel)
+            is not var (critical, transition)) return;
+        sheet.Put(Count, critical);
+        sheet.Put(Transition, transition);
+        sheet.Put(PlannedDowntime, planned);
+    }
+
+    private double? Planned(SimTime end)
+    {
+        if (!own.HasFault) return own.Seconds(end);
+        Stalls clean = new();
+        return clean.Seconds(Simulation.Run(Changing(0), [clean], cancel: Cancel).EndedAt);
+    }
+
+    private RunSpec Changing(long perBillion) => spec with
+    {
+        Upgrade = spec.Upgrade! with
+        {
+            Images = [.. spec.Upgrade.Images.Select(image => image with
+            {
+                Behaviours = [.. image.Behaviours.Select(entry =>
+                    entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = perBillion } })],
+            })],
+        },
+    };
+
+    private sealed class Stalls : IProbe
+    {
+        private readonly Layer sealing = new();
+        private bool isRepaired;
+
+        public bool HasFault { get; private set; }
+
+        /// <summary>The downtime of sealing; null if it did not end without a repair.</summary>
+        public double? Seconds(SimTime end) => isRepaired || sealing.StandsStill(end) ? null : sealing.Lost(end).Value;
+
+        public void On(in TraceEvent entry)
+        {
+            HasFault |= entry.Notice is Notice.ChunkFault;
+            isRepaired |= entry.Notice is Notice.StepTaken;
+            if (entry.Notice is Notice.Finalized { Block.Payload: Payload.Main payload })
+                sealing.Reach(payload.LastSeal.Height, entry.At);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Result;
+using MathNet.Numerics.Distributions;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detects where critical chunks give no halt risk, or one that the direct runs contradict.</summary>
+internal static class HaltRiskFindings
+{
+    /// <summary>The false-alarm rate of a whole study.</summary>
+    private const double Alpha = 0.01;
+
+    public static IEnumerable<Occurrence> Direct(ScenarioResult result) =>
+        from arm in result.HaltRisk?.Arms ?? []
+        where arm.DirectBecause is not null
+        select new Occurrence(ScopeOf(result, arm),
+            new FindingEvidence(arm.Halts.Total, arm.Halts.Total) { Cause = arm.DirectBecause })
+        {
+            Detail = "The halt risk of " + Joined(result.HaltRisk!.Arms.Where(other =>
+                    (other.Condition, other.DirectBecause) == (arm.Condition, arm.DirectBecause))
+                    .Select(other => other.Set), "and")
+                + $"{Digits.Under(arm.Condition, result)} is from direct runs: critical chunks do not cover "
+                + $"{arm.DirectBecause}.",
+        };
+
+    /// <summary>The arms whose halts are improbable at either end of the estimate's confidence interval.</summary>
+    public static IEnumerable<Occurrence> Contradicted(ScenarioResult result) =>
+        from arm in result.HaltRisk?.Estimated ?? []
+        let risk = arm.AsWritten!.Risk
+        let halts = arm.Halts
+        where Math.Min(Binomial.CDF(risk.Low!.Value, halts.Total, halts.Events),
+            Binomial.CDF(1 - risk.High!.Value, halts.Total, halts.Total - halts.Events))
+            < Alpha / (2 * result.HaltRisk!.Arms.Count)
+        select new Occurrence(ScopeOf(result, arm),
+            new FindingEvidence(halts.Events, halts.Total) { Value = risk.Value })
+        {
+            Detail = $"The estimated halt risk of {arm.Set}{Digits.Under(arm.Condition, result)} is "
+                + Invariant($"{HaltRiskText.Percent(risk.Value)}, but {halts.Events} of {Count(halts.Total, "run")} ")
+                + "halted; remove 'halt-risk' to decide by the runs.",
+        };
+
+    private static FindingScope ScopeOf(ScenarioResult result, ArmHaltRisk arm) =>
+        new(arm.Set, arm.Condition.Equals(result.Conditions[0], StringComparison.Ordinal) ? null : arm.Condition);
+}

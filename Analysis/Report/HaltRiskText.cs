@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The table and sentences on the halt risk from critical chunks.</summary>
+internal static class HaltRiskText
+{
+    private static readonly double[] Listed = [0.0001, 0.001, 0.01, 0.1, 1];
+
+    /// <summary>Adds the estimates and their assumptions, and labels a conclusion that rests on them.</summary>
+    public static Statement WithHaltRisk(this Statement statement, ScenarioResult result)
+    {
+        if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return statement;
+        bool decides = result.PrimaryMetrics.Any(metric => arms.Any(arm => arm.Estimates(metric)));
+        return statement with
+        {
+            Answer = Only(result) is { } only ? Answer(only.AsWritten!)
+                : decides ? $"{statement.Answer} Estimated from critical chunks."
+                : statement.Answer,
+            TellsHalts = statement.TellsHalts || Only(result) is not null,
+            Details = [.. statement.Details, .. Safest(result, arms), .. risk.BreakEvens.Select(Text)],
+            Tables = [.. statement.Tables, Table(result, arms)],
+        };
+
+        string Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
+            + $"{Digits.Under(result.Conditions[0], result)}: above {Percent(one.Share)} of chunks, {one.Above} "
+            + $"overtakes {one.Below}" + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+    }
+
+    /// <summary>The arm whose estimate is the conclusion of a study without a comparison; otherwise null.</summary>
+    public static ArmHaltRisk? Only(ScenarioResult result) =>
+        result is { Arms.Count: 1, Kind: StudyKind.Divergence, Downtime: null }
+            && result.HaltRisk?.Arms[0] is { DirectBecause: null } arm ? arm : null;
+
+    /// <summary>A percentage with two significant digits.</summary>
+    public static string Percent(double share) =>
+        double.Parse(Invariant($"{100 * share:E1}"), CultureInfo.InvariantCulture)
+            .ToString("0.######", CultureInfo.InvariantCulture) + "%";
+
+    public static string Minutes(double seconds) => ArmText.Value(WindowMetrics.Downtime.Name, seconds);
+
+    public static string Interval(IntervalEstimate mean, Func<double, string> text) =>
+        $"95% CI {text(mean.Low!.Value)} to {text(mean.High!.Value)}";
+
+    public static string Assumptions(ArmHaltRisk[] arms) =>
+        "The estimates count critical chunks, which would halt sealing if they changed. They assume that chunks change "
+        + "independently" + (arms.Select(arm => arm.OutageSeconds).OfType<double>().Select(HaltFindings.Length)
+            .Distinct(StringComparer.Ordinal).ToArray() is [_, ..] outages
+            ? $", and that a halt lasts {Joined(outages, "or")}"
+            : "")
+        + ". Their intervals assume a cap: all chunks that a run had unsealed during the restarts.";
+
+    private static string Answer(ShareRisk at) => $"If {DowntimeText.Percent(at.Share)} of chunks change, the "
+        + $"estimated halt risk is {Percent(at.Risk.Value)} ({Interval(at.Risk, Percent)})"
+        + (at.DowntimeSeconds is { } down ? $", and the expected downtime {Minutes(down.Value)}." : ".");
+
+    /// <summary>Says what the sign test shows beyond the verdict on the means.</summary>
+    private static IEnumerable<string> Safest(ScenarioResult result, ArmHaltRisk[] arms) =>
+        from arm in arms.Where(arm => arm.Condition.Equals(result.Conditions[0], StringComparison.Ordinal))
+            .OrderBy(arm => (!result.IsInFlowGo(arm.Set), arm.CriticalChunks)).Take(1)
+        where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
+        select $"In most runs{Digits.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "
+            + $"{Joined(arm.SaferThan, "and")} (sign test).";
+
+    private static SummaryTable Table(ScenarioResult result, ArmHaltRisk[] arms)
+    {
+        string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
+        return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
+            ["", "critical (cap)", .. Listed.Select(Percent)],
+            [.. arms.Select(arm => (string[])
+            [
+                (result.Conditions.Count > 1 ? Digits.Heading(arm.Condition) + PlainTable.GroupMark : "") + arm.Set
+                    + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
+                Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
+                .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Percent(at.Risk.Value)
+                    + (at.DowntimeSeconds is { } down ? Invariant($" ({RecoveryText.Minutes(down.Value)})") : "")),
+            ])],
+            [Assumptions(arms)]);
+    }
+}

@@ -1,0 +1,58 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.HaltRiskText;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The key numbers and charts of the halt risk by share of changed chunks.</summary>
+internal static class HaltRiskOverview
+{
+    /// <summary>Puts the risk curves beside the overview's first chart, and the downtime in a tab.</summary>
+    public static Overview WithHaltRisk(this Overview overview, ScenarioResult result)
+    {
+        ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
+        Curves[] curves = [.. HaltRiskSweep.Of(labelled).GroupBy(point => point.Metric)
+            .Select(points => Chart(labelled, [.. points]))];
+        if (curves.Length == 0) return overview;
+        if (Only(result) is not { } arm)
+        {
+            return overview with
+            {
+                Charts = [.. overview.Charts.Take(1), curves[0]],
+                More = [.. curves.Skip(1), .. overview.Charts.Skip(1), .. overview.More],
+            };
+        }
+
+        return new Overview([.. Numbers(arm)], curves) { More = [.. overview.Charts, .. overview.More] };
+    }
+
+    private static IEnumerable<KeyNumber> Numbers(ArmHaltRisk arm)
+    {
+        (_, IntervalEstimate risk, IntervalEstimate? down) = arm.AsWritten!;
+        yield return new KeyNumber("Estimated halt risk", Percent(risk.Value), Interval(risk, Percent));
+        if (down is not null)
+            yield return new KeyNumber("Estimated downtime", Minutes(down.Value), Interval(down, Minutes));
+        yield return new KeyNumber("Critical chunks", FormattableString.Invariant($"{arm.CriticalChunks:0.##}"),
+            "per run; a change to one halts sealing");
+    }
+
+    private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
+    {
+        bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
+        (string called, Digits amounts) = (isRisk ? "halt risk" : "downtime", new Digits(points[0].Metric.Name, []));
+        Func<double, string> text = isRisk ? Percent : Minutes;
+        string[] sets = [.. points.Select(point => point.Arm.Set).Distinct(StringComparer.Ordinal)];
+        return new Curves($"{Digits.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
+            HaltRiskSweep.Factor, [.. sets.Select(set => new Series(set, result.Sets.ToList().IndexOf(set)))],
+            [
+                .. points.GroupBy(point => point.Arm.Condition, StringComparer.Ordinal).Select(there =>
+                    new Facet(result.Conditions.Count > 1 ? Digits.Heading(there.Key) : "", amounts.Axis,
+                        [.. there.GroupBy(point => point.Share)
+                            .Select(level => new ChartRow(Percent(level.Key), "", [.. level.Select(MarkOf)]))])),
+            ]);
+
+        Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, amounts.Scale,
+            $"{at.Arm.Set}, if {Percent(at.Share)} of chunks change: estimated {called} {text(at.Mean.Value)} "
+            + $"({Interval(at.Mean, text)}).");
+    }
+}

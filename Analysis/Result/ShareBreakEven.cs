@@ -1,0 +1,67 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A share of changed chunks at which two sets have the same estimated downtime, and none has less.</summary>
+/// <param name="Below">The set that leads at smaller shares.</param>
+/// <param name="Above">The set that leads at larger shares.</param>
+/// <param name="IsAmongFlowGo">Whether sets that flow-go lacks were left out.</param>
+/// <param name="IsConfirmed">Whether the paired 95% intervals favour each set at some share on its side.</param>
+public sealed record ShareBreakEven(double Share, string Below, string Above, bool IsAmongFlowGo, bool IsConfirmed)
+{
+    /// <summary>No chunk, and then one in a million to all, in 18 steps per decade.</summary>
+    private static readonly double[] Grid =
+    [
+        0,
+        .. from decade in (double[])[1e7, 1e6, 1e5, 1e4, 1e3, 1e2]
+           from step in Enumerable.Range(2, 18)
+           select 5 * step / decade,
+        1,
+    ];
+
+    /// <summary>The break-even shares among the eligible sets of each sweep point.</summary>
+    internal static IEnumerable<ShareBreakEven> Of(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
+        .Where(arm => arm.OutageSeconds is not null && Same(arm.Condition, result.Conditions[0])
+            && result.Decision?.PlaceOf(arm.Set).IsEligible != false)
+        .GroupBy(arm => string.Join(',', result.Arms.Where(one => Same(one.Set, arm.Set))
+            .SelectMany(one => one.Factors, (_, level) => level.Text)), arm => arm.Runs, StringComparer.Ordinal)
+        .SelectMany(point => Among([.. point], isAmongFlowGo: false)
+            .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
+        .DistinctBy(one => (one.Share, one.Below, one.Above));
+
+    private static bool Same(string name, string other) => name.Equals(other, StringComparison.Ordinal);
+
+    /// <summary>Follows the leader as the share rises. A lead counts once it exceeds the equivalence margin, as sets
+    /// that surely halt differ only by noise.</summary>
+    private static IEnumerable<ShareBreakEven> Among(SetOfRuns[] sets, bool isAmongFlowGo)
+    {
+        if (sets.MinBy(set => Mean(set, 0)) is not { } leader) yield break;
+        double low = 0;
+        foreach (double share in Grid)
+        {
+            SetOfRuns best = sets.MinBy(set => Mean(set, share))!;
+            if (Mean(leader, share) - Mean(best, share) <= BreakEvenSearch.Margin) continue;
+            double high = share;
+            for (int i = 0; i < 40; i++)
+            {
+                double middle = (low + high) / 2;
+                (low, high) = Mean(leader, middle) <= Mean(best, middle) ? (middle, high) : (low, middle);
+            }
+
+            (SetOfRuns below, leader) = (leader, best);
+            if (!Grid.Any(at => at < high && Mean(best, at) - Mean(below, at) > BreakEvenSearch.Margin)) continue;
+            IEnumerable<double> tested = HaltRiskResult.Shares.Prepend(0);
+            yield return new ShareBreakEven(high, below.Name, best.Name, isAmongFlowGo,
+                tested.Any(at => at < high && Leads(below, best, at))
+                && tested.Any(at => at > high && Leads(best, below, at)));
+        }
+    }
+
+    private static double Mean(SetOfRuns set, double share) => set.Runs.Average(run =>
+        ((RiskBasis.Counted)run.Risk! with { Share = share }).Of(WindowMetrics.Downtime)!.Value);
+
+    private static bool Leads(SetOfRuns set, SetOfRuns other, double share) => Differences.Of(
+        HaltEstimator.At(set, share), HaltEstimator.At(other, share), 0, WindowMetrics.Downtime, 0).Typical?.High < 0;
+}

@@ -1,0 +1,21 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The key <c>halt-risk</c> of an upgrade or a study.</summary>
+internal static class HaltRiskFormat
+{
+    public const string Word = "by-critical-chunks";
+
+    public static readonly Field<bool> Key = new("halt-risk",
+        Choices.Of("a way to find the halt risk", [("by-direct-runs", false), (Word, true)]),
+        "by-direct-runs: count the runs that halt. by-critical-chunks: under hcu, also count the chunks that would "
+            + "halt sealing if they changed, and estimate the risk and the downtime at every share of changed chunks.",
+        "by-direct-runs")
+    { SharedBecause = "it decides how all sets are compared" };
+
+    public static bool OfStudy(Values study) => study.Or(Key, false) && study.Or(RareCauseFormat.Key, null!) is not null
+        ? throw study.Error("'halt-risk' needs a random sample of seeds, and 'rare-cause' screens them; remove one of "
+            + "the two", Key)
+        : study.Or(Key, false);
+}
