@@ -174,6 +174,7 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
         new BeaconChecks(),
         new StopControls("stop-control-unit"),
         new StopControls("stop-control-random"),
+        new StopControls("stop-control-drain"),
     ];
 
     private static string[] JsonFiles(string path) => Sorted(Directory.GetFiles(path, "*.json"));

@@ -15,10 +15,7 @@ internal sealed class StopControls(string name) : IRecordings
 
     private static void ReplayCase(JsonElement c, Comparison comparison)
     {
-        JsonElement version = c.Get("nodeVersion");
-        var node = new RecordedExecutionNode(c, new StopControl(
-            version.IsNull() ? null : SemanticVersion.Parse(version.GetString() ?? ""),
-            c.Flag("crashOnVersionBoundaryReached"), c.Flag("withStoppedExecution")));
+        var node = new RecordedExecutionNode(c);
         Compare(c.Get("initialState"), node, comparison);
         int number = 0;
         foreach (JsonElement op in c.Get("ops").EnumerateArray())
@@ -57,9 +54,9 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
     private readonly HashSet<BlockId> executed = [];
     private readonly SealedBeacons beacons = new();
 
-    public RecordedExecutionNode(JsonElement c, StopControl control)
+    public RecordedExecutionNode(JsonElement c)
     {
-        Control = control;
+        Control = Booted(c);
         foreach (JsonElement block in c.Get("blocks").EnumerateArray())
             blocks.Add(block.Text("id"), (new Height(block.Unsigned("height")), block.Text("parent")));
         foreach (JsonElement block in c.Get("initialFinalizedIndex").EnumerateArray())
@@ -88,6 +85,9 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
                 beacons.Add(new SealedBeacon(
                     BeaconChecks.Beacon(op, op.Unsigned("sequence")), new Height(op.Unsigned("sealHeight"))));
                 return "ok";
+            case "restart":
+                Control = Booted(op);
+                return "ok";
             case "setStop":
                 StopControl? changed =
                     Control.Set(new Height(op.Unsigned("stopBeforeHeight")), op.Flag("shouldCrash"));
@@ -97,6 +97,10 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
                 return Apply(about, op.Text("block"));
         }
     }
+
+    private static StopControl Booted(JsonElement flags) => new(
+        flags.Get("nodeVersion").IsNull() ? null : SemanticVersion.Parse(flags.Text("nodeVersion")),
+        flags.Flag("crashOnVersionBoundaryReached"), flags.Flag("withStoppedExecution"));
 
     private string Apply(string op, string name)
     {

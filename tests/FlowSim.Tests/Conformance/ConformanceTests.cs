@@ -32,10 +32,11 @@ public sealed class ConformanceTests
             "quorum-thresholds  1 files  406 cases, 0 mismatches",
             "safety-rules  4 files  1660 cases, 0 mismatches",
             "semver  1 files  384 cases, 0 mismatches",
+            "stop-control-drain  1 files  13 cases, 0 mismatches",
             "stop-control-random  1 files  60 cases, 0 mismatches",
             "stop-control-unit  17 files  17 cases, 0 mismatches",
             "version-beacon-validate  1 files  49 cases, 0 mismatches",
-            "3147 cases, 0 mismatches",
+            "3160 cases, 0 mismatches",
         }));
         Assert.That(code, Is.Zero);
     }
