@@ -61,6 +61,9 @@ internal sealed class Boot
     /// <summary>Each node's software image; null in runs without images.</summary>
     public Installations? Installations { get; }
 
+    /// <summary>Lets a drain's operators set the stop control of each starting node.</summary>
+    public void Follow(DrainRun? drain) => engines?.Drain = drain;
+
     /// <summary>Performs a spork: all nodes restart from one new root.</summary>
     /// <param name="fleet">The nodes, all down.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>

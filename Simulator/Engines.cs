@@ -54,6 +54,9 @@ internal sealed class Engines
 
     public Roster Roster { get; }
 
+    /// <summary>The operators who set manual stops; null for none.</summary>
+    public DrainRun? Drain { get; set; }
+
     /// <summary>The members of each cluster, epoch by epoch.</summary>
     public IReadOnlyList<IReadOnlyList<NodeId>> Clusters => plan.Members;
 
@@ -163,8 +166,9 @@ internal sealed class Engines
         run.Upgrade?.Strategy.InitialRange is not null && run.Nodes[node].Role is Role.Execution or Role.Verification;
 
     private StopControl? StopOf(int node, Image? image) => image is null || EnforcesRanges(node)
-        ? null
-        : run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]);
+        || run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]) is not { } control
+            ? null
+            : Drain?.Adjusted(node, control) ?? control;
 
     private Height? VerifierStopOf(int node, Image? image)
     {

@@ -7,9 +7,23 @@ namespace FlowSim;
 internal sealed class ExecutionWait(RunSpec spec, AwaitedBlocks awaited)
 {
     private readonly Height[] executed = new Height[spec.Nodes.Count];
+    private SimTime allowed;
 
     /// <summary>When the run ends unless there is more progress.</summary>
     public SimTime End { get; private set; } = spec.Stop.Time;
+
+    /// <summary>Allows for a pause that operators end by starting nodes, lest the run end in it as if halted.</summary>
+    public void Allow(SimTime until)
+    {
+        const ulong Slow = ulong.MaxValue / 100 * 99;
+        if (until <= allowed) return;
+        allowed = until;
+        bool loads = spec.Pipeline!.Execution.Ledger == Executing.LedgerPlace.InProcess;
+        SimDuration start = spec.Upgrade!.StartUpAt(Slow)
+            + new SimDuration(spec.AllProcessing.Max(work => (loads ? work.LoadState : work.ReachLedger).Value(Slow)));
+        End = SimTime.Max(End,
+            SimTime.Min(until + start + awaited.FollowUp, spec.Stop.Time + Upgrades.Runbook.LongestExtension));
+    }
 
     public void On(in TraceEvent entry)
     {

@@ -43,8 +43,10 @@ internal sealed class Processes
             startUps = new StartUps(spec.Nodes, new Luck(spec.Seed));
             operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
                 node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report, IsStartingUp,
-                upgrade.Runbook is null ? null : operators => RunbookOf(operators, announceAgain));
+                upgrade.Runbook is null ? null : operators => RunbookOf(operators, announceAgain), DatabaseOf);
             observation.Runbook = operations.Runbook;
+            observation.Drain = operations.Drain;
+            boot.Follow(operations.Drain);
             migrations = new Migrations(upgrade.Operators, spec.Nodes, new Luck(spec.Seed));
         }
     }
@@ -153,9 +155,11 @@ internal sealed class Processes
 
     private RunbookRun RunbookOf(OperatorContext operators, Action<SimTime> announceAgain) => new(operators,
         new VersionPlan(spec.Upgrade!, [.. spec.Protocol!.Governance.Select(act => act.Call)]), spec.Stop.Time,
-        spec.Stop.Awaited?.Last,
-        node => spec.Nodes[node].Role == Role.Execution ? fleet.DiskOf(node).OfRole as IExecutionDatabase : null)
+        spec.Stop.Awaited?.Last, DatabaseOf)
     { AnnounceAgain = announceAgain };
+
+    private IExecutionDatabase? DatabaseOf(int node) =>
+        spec.Nodes[node].Role == Role.Execution ? fleet.DiskOf(node).OfRole as IExecutionDatabase : null;
 
     private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && fleet.DiskOf(node).MigratedAt <= at
         && !Orders.IsHeldDown(node, at, spec.NodeFaults);

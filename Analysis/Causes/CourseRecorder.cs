@@ -140,6 +140,7 @@ internal sealed class CourseRecorder
         Notice.Sporked spork => (Kind.Sporked, 0, spork.Root.Height),
         Notice.Skipped skipped => (Kind.Skipped, (long)skipped.Reason, default),
         Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
+        Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
         _ => null,
     };
 

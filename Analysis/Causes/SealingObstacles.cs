@@ -29,6 +29,9 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     /// <summary>The image with which each node last stopped at a version boundary.</summary>
     private readonly Dictionary<int, string?> outdated = [];
 
+    /// <summary>The height at which each running node has stopped executing for a drain.</summary>
+    private readonly Dictionary<int, Height> drained = [];
+
     /// <summary>The nodes that have dropped their input to sealing, as it was in a format they cannot read.</summary>
     private readonly HashSet<int> unreading = [];
 
@@ -83,6 +86,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
                 if (spec.Nodes[node].Role is Role.Execution or Role.Verification) lags[node] ??= Involvement.CatchingUp;
                 unreading.Remove(node);
                 activeAt[node] = at;
+                drained.Remove(node);
                 break;
             // A node in a crash loop is often running when it is sampled.
             case Notice.ChunkCrashed:
@@ -90,6 +94,9 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
                 break;
             case Notice.Installed when lags[node] is not null:
                 lags[node] = Involvement.CatchingUp;
+                break;
+            case Notice.Draining { Step: DrainStep.Stopped or DrainStep.Paused, Boundary: var boundary }:
+                drained[node] = boundary;
                 break;
             case Notice.StoppedAtBoundary:
                 outdated[node] = nodes.ImageOf(node);
@@ -228,6 +235,7 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
 
     /// <summary>Why a running node does not process the lowest unsealed block; null if no reason is known.</summary>
     private Involvement? Lag(int node, SimTime at) => unreading.Contains(node) ? Involvement.CannotDecode
+        : drained.TryGetValue(node, out Height stop) && Sealed.Next >= stop ? Involvement.Outdated
         : lags[node] is not null && outdated.TryGetValue(node, out string? image)
             && string.Equals(image, nodes.ImageOf(node), StringComparison.Ordinal) ? Involvement.Outdated
         : Pending(node, at);

@@ -14,6 +14,7 @@ internal enum LandmarkKind : byte
 
     // Changes of the finalized chain. An epoch precedes its phase.
     Epoch, Phase, Switchover, EpochSetUp, EpochCommitted, ProtocolVersion, EmergencySeal, IncorrectSeal,
+    Draining,
 }
 
 /// <summary>A rare event of a run.</summary>

@@ -37,6 +37,14 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         LandmarkKind.CalledOff => "Operators call off the upgrade.",
         LandmarkKind.Sporked => Invariant($"Spork: all nodes restart from block {entry.Block}."),
         LandmarkKind.WaveReviewed => Invariant($"The health gate stops a rollout after wave {entry.Value + 1}."),
+        LandmarkKind.Draining when (DrainStep)entry.Value is DrainStep.Sealed =>
+            Invariant($"Drain: the last old block, {entry.Block - 1}, is sealed, so verification nodes may restart."),
+        LandmarkKind.Draining when (DrainStep)entry.Value is DrainStep.SealOverdue =>
+            "Drain: old blocks are still unsealed at the deadline; verification nodes restart anyway.",
+        LandmarkKind.Draining when (DrainStep)entry.Value is DrainStep.VerifiersDown =>
+            "Drain: the old verification nodes are down, so execution nodes may upgrade.",
+        LandmarkKind.Draining when (DrainStep)entry.Value is DrainStep.Unannounced =>
+            "Drain: called off, as no version beacon has the boundary; execution nodes restart on the old image.",
         _ => null,
     };
 
@@ -48,6 +56,17 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         Remedy.EmergencySealing => "enable emergency sealing",
         Remedy.MoreChunkWorkers => "get more chunk workers",
         _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
+    };
+
+    private static Step? Of(DrainStep step, ulong? boundary) => step switch
+    {
+        DrainStep.StopSet => new Step(ChapterKind.Plan, "get a manual stop", boundary),
+        DrainStep.StopLost => new Step(ChapterKind.Response, "lose the manual stop in a restart"),
+        DrainStep.Stopped => new Step(ChapterKind.Plan, "stop executing, without exiting,", boundary),
+        DrainStep.Paused => new Step(ChapterKind.Response, "restart with execution paused, to serve chunk data"),
+        DrainStep.VerifierOverdue =>
+            new Step(ChapterKind.Response, "are still on the old image; execution nodes upgrade anyway"),
+        _ => null,
     };
 
     private Chapter Of((Landmark Entry, Step Step)[] same)
@@ -100,6 +119,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
                     new Step(ChapterKind.Progress, "are stopped by operators") { Role = spec.Nodes[node].Role },
                 LandmarkKind.Restored => new Step(ChapterKind.Detail, "are restored from a backup"),
                 LandmarkKind.Bootstrapped when !isSporked => new Step(ChapterKind.Detail, "join from a snapshot"),
+                LandmarkKind.Draining when Of((DrainStep)value, entry.Block) is { } taken =>
+                    taken with { Lead = "Drain: " },
                 _ => Failure(entry),
             };
             if (entry.Kind is LandmarkKind.Runs) images[node] = value;

@@ -311,6 +311,8 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
 
     private void Take(StopStep step, Effects into)
     {
+        if (step.Control is { IsStopped: true, Boundary: { Source: StopSource.Manual, Exits: false } manual }
+            && !control!.IsStopped) into.Report(new Notice.Draining(DrainStep.Stopped, manual.BeforeHeight!.Value));
         control = step.Control;
         isLeaving |= step.Effect == StopEffect.Exit;
         if (step.Effect == StopEffect.Fail) into.Exit();

@@ -31,10 +31,12 @@ internal sealed class Operations
     /// <param name="isStartingUp">Whether a node started at a given time must still wait for its image's
     /// start-up.</param>
     /// <param name="runbook">Creates the runbook's executor; null without a runbook.</param>
+    /// <param name="databaseOf">An execution node's database, for a drain.</param>
     public Operations(UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Installations installations,
         Func<int, Ledger?> chainOf, Func<int, int> faultsOf, Func<int, SimTime, bool> canStart, Luck luck,
         Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report,
-        Func<int, SimTime, bool>? isStartingUp = null, Func<OperatorContext, RunbookRun>? runbook = null)
+        Func<int, SimTime, bool>? isStartingUp = null, Func<OperatorContext, RunbookRun>? runbook = null,
+        Func<int, IExecutionDatabase?>? databaseOf = null)
     {
         this.spec = spec;
         this.give = (at, node, order) =>
@@ -59,10 +61,14 @@ internal sealed class Operations
         Runbook = runbook?.Invoke(context);
         releases = new ReleaseSwaps(context, Runbook?.Plan);
         incidents = new Incidents(context, Runbook);
+        if (spec.Drain is { } drain) Drain = new DrainRun(context, drain, releases, Runbook, databaseOf!, luck);
     }
 
     /// <summary>The runbook's executor; null without a runbook.</summary>
     public RunbookRun? Runbook { get; }
+
+    /// <summary>The drain's executor; null without a drain.</summary>
+    public DrainRun? Drain { get; }
 
     /// <summary>Schedules the operators' plans at the start of the run.</summary>
     public void Begin()
@@ -74,6 +80,7 @@ internal sealed class Operations
         }
 
         incidents.Begin();
+        Drain?.Begin();
         if (spec.Strategy.Spork is not { } spork) return;
         OpenActions.Entry action = context.Actions.Open(0, new OperatorAction(ActionKind.Spork));
         context.Attend(spork.At, 0, now =>
@@ -90,6 +97,7 @@ internal sealed class Operations
     {
         restarts.Started(now, node);
         releases.Started(node);
+        Drain?.Started(now, node);
         foreach ((int whose, int image, OpenActions.Entry action) in forgotten)
         {
             if (whose == node && image == context.Installations.Running(node)) action.Done();
@@ -120,6 +128,7 @@ internal sealed class Operations
         if (cause is not (StopCause.Failure or StopCause.Outdated)) return;
         foreach (RolloutRun rollout in rollouts) rollout.Ended(node);
         if (cause == StopCause.Failure) incidents.Failed(now, node);
+        else if (Drain?.Holds(now, node) == true) return;
         if (range is { } required) releases.Stopped(now, node, required);
         else if (cause == StopCause.Outdated) releases.Stopped(now, node, suffices);
         else if (spec.Operators.RestartsAfterFailure) restarts.StartAfter(reactions.Downtime(node), now, node);

@@ -59,6 +59,9 @@ internal sealed class RunbookRun
     /// <summary>Whether an incident is being diagnosed or repaired.</summary>
     public bool IsOpen => openSince is not null;
 
+    /// <summary>Whether operators are taking the runbook's steps, or awaiting a fixed release.</summary>
+    public bool IsRepairing(SimTime now) => cause is not null || now < Plan.FixAt;
+
     /// <summary>Whether the exit of a node calls for a diagnosis.</summary>
     public bool HasNodeAlert(SimTime now) => !IsOpen && diagnosis.HasFailedNodes && !repairs.IsBusy(now);
 

@@ -40,6 +40,9 @@ public sealed record UpgradeSpec
     /// <summary>The runbook that operators follow instead of scripted responses; null for none.</summary>
     public Runbook? Runbook { get; init; }
 
+    /// <summary>How operators drain the old blocks at the boundary; null if they do not.</summary>
+    internal Drain? Drain { get; init; }
+
     /// <summary>Whether the run can have a spork: as planned, or as the runbook's last resort.</summary>
     internal bool MaySpork => Strategy.Spork is not null || Runbook is not null;
 

@@ -15,6 +15,9 @@ internal sealed record StudyProcedure
 
     public bool HasWrittenRestarts { get; init; }
 
+    /// <summary>The drain, which replaces <see cref="Restarts"/>; null for none.</summary>
+    public WrittenDrain? Drain { get; init; }
+
     /// <summary>The warning for a restart period of which only one end is written; otherwise null.</summary>
     public string? OpenEnd { get; init; }
 
@@ -97,16 +100,20 @@ internal static class ProcedureFormat
             + "current one as the new one does, so it approves the results of early nodes.", "none")
     { NoEstimateIf = nodes => nodes is not null };
 
-    public static readonly IReadOnlyList<Field> Keys = [Verifiers, Restarts, Early, Outdated];
+    public static readonly IReadOnlyList<Field> Keys = [Verifiers, Restarts, DrainFormat.Key, Early, Outdated];
 
     public static StudyProcedure Of(Values study)
     {
         (NodeCounts? early, SimDuration by) = study.Or(Early, default);
+        if (study.Or(DrainFormat.Key, null) is not null && !study.Or(Verifiers, true))
+            throw study.Error("in a drain, operators restart the verification nodes; write 'verifiers: by-operator', "
+                + "or 'drain: none'", Verifiers);
         return new StudyProcedure
         {
             ByOperatorAt = study.Or(Verifiers, false) ? study.Node(Verifiers)!.At : null,
             Restarts = study.Or(Restarts, (Usual, Usual)),
             HasWrittenRestarts = study.Has(Restarts),
+            Drain = study.Or(DrainFormat.Key, null),
             OpenEnd = OpenEndOf(study.Node(Restarts)),
             Early = early,
             EarlyBy = early is null ? SimDuration.Zero : by,

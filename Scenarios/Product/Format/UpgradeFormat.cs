@@ -78,7 +78,7 @@ public static class UpgradeFormat
         return new Section<WrittenUpgrade>("upgrade",
             [
                 Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified, Reference,
-                AffectedChunks, HaltRiskFormat.Key,
+                AffectedChunks, HaltRiskFormat.Key, DrainFormat.Key,
             ],
             at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
         {
@@ -104,6 +104,7 @@ public static class UpgradeFormat
             HasNetworkReference = at.Or(Reference, false),
             DrawsChunksByHeight = at.Or(AffectedChunks, false),
             CountsCriticalChunks = at.Or(HaltRiskFormat.Key, false),
+            Drain = at.Or(DrainFormat.Key, null),
         };
         if (text.HasNetworkReference && text.Strategy is not RollingUpgrade)
             throw at.Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
@@ -144,6 +145,9 @@ public sealed record WrittenUpgrade(
 
     /// <inheritdoc cref="UpgradeSpec.Runbook"/>
     internal WrittenRunbook? Runbook { get; init; }
+
+    /// <inheritdoc cref="UpgradeSpec.Drain"/>
+    internal WrittenDrain? Drain { get; init; }
 
     /// <inheritdoc cref="UpgradeSpec.HasNetworkReference"/>
     internal bool HasNetworkReference { get; init; }

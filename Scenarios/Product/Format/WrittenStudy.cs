@@ -49,8 +49,14 @@ internal sealed record WrittenStudy(
     /// <summary>
     /// Whether the study includes <c>hcu</c> with verification nodes that operators restart, as in flow-go.
     /// </summary>
-    public bool SwapsVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
-        && Strategies.Contains(StrategySetup.Hcu);
+    public bool SwapsVerifiers => TimesVerifiers || Drain is not null;
+
+    /// <summary>Whether those restarts follow <c>verifier-restarts</c>, and not a drain.</summary>
+    public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
+        && Procedure.Drain is null && Strategies.Contains(StrategySetup.Hcu);
+
+    /// <summary>The drain, if the study includes <c>hcu</c>.</summary>
+    public Upgrades.Drain? Drain => Strategies.Contains(StrategySetup.Hcu) ? Procedure.Drain?.Spec : null;
 
     /// <summary>
     /// Whether the study includes <c>hcu</c> with nodes that run the new image before the upgrade height.

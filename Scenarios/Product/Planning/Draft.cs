@@ -17,10 +17,11 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private const string Habits = "OperatorRules.Habits";
     private const string Releases = "RolloutRules.Releases";
     private const string Boundaries = "GovernanceRules.Boundaries";
+    private const string Drain = "DrainRules.OneBoundary";
     private const string Versions = "GovernanceRules.Versions";
 
     private static readonly string[] NeedGovernance =
-        ["StrategyRules.Awaited", Releases, NothingNew, "ImageRules.Specified", "ImageRules.Bugs"];
+        ["StrategyRules.Awaited", Releases, NothingNew, "ImageRules.Specified", "ImageRules.Bugs", Drain];
 
     /// <summary>
     /// The removable scenario parts by YAML path suffix, each with the validation rules to skip once it is removed.
@@ -33,9 +34,9 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         (".grid.role", []), (".grid.sensitivities", []), (".cases[].class", []), (".cases[].of", []),
         (".protocol.members[]", [Metrics]), (".protocol.governance[]", [Metrics, .. NeedGovernance]),
         (".upgrade.rollouts[]", [NothingNew]), (".upgrade.mistakes[]", [NothingNew]),
-        (".upgrade.releases[]", [NothingNew, Habits]), (".upgrade.recovery[]", [Habits, Metrics]),
+        (".upgrade.releases[]", [NothingNew, Habits, Drain]), (".upgrade.recovery[]", [Habits, Metrics]),
         (".upgrade.initial[]", [NothingNew, "ImageRules.First"]), (".upgrade.operators", []),
-        (".upgrade.specified", [Boundaries, Versions]),
+        (".upgrade.specified", [Boundaries, Versions]), (".upgrade.drain", []),
         (".images[].behaviours[]", ["StrategyRules.HeightInImage", "StrategyRules.TimeInImage"]),
         (".images[].bugs[]", []), (".images[].messages", []), (".images[].parameters", []),
     ];

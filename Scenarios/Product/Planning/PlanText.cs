@@ -163,6 +163,7 @@ public static class PlanText
         to.Write(Line($"  strategy: {upgrade.WrittenStrategy.Name}"));
         if (MaxVersionFormat.StrategyOf(upgrade, protocol).InitialRange is { MaxVersion: var maximum })
             to.Write(Line($"  maximum version: {maximum} below the first boundary; verification nodes stop too"));
+        if (upgrade.Drain is { Spec: var drain }) to.Write($"  drain: {StudyText.Of(drain)}\n");
         if (upgrade.HasNetworkReference) to.Write("  reference: the network's own results\n");
         if (upgrade.Strategy.Spork is { } spork)
             to.Write(Line($"  spork: after {spork.At.TotalSeconds:0.###} s, to {upgrade.Images[spork.Image].Name}"));

@@ -132,7 +132,7 @@ internal static class PlannedWindow
         foreach (ulong activation in Activations(run))
         {
             yield return new Window(PlannedLength.TimeOf(activation, run.Set),
-                LateTimeOf(activation + stops, run)
+                LateTimeOf(activation + stops, run) + (upgrade.Drain?.Length ?? SimDuration.Zero)
                     + SimDuration.Max(restores, upgrade.Releases.Count > 0 ? swap : SimDuration.Zero));
         }
 

@@ -68,6 +68,7 @@ internal sealed class ResolvedUpgrade(
             Acts = Acts(),
             Recoveries = [.. text.Recoveries.Select(RecoveryOf)],
             Runbook = text.Runbook?.Spec,
+            Drain = DrainFormat.Of(text, scenario.Protocol),
             Operators = text.WrittenOperator.Spec with { Restores = RestoresOf(text.WrittenOperator.Restores) },
             Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
             HasNetworkReference = text.HasNetworkReference,

@@ -283,6 +283,23 @@ scenarios:
       recovery: { for: 30s, diagnosis: 10s, fix-after: 10s, spork-after: 10s }
     conditions: [ { name: slow, chance: 10%, upgrade-study: { operators: { swap-delay: 9s } } } ]
 
+  - name: drained
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+    pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service } }
+    protocol:
+      governance: [ { at: 1s, freeze-period: 3 }, { at: 2s, version-boundary: { height: 25, version: 0.42.0 } } ]
+    upgrade:
+      images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0 } ]
+      strategy: { name: hcu }
+      releases: [ { image: new, at: 0s } ]
+      operators: { downtime: 1s, swap-delay: 1s }
+      drain: { window: 2s, deadline: 9s, grace: 1s, lost-stops: 1, auto-upgrades: 1, absent-verifiers: 1, absent-for: 5s }
+    seeds: 1
+    duration: { time: 45s }
+    sets: [ { name: base } ]
+
   - name: moving
     question: Why?
     profile: mainnet-2025

@@ -24,6 +24,7 @@ public sealed class LiveInputTests
           - { name: s, question: q, profile: mainnet-2026, seeds: [1],
               upgrade-study: { strategies: [hcu], orderings: all, restores: none } }
         """,
+        Study("sets: [ { name: today }, { name: drain, upgrade-study: { drain: { window: 1m } } } ]"),
     ];
 
     [TestCase(0, "diagnosis", "2m", "10m")]
@@ -45,6 +46,7 @@ public sealed class LiveInputTests
     [TestCase(3, "cruise-ctl-max-view-duration", "1s", "2s")]
     [TestCase(4, "max-version", "false", "exact", Category = "Long")]
     [TestCase(4, "upgrade-study.orderings.knowledge", "snapshot", "memory-only", Category = "Long")]
+    [TestCase(5, "upgrade-study.drain.window", "none", "30s")]
     public void A_key_of_the_file_has_a_control_that_changes_runs(int file, string id, string start, string value)
     {
         using LiveSession session = Open(Files[file]);

@@ -47,6 +47,8 @@ internal static class PlanRules
         new Refused<UpgradeOfAnySeed>(GovernanceRules.Versions),
         new Refused<UpgradeOfAnySeed>(ImageRules.Specified),
         new Refused<UpgradeOfAnySeed>(RolloutRules.Releases),
+        new Refused<UpgradeOfAnySeed>(DrainRules.OneBoundary),
+        new Refused<UpgradeOfAnySeed>(DrainRules.Hazards),
         new Refused<UpgradeOfAnySeed>(OperatorRules.Habits),
         new Refused<UpgradeOfAnySeed>(OperatorRules.Restores),
 

@@ -13,7 +13,7 @@ internal static class HeightRollouts
         if (world.Early.Count > 0) yield return Rollout(world.Early, variant.EarlyLead, SimDuration.Zero);
         NodeSpec[] verifiers = [.. world.Upgraded(Role.Verification).Except(world.Early)];
         (SimDuration before, SimDuration after) = study.Procedure.Restarts;
-        if (study.SwapsVerifiers && verifiers.Length > 0) yield return Rollout(verifiers, before, before + after);
+        if (study.TimesVerifiers && verifiers.Length > 0) yield return Rollout(verifiers, before, before + after);
 
         PlannedRollout Rollout(IEnumerable<NodeSpec> nodes, SimDuration lead, SimDuration window) =>
             new("new", UpgradePlan.Named(nodes.Select(node => node.Name)),

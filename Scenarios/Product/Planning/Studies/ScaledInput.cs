@@ -53,7 +53,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     };
 
     /// <summary>The input's share in millionths, or its longest time in nanoseconds; 0 if it is unused.</summary>
-    private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.SwapsVerifiers ? 0
+    private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.TimesVerifiers ? 0
         : parts.Max(part => part.ValueIn(study.Keys) switch
         {
             null or YamlScalar { Text: Field.None } => 0,

@@ -226,7 +226,8 @@ internal sealed class StudyClock
                 (one.Input.Field.CompressedAs!, RestoreFormat.Ages.Read(one.Value).Oldest)),
         ];
         // No compression: each simulated chunk in the verifiers' restart period would stand for several real ones.
-        if (study.SwapsVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
+        if (study.TimesVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
+        if (study.Drain is not null) yield return new Limit(1, "'drain' is in real time");
         // No compression: with it, early-upgraded nodes would execute most affected chunks during catch-up, where
         // divergence causes no fork.
         if (study.HasEarlyNodes) yield return new Limit(1, "whether 'early' nodes cause a fork depends on real time");

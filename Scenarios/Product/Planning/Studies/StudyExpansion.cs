@@ -201,6 +201,7 @@ internal static class StudyExpansion
                 DifferenceFormat.Entry(bug.Difference), ("below-height", lastBugHeight + 1));
         if (study.Runbook is { Text: var times })
             plan = plan.With(RunbookFormat.Key, times is YamlMapping { Entries: [] } ? RunbookFormat.Word : times);
+        if (arm.Strategy == StrategySetup.Hcu) plan = plan.With(DrainFormat.Key.Key, study.Procedure.Drain?.Text);
         plan = plan with
         {
             Old = study.StopsLate ? Mapping() : plan.Old,

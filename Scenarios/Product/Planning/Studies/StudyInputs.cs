@@ -100,7 +100,7 @@ internal sealed class StudyInputs
     {
         (RangeKind.BackupAge, _) => Ages(factor),
         (RangeKind.Joiners, _) => Joiners(factor),
-        (RangeKind.VerifierPeriod, _) => study.SwapsVerifiers ? Periods(factor) : null,
+        (RangeKind.VerifierPeriod, _) => study.TimesVerifiers ? Periods(factor) : null,
         (RangeKind.Staging, _) => study.Rollout.Staged is not { } staged ? [Time(variant.Waves.Length)] :
         [
             new Level("none", "without staging", SimDuration.Zero),

@@ -74,15 +74,18 @@ internal static class StudyNotes
             yield return "'verifiers' applies only to hcu, which is not among the 'strategies'";
         if (IsIdle(one => one.Procedure.Early is not null, one => one == StrategySetup.Hcu))
             yield return "'early' applies only to hcu, as the other strategies upgrade all nodes before activation";
-        if (studies.Any(one => one.Procedure.HasWrittenRestarts) && !studies.Any(one => one.SwapsVerifiers))
-            yield return "'verifier-restarts' applies only to hcu with 'verifiers: by-operator'";
+        if (studies.Any(one => one.Procedure.HasWrittenRestarts) && !studies.Any(one => one.TimesVerifiers))
+            yield return "'verifier-restarts' applies only to hcu with 'verifiers: by-operator'"
+                + (studies.Any(one => one.Drain is not null) ? ", and 'drain' replaces it" : "");
+        if (IsIdle(one => one.Procedure.Drain is not null, one => one == StrategySetup.Hcu))
+            yield return "'drain' applies only to hcu, which is not among the 'strategies'";
         if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
     }
 
     private static IEnumerable<Note> OpenEnd(WrittenStudy study) =>
-        study is { SwapsVerifiers: true, Procedure.OpenEnd: { } text } ? [new Note(text, text)] : [];
+        study is { TimesVerifiers: true, Procedure.OpenEnd: { } text } ? [new Note(text, text)] : [];
 
     private static IEnumerable<Note> NeverReady(RealStudy real)
     {

@@ -97,10 +97,10 @@ internal sealed class StudySchedule
             if (variants.Any(one => one.Study.SwapsVerifiers)) WindowUntil = SimDuration.Max(WindowUntil, settled);
         }
 
-        // With a recovery runbook, postpone the next epoch transition. In these short epochs, an outage would otherwise
-        // trigger epoch fallback mode.
-        SimDuration extension =
-            variants.Any(one => one.Study.Runbook is not null) ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
+        // With a recovery runbook or a drain, postpone the next epoch transition. In these short epochs, an outage
+        // would otherwise trigger epoch fallback mode.
+        SimDuration extension = variants.All(one => one.Study is { Runbook: null, Drain: null }) ? SimDuration.Zero
+            : Upgrades.Runbook.LongestExtension;
         bool hasLateJoiners = Joiners > 1;
         secondSetup = hasLateJoiners
             ? SimDuration.Max(settled, planned + clock.Exact(rollout ?? SimDuration.Zero).Times(1, 5))

@@ -25,6 +25,18 @@ internal static class StudyText
         _ => Span(time),
     };
 
+    /// <summary>A drain's window and hazards, as a clause.</summary>
+    public static string Of(Drain drain)
+    {
+        static string Some(int count, string one, string many) => count > 0 ? $"; {Words.Count(count, one, many)}" : "";
+        string late = $"{Interval(drain.AbsentFor)} late";
+        return $"verification nodes restart within {Interval(drain.Window)} of the last old block's seal, and then "
+            + "execution nodes upgrade"
+            + Some(drain.LostStops, "execution node loses its manual stop", "execution nodes lose their manual stop")
+            + Some(drain.AutoUpgrades, "execution node upgrades automatically", "execution nodes upgrade automatically")
+            + Some(drain.Absent, $"verification node is {late}", $"verification nodes are {late}");
+    }
+
     /// <summary>Describes the assumptions of the study's first set, and how the other sets differ.</summary>
     public static IReadOnlyList<string> Assumptions(WrittenScenario text, RealStudy real) =>
         [
@@ -117,10 +129,11 @@ internal static class StudyText
     {
         StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
         List<string> sentences = [];
-        if (real.Study.SwapsVerifiers && real.Study.Procedure.Restarts is var (before, after))
+        if (real.Study.TimesVerifiers && real.Study.Procedure.Restarts is var (before, after))
             sentences.Add("Under hcu, verification nodes do not stop, as in flow-go. Operators are assumed to restart "
                 + $"them from {Interval(before)} before the height to {Interval(after)} after it; "
                 + "'verifier-restarts' changes this, and with it the rate of halts.");
+        if (real.Study.Drain is { } drain) sentences.Add($"Drain: {Of(drain)}.");
         if (real.All.Any(one => one.Strategies.Contains(StrategySetup.Hcu) && !one.SwapsVerifiers))
             sentences.Add((real.All.Any(one => one.SwapsVerifiers) ? "With 'verifiers: like-execution'" : "Under hcu")
                 + ", verification nodes also stop at the height, unlike in flow-go.");

@@ -20,15 +20,16 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     /// <summary>How long before the activation height the first execution or verification node restarts under
     /// <c>hcu</c>.</summary>
     public SimDuration Reach => SimDuration.Max(Study.HasEarlyNodes ? EarlyLead : SimDuration.Zero,
-        Study.SwapsVerifiers ? Study.Procedure.Restarts.Before : SimDuration.Zero);
+        Study.TimesVerifiers ? Study.Procedure.Restarts.Before : SimDuration.Zero);
 
     /// <summary>How long before the activation height early nodes restart, so that they are running in time.</summary>
     public SimDuration EarlyLead => Study.Procedure.EarlyBy + World.Downtime + World.LoadState;
 
-    /// <summary>How long after the activation height the last manually restarted verification node is back online.
-    /// </summary>
-    public SimDuration Overrun =>
-        Study.SwapsVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
+    /// <summary>How long after the activation height the last node that operators restart is back online. After a
+    /// drain, catch-up adds 25%.</summary>
+    public SimDuration Overrun => Study.Drain is { } drain
+        ? (drain.Length + SimDuration.Max(World.Downtime, World.SwapDelay + World.LoadState)).Times(5, 4)
+        : Study.TimesVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
 
     /// <summary>The requested and actual share of joining execution nodes; null without joiners.</summary>
     public Analysis.Result.JoinerShare? JoinerShare => Study.Joiners is not { Share: var written } ? null : new(

@@ -116,6 +116,8 @@ public sealed class PlanRuleTests
                 "0.42.0", "0.42.0, protocol-versions: [0, 3], "
                     + "behaviours: [ { name: fees, sensitivity: 1, protocol-version: 3 } ]", StringComparison.Ordinal)
                 + " }"), "stops only after the first block of protocol version 3"),
+        ["DrainRules.OneBoundary"] = (Upgrades.DrainTests.Scripted("name: beacon-flag", ""), "a procedure for 'hcu'"),
+        ["DrainRules.Hazards"] = (Upgrades.DrainTests.Scripted("name: hcu", "absent-verifiers: 99"), "at most that"),
         ["MaxVersionRules.Enforced"] = (MaxVersionRuleTests.Text("name: beacon-flag"), "no node enforces a maximum"),
         ["MaxVersionRules.TooWide"] = (MaxVersionRuleTests.Text("name: hcu, initial-max-version: 0.42"),
             "write 'initial-max-version: 0.41'"),

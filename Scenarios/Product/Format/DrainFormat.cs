@@ -1,0 +1,67 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A <c>drain</c> as written, and its value without the boundary.</summary>
+internal sealed record WrittenDrain(YamlMapping Text, Drain Spec);
+
+/// <summary>The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>.</summary>
+internal static class DrainFormat
+{
+    private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
+
+    private static readonly Field<SimDuration> Window = new("window", Scalars.Duration(SimDuration.Zero, Longest),
+        "Each verification node restarts at a random time within this period after the last old block is sealed. "
+            + "ASSUMPTION.", "1m");
+
+    private static readonly Field<SimDuration> Deadline = new("deadline",
+        Scalars.Duration(SimDuration.FromSeconds(1), Longest),
+        "If nothing is sealed for this long while an execution node waits at the height, the window opens anyway.",
+        "15m");
+
+    private static readonly Field<SimDuration> Grace = new("grace", Scalars.Duration(SimDuration.Zero, Longest),
+        "This long after the window, execution nodes upgrade even if old verification nodes are still up.", "1m");
+
+    private static readonly Field<long> LostStops = new("lost-stops", Scalars.Whole(0, 10_000),
+        "Hazard: this many execution nodes restart after the version beacon, which erases their manual stop. They exit "
+            + "at the height, and return after the swap delay with the old image and --pause-execution.", "0");
+
+    private static readonly Field<long> AutoUpgrades = new("auto-upgrades", Scalars.Whole(0, 10_000),
+        "Hazard: this many more lose the stop, and return with the new image.", "0");
+
+    private static readonly Field<long> Absent = new("absent-verifiers", Scalars.Whole(0, 10_000),
+        "Hazard: the operators of this many verification nodes are absent.", "0");
+
+    private static readonly Field<SimDuration> AbsentFor = new("absent-for",
+        Scalars.Duration(SimDuration.FromSeconds(1), Longest), "How late those operators are. ASSUMPTION.", "10m");
+
+    private static readonly Field[] Keys = [Window, Deadline, Grace, LostStops, AutoUpgrades, Absent, AbsentFor];
+
+    public static readonly Field<WrittenDrain?> Key = new("drain",
+        StudyFormat.OrNone("{ window: 1m }", new Section<WrittenDrain?>("a drain", Keys, Build)),
+        "Under hcu: execution nodes stop executing at the height but stay up, verification nodes restart once the last "
+            + "old block is sealed, and execution nodes upgrade last. Its times are never compressed. In a study it "
+            + "implies 'verifiers: by-operator', and replaces 'verifier-restarts'.", "none")
+    { NoEstimateIf = drain => drain is not null };
+
+    /// <summary>The drain at the first boundary that governance sets; null without a drain.</summary>
+    public static Drain? Of(WrittenUpgrade upgrade, WrittenProtocol? protocol) =>
+        upgrade.Drain is { Spec: var drain } ? drain with { Boundary = Boundaries(protocol).FirstOrDefault() } : null;
+
+    public static IEnumerable<VersionBoundary> Boundaries(WrittenProtocol? protocol) => (protocol?.Governance ?? [])
+        .Select(act => act.Call).OfType<ContractCall.SetBoundary>().Select(set => set.Boundary).Distinct();
+
+    private static WrittenDrain Build(Values at)
+    {
+        T Of<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
+        return new WrittenDrain(at.Only(Keys).With(Window.Key, at.Node(Window) ?? Yaml.At(at.At, Window.Default)),
+            new Drain(Of(Window), Of(Deadline), Of(Grace))
+            {
+                LostStops = (int)Of(LostStops),
+                AutoUpgrades = (int)Of(AutoUpgrades),
+                Absent = (int)Of(Absent),
+                AbsentFor = Of(AbsentFor),
+            });
+    }
+}

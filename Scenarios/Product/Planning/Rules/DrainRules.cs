@@ -1,0 +1,41 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Checks that an upgrade can be drained.</summary>
+internal static class DrainRules
+{
+    /// <summary>A drain needs flow-go's height-coordinated upgrade, to one release at one boundary.</summary>
+    public static void OneBoundary(PlannedUpgrade plan)
+    {
+        if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;
+        if (plan.Spec.Strategy is not HeightCoordinatedUpgrade hcu)
+            throw at.Error($"'drain' is a procedure for 'hcu', not for '{plan.Text.WrittenStrategy.Name}'; remove it");
+        if (hcu.InitialRange is not null)
+            throw at.Error("under a maximum version, nodes exit at the boundary; remove 'drain' or 'max-version'");
+        if (hcu.VerifierFlag is not null || hcu.Others?.Verification is not null)
+            throw at.Error("in a drain, operators restart the verification nodes; remove their stop from 'strategy'");
+        if (DrainFormat.Boundaries(plan.Scenario.Protocol).Count() != 1 || plan.Spec.Releases is not [var release]
+            || !plan.Spec.Images[release.Image].Meets(drain.Boundary.Version)
+            || plan.Spec.Images[0].Meets(drain.Boundary.Version))
+            throw at.Error("'drain' needs exactly one 'version-boundary' under 'governance', above the first image's "
+                + "version, and one entry of 'releases' that meets it");
+    }
+
+    /// <summary>A hazard cannot strike more nodes than there are.</summary>
+    public static void Hazards(PlannedUpgrade plan)
+    {
+        if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;
+        Refuse(Role.Execution, drain.LostStops + drain.AutoUpgrades, "'lost-stops' and 'auto-upgrades' together");
+        Refuse(Role.Verification, drain.Absent, "'absent-verifiers'");
+
+        void Refuse(Role role, int struck, string keys)
+        {
+            int count = plan.Nodes.Count(node => node.Role == role && node.FirstEpoch == 0);
+            if (struck > count)
+                throw at.Error($"the first epoch has {Words.Count(count, $"{NodesFormat.NameOf(role)} node")}; write "
+                    + $"at most that many for {keys}");
+        }
+    }
+}

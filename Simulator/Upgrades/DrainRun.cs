@@ -1,0 +1,223 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>Carries out a <see cref="Drain"/>.</summary>
+/// <remarks>Operators see the finalized and sealed heights, the version beacons and their own node's executed height,
+/// and tell each other when they have stopped a verification node. Nodes on an older release than the first image take
+/// no part. A runbook's repair suspends the drain.</remarks>
+/// <param name="releases">Gives the release to an execution node that is stopped as outdated.</param>
+/// <param name="runbook">The runbook's executor; null without a runbook.</param>
+/// <param name="databaseOf">An execution node's database; null until it has one.</param>
+internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwaps releases, RunbookRun? runbook,
+    Func<int, IExecutionDatabase?> databaseOf, Luck luck)
+{
+    /// <summary>How often operators poll the chain and their nodes.</summary>
+    private static readonly SimDuration Interval = SimDuration.FromMilliseconds(500);
+
+    private readonly Executor[] executors = [.. context.Nodes.Select(_ => new Executor())];
+
+    /// <summary>The verification nodes that have yet to be stopped.</summary>
+    private readonly List<(int Node, SimTime Due, OpenActions.Entry Action)> verifiers = [];
+
+    private Phase phase;
+
+    /// <summary>The block that first emitted a beacon with the boundary; null if the newest beacon lacks it.</summary>
+    private Height? announcedIn;
+
+    private ulong newestBeacon;
+    private bool haveHazardsStruck;
+    private Height lastSealed;
+    private SimTime deadline = SimTime.Never;
+
+    private enum Phase : byte { AwaitingSeal, AwaitingVerifiers, Upgrading, CalledOff }
+
+    /// <summary>Until when operators keep execution stopped, or a node down, as far as is known yet.</summary>
+    public SimTime BusyUntil { get; private set; }
+
+    private Height Height => drain.Boundary.Height;
+
+    private Release Release => context.Spec.Releases[0];
+
+    public void Begin() => context.Attend(SimTime.Zero + Interval, 0, Look);
+
+    public void On(Notice notice)
+    {
+        if (notice is not Notice.ServiceEventEmitted { Event: ServiceEvent.VersionBeacon beacon, Block: var block }
+            || beacon.Sequence < newestBeacon) return;
+        newestBeacon = beacon.Sequence;
+        announcedIn = beacon.Boundaries.Any(one => one.Height == Height) ? announcedIn ?? block.Height : null;
+    }
+
+    /// <summary>Applies the operator's admin command or flag to a starting node's stop control.</summary>
+    public StopControl Adjusted(int node, StopControl control) => StepAtStart(node) switch
+    {
+        DrainStep.StopSet => control.Set(Height, exits: false)!,
+        DrainStep.Paused => control with { IsStopped = true },
+        _ => control,
+    };
+
+    public void Started(SimTime now, int node)
+    {
+        DrainStep? step = StepAtStart(node);
+        executors[node].HasStop = step is DrainStep.StopSet;
+        if (step is { } taken) Report(now, taken, node);
+    }
+
+    /// <summary>Handles a node that exited at the boundary: until its turn, it must serve chunk data.</summary>
+    /// <returns>False if the node gets the release now.</returns>
+    public bool Holds(SimTime now, int node)
+    {
+        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution
+            || executors[node].IsAutomatic || IsNew(context.Installations.NextOf(node))) return false;
+        executors[node].HasExited = true;
+        context.Restarts.StartAfter(context.Reactions.SwapDelay(node, context.Installations.OnDisk(node)), now, node);
+        return true;
+    }
+
+    private DrainStep? StepAtStart(int node)
+    {
+        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution || !IsOld(node)) return null;
+        if (executors[node].HasExited && IsAtHeight(node)) return DrainStep.Paused;
+        if (announcedIn is null && context.Chain.Final < Height && TakesPart(node)) return DrainStep.StopSet;
+        return executors[node].HasStop ? DrainStep.StopLost : null;
+    }
+
+    private void Look(SimTime now)
+    {
+        if (!haveHazardsStruck && context.Chain.Sealed >= announcedIn) LoseStops(now);
+        if (context.Chain.Final >= Height && now >= Release.At && runbook?.IsRepairing(now) != true)
+        {
+            if (phase == Phase.AwaitingSeal) AwaitSeal(now);
+            RestartVerifiers(now);
+            if (phase == Phase.AwaitingVerifiers) AwaitVerifiers(now);
+            if (phase == Phase.Upgrading) UpgradeExecution(now);
+        }
+
+        if (phase < Phase.Upgrading || verifiers.Count > 0 || (phase == Phase.Upgrading && Waiting().Any()))
+            context.Attend(now + Interval, 0, Look);
+    }
+
+    private void LoseStops(SimTime now)
+    {
+        haveHazardsStruck = true;
+        foreach ((int place, int node) in Old(Role.Execution).Where(TakesPart).Reverse()
+            .Take(drain.AutoUpgrades + drain.LostStops).Index())
+        {
+            executors[node].IsAutomatic = place < drain.AutoUpgrades;
+            if (!context.Restarts.IsUp(node)) continue;
+            context.Give(now, node, new Order.Stop(StopCause.Crash));
+            context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
+        }
+    }
+
+    /// <summary>The deadline runs only while the wait holds up an execution node, and no incident is open. Giving up on
+    /// a backlog would not resume execution any sooner.</summary>
+    private void AwaitSeal(SimTime now)
+    {
+        bool holdsUp = Waiting().Any(IsAtHeight);
+        if (holdsUp) Busy(now);
+        if (!holdsUp || deadline == SimTime.Never || context.Chain.Sealed != lastSealed || runbook?.IsOpen == true)
+            (lastSealed, deadline) = (context.Chain.Sealed, now + drain.Deadline);
+        bool isSealed = lastSealed.Next >= Height;
+        if (!isSealed && now < deadline) return;
+        if (announcedIn is null) CallOff(now);
+        else OpenWindow(now, isSealed ? DrainStep.Sealed : DrainStep.SealOverdue);
+    }
+
+    private void OpenWindow(SimTime now, DrainStep why)
+    {
+        Report(now, why);
+        (phase, deadline) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
+        (Luck.Purpose turns, ulong[] keys) = (luck.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
+        foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
+        {
+            SimTime due = now + new SimDuration(Luck.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
+            verifiers.Add((node, place < drain.Absent ? due + drain.AbsentFor : due,
+                context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
+        }
+    }
+
+    private void RestartVerifiers(SimTime now)
+    {
+        foreach ((int node, _, OpenActions.Entry action) in verifiers.Where(one => IsDue(one.Node, one.Due)))
+        {
+            action.Done();
+            if (!IsOld(node)) continue;
+            context.Restarts.Rework(now, node, [new Order.Install(Release.Image)]);
+            Busy(context.Restarts.DueAt(node));
+        }
+
+        verifiers.RemoveAll(one => IsDue(one.Node, one.Due));
+        if (verifiers.Count > 0) Busy(now);
+
+        bool IsDue(int node, SimTime due) => due <= now || !IsOld(node);
+    }
+
+    private void AwaitVerifiers(SimTime now)
+    {
+        if (verifiers.Count > 0 && now < deadline) return;
+        phase = Phase.Upgrading;
+        if (verifiers.Count == 0) Report(now, DrainStep.VerifiersDown);
+        foreach ((int node, _, _) in verifiers) Report(now, DrainStep.VerifierOverdue, node);
+    }
+
+    /// <summary>Upgrades the nodes that have executed the last old block. One that lags keeps its image until then.
+    /// </summary>
+    private void UpgradeExecution(SimTime now)
+    {
+        foreach (int node in Waiting().Where(IsAtHeight))
+        {
+            bool isUp = context.Restarts.IsUp(node);
+            if (!isUp && !executors[node].HasExited) continue;
+            executors[node].IsReleased = true;
+            context.Give(now, node, new Order.Stop(StopCause.Outdated));
+            if (!isUp) releases.Stopped(now, node, IsNew);
+            Busy(now + context.Reactions.SwapDelay(node, Release.Image));
+        }
+    }
+
+    /// <summary>A stop that has taken effect cannot be lifted, so the nodes restart.</summary>
+    private void CallOff(SimTime now)
+    {
+        phase = Phase.CalledOff;
+        Report(now, DrainStep.Unannounced);
+        foreach (int node in Waiting().Where(context.Restarts.IsUp))
+        {
+            context.Restarts.Rework(now, node, []);
+            Busy(context.Restarts.DueAt(node));
+        }
+    }
+
+    private IEnumerable<int> Waiting() => Old(Role.Execution).Where(node => !executors[node].IsReleased);
+
+    private IEnumerable<int> Old(Role role) => Enumerable.Range(0, executors.Length)
+        .Where(node => context.Nodes[node].Role == role && context.Chain.HasRoot(node) && IsOld(node));
+
+    private bool IsNew(Image image) => image.Meets(drain.Boundary.Version);
+
+    private bool IsOld(int node) => !IsNew(context.Installations.ImageOf(node));
+
+    private bool TakesPart(int node) =>
+        context.Installations.ImageOf(node).Version?.CompareTo(context.Spec.Images[0].Version) >= 0;
+
+    private bool IsAtHeight(int node) => databaseOf(node)?.LastExecuted.Next >= Height;
+
+    private void Busy(SimTime until) => BusyUntil = SimTime.Max(BusyUntil, until);
+
+    private void Report(SimTime now, DrainStep step, int node = 0) =>
+        context.Report(now, node, new Notice.Draining(step, Height));
+
+    /// <summary>What an execution node's operator knows.</summary>
+    private sealed class Executor
+    {
+        public bool HasStop { get; set; }
+
+        /// <summary>Whether the node exited at the boundary before its turn.</summary>
+        public bool HasExited { get; set; }
+
+        /// <summary>Whether automatic upgrades were left on.</summary>
+        public bool IsAutomatic { get; set; }
+
+        /// <summary>Whether the node's upgrade has begun.</summary>
+        public bool IsReleased { get; set; }
+    }
+}

@@ -1,0 +1,151 @@
+using FlowSim.Tests.Scenarios.Rules;
+using static FlowSim.Chain.DrainStep;
+using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
+
+namespace FlowSim.Tests.Upgrades;
+
+/// <summary>A drain, its deadlines and its hazards, with every chunk changed. The height is planned for 96 s.</summary>
+public sealed class DrainTests
+{
+    private const string Study = "strategies: hcu, change: { chunks-affected: 100% }, "
+        + "rollout: { waves: 1, over: 20s }, operators: { downtime: 2s, swap-delay: 5s }";
+
+    private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }";
+
+    [Test]
+    public void Each_step_waits_for_the_one_before()
+    {
+        Drained run = Drain("");
+        Assert.That(run.Steps, Is.EqualTo([StopSet, Stopped, Sealed, VerifiersDown]));
+        double seal = run.Trace.First(one => one.Notice is Notice.Finalized { Block.Payload: Payload.Main payload }
+            && payload.LastSeal.Height.Next == run.Height).At.TotalSeconds;
+        Assert.That(run.Stops(Role.Verification), Has.Length.EqualTo(4).And.All.InRange(seal, seal + 21));
+        Assert.That(run.Stops(Role.Execution), Has.Length.EqualTo(3).And.All.EqualTo(run.Stops(Role.Verification)[3]));
+        Assert.That((run.IsUpgraded, run.Trace.Who<Notice.ChunkFault>().Length), Is.EqualTo((true, 0)));
+        Assert.That(run.Story.Count(line => line.Contains("Drain: ", StringComparison.Ordinal)), Is.EqualTo(4));
+    }
+
+    [Long]
+    [TestCase("faults: []")]
+    [TestCase("faults: [ { pause: { role: execution }, during: 70s..150s } ]")]
+    [TestCase("processing: { execute-block: 3s }")]
+    public void A_drain_survives_what_halts_restarts_at_the_height(string backlog)
+    {
+        Drained run = Drain("deadline: 20s", backlog);
+        Assert.That(run.Steps, Is.EqualTo([StopSet, Stopped, Sealed, VerifiersDown]));
+        Assert.That(run.IsUpgraded);
+        Assert.That(new Drained(Runs($"{Study}, verifiers: by-operator, verifier-restarts: {{ before: 0s, after: 0s }}",
+            Nodes, backlog)[0]).IsUpgraded, Is.False);
+    }
+
+    [Test, Long]
+    public void A_lagging_execution_node_keeps_its_image_until_the_height()
+    {
+        Drained run = Drain("", "faults: [ { pause: { nodes: [execution-001] }, during: 70s..160s } ]");
+        Assert.That(run.Stops(Role.Execution).Select(at => at > 160), Is.EqualTo([false, false, true]));
+        Assert.That(run.Trace.Select(one => one.Notice).OfType<Notice.Executed>()
+            .GroupBy(one => one.Result.BlockId, one => one.Result.Id).Max(ids => ids.Distinct().Count()),
+            Is.EqualTo(1));
+    }
+
+    [Long]
+    [TestCase("lost-stops: 3", Paused, 3, true)]
+    [TestCase("lost-stops: 1", StopLost, 1, true)]
+    [TestCase("auto-upgrades: 1, absent-verifiers: 4, absent-for: 30s", StopLost, 1, false)]
+    [TestCase("absent-verifiers: 4, absent-for: 30s", VerifierOverdue, 0, true)]
+    [TestCase("absent-verifiers: 2, absent-for: 90s, grace: 5s", VerifierOverdue, 2, true)]
+    [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 5s", VerifierOverdue, 3, false)]
+    public void A_hazard_halts_sealing_only_if_all_verifiers_of_a_chunk_have_the_other_image(
+        string hazard, DrainStep step, int nodes, bool survives)
+    {
+        Drained run = Drain(hazard);
+        Assert.That((run.Times(step).Length, run.IsUpgraded), Is.EqualTo((nodes, survives)));
+        Assert.That(run.Stops(Role.Verification), Has.Length.EqualTo(4));
+    }
+
+    [Test, Long]
+    public void Execution_resumes_after_the_deadline_even_beyond_the_planned_end()
+    {
+        Drained run = Drain("deadline: 5m", "faults: [ { pause: { role: verification }, during: 80s..1h } ]");
+        Assert.That(run.Times(SealOverdue).Single() - run.Times(Stopped)[0], Is.EqualTo(300).Within(1));
+        Assert.That(run.Trace.Any(one => one.Notice is Notice.Executed done && done.Result.Height > run.Height));
+    }
+
+    [Test, Long]
+    public void The_runbook_repairs_a_failed_drain()
+    {
+        Drained run = new(Runs($"{Study}, recovery: {{ for: 2m, diagnosis: 10s }}, "
+            + "drain: { window: 10s, grace: 0s, absent-verifiers: 4, absent-for: 1m }", Nodes)[0]);
+        Assert.That(run.Trace.At<Notice.Diagnosed>(0).Single().Cause, Is.EqualTo(IncidentCause.RefusingVerifiers));
+        Assert.That(run.IsUpgraded);
+    }
+
+    [Test, Long]
+    public void Without_a_beacon_execution_resumes_on_the_old_image()
+    {
+        PlannedRun planned = Runs($"{Study}, drain: {{}}", Nodes)[0];
+        Drained run = new(planned, planned.Spec with { Protocol = planned.Spec.Protocol! with { Governance = [] } });
+        Assert.That(run.Steps, Is.EqualTo([StopSet, Stopped, Unannounced]));
+        Assert.That(run.Stops(Role.Verification), Is.Empty);
+        Assert.That(run.LastSealed, Is.GreaterThan(run.Height));
+    }
+
+    [Test]
+    public void Only_hcu_drains_and_never_in_compressed_time()
+    {
+        IReadOnlyList<PlannedRun> runs = Runs("strategies: [hcu, rolling], drain: {}, rollout: { over: 10h }");
+        Assert.That(runs.Select(run => run.Spec.Upgrade!.Drain?.Window.TotalSeconds),
+            Is.EqualTo((double?[])[60, null]));
+        Assert.That(runs[0].Scenario.Compression, Is.Null);
+        Assert.That(Warnings(Runs("strategies: rolling, drain: {}")), Has.One.StartsWith("'drain' applies only"));
+        Assert.That(Runs("drain: none").Select(run => run.Id), Is.EqualTo(Runs("").Select(run => run.Id)));
+    }
+
+    [TestCase("drain: {}, verifiers: like-execution", "write 'verifiers: by-operator'")]
+    [TestCase("drain: {}, max-version: exact", "remove 'drain' or 'max-version'")]
+    [TestCase("drain: { lost-stops: 3, auto-upgrades: 2 }", "has 4 execution nodes")]
+    [TestCase("drain: 1m", "{ window: 1m }")]
+    public void A_contradiction_is_refused_at_its_line(string study, string advice) => Assert.That(() => Runs(study),
+        Throws.TypeOf<ScenarioException>().With.Message.StartsWith("s.yaml:6:").And.Message.Contains(advice));
+
+    internal static string Scripted(string strategy, string drain) =>
+        MaxVersionRuleTests.Text(strategy, "version: 0.42.0", more: $", drain: {{ {drain} }}");
+
+    private static Drained Drain(string keys, params string[] others) =>
+        new(Runs($"{Study}, drain: {{ window: 20s, {keys} }}", [Nodes, .. others])[0]);
+
+    private sealed class Drained
+    {
+        private readonly RunSpec spec;
+
+        public Drained(PlannedRun run, RunSpec? instead = null)
+        {
+            (spec, Height) = (instead ?? run.Spec, new Height(ActivationOf(run)));
+            (RunObserver observer, LandmarkLog log) = (new(default, spec, 0), new());
+            RunResult result = Simulation.Run(
+                spec, [.. OracleCatalogue.All(spec), observer, log, new Listener(Trace.Add)]);
+            Story = RunStory.Of(spec, observer.Measure(result), log, compression: null).Lines(18);
+        }
+
+        public List<TraceEvent> Trace { get; } = [];
+
+        public IReadOnlyList<string> Story { get; }
+
+        public Height Height { get; }
+
+        public IEnumerable<DrainStep> Steps =>
+            Trace.Select(one => one.Notice).OfType<Notice.Draining>().Select(one => one.Step).Distinct();
+
+        public Height LastSealed => ((Payload.Main)Trace.At<Notice.Finalized>(0)[^1].Block.Payload!).LastSeal.Height;
+
+        public bool IsUpgraded => LastSealed.Value > Height.Value + 50;
+
+        public double[] Times(DrainStep step) => Times(one => one.Notice is Notice.Draining own && own.Step == step);
+
+        public double[] Stops(Role role) =>
+            Times(one => one.Notice is Notice.Ending && spec.Nodes[one.Node.Index].Role == role);
+
+        private double[] Times(Func<TraceEvent, bool> isIt) =>
+            [.. Trace.Where(isIt).Select(one => one.At.TotalSeconds)];
+    }
+}
