@@ -133,7 +133,7 @@ internal sealed class StructuralZeros
     private StructuralZero? Of(CaseKind? kind, CaseGroup? group)
     {
         if (upgrade.Images.Any(image => image.Bugs.Any(bug => bug.ChancePerBillion > 0))) return null;
-        if (upgrade.Images.All(image => image.Behaviours.All(entry => entry.Behaviour.SensitivityPerBillion == 0)))
+        if (upgrade.Images.All(image => image.Behaviours.All(entry => !entry.Behaviour.ChangesChunks)))
             return StructuralZero.SameRules;
         if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
         if (IsRecovered) return null;

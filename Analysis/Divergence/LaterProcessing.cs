@@ -53,8 +53,9 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
         (bool isWrong, bool isSeen) = (false, false);
         foreach (Chunk chunk in result.Chunks)
         {
-            ChunkOutcome outcome = own.Outcome(sensitivity, chunk.Start, chunk.Content);
-            isWrong |= !outcome.Matches(specified.Outcome(sensitivity, chunk.Start, chunk.Content));
+            bool isSystem = result.IsSystemChunk(chunk.Index);
+            ChunkOutcome outcome = own.OnChunk(isSystem).Outcome(sensitivity, chunk.Start, chunk.Content);
+            isWrong |= !outcome.Matches(specified.OnChunk(isSystem).Outcome(sensitivity, chunk.Start, chunk.Content));
             isSeen |= !outcome.Matches(chunk.Outcome);
         }
 

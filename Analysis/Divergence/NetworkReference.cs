@@ -148,7 +148,8 @@ internal sealed class NetworkReference
         group.Result.Chunks.Any(chunk => !OutcomeOf(group.Rules, group.Result, chunk).Matches(chunk.Outcome));
 
     private ChunkOutcome OutcomeOf(int image, ExecutionResult result, Chunk chunk) =>
-        behaviours[image].Of(result.Height, result.State, result.Timestamp).Outcome(chance, chunk.Start, chunk.Content);
+        behaviours[image].Of(result.Height, result.State, result.Timestamp).OnChunk(result.IsSystemChunk(chunk.Index))
+            .Outcome(chance, chunk.Start, chunk.Content);
 
     /// <summary>The execution nodes that computed one result.</summary>
     private sealed record Group(ExecutionResult Result)

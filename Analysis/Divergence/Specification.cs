@@ -345,8 +345,9 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
         for (int i = 0; i < wrong.Length; i++)
         {
             Chunk chunk = result.Chunks[i];
-            end = behaviour.Execute(sensitivity, end, chunk.Content);
-            ChunkOutcome right = behaviour.Outcome(sensitivity, chunk.Start, chunk.Content);
+            Behaviour rules = behaviour.OnChunk(result.IsSystemChunk(i));
+            end = rules.Execute(sensitivity, end, chunk.Content);
+            ChunkOutcome right = rules.Outcome(sensitivity, chunk.Start, chunk.Content);
             wrong[i] = !right.Matches(chunk.Outcome);
             hasWrongEvents |= right.Events != chunk.Events;
             if (wrong[i] && right.Approves(chunk.Outcome)) unverifiable = [.. unverifiable, i];

@@ -97,7 +97,11 @@ public sealed class StartRecorder(Scene scene)
         if (current[node] is not { } open) return;
         open.Works(at);
         if (execution.IsExposed)
-            open.Exposed(facts.Result.BlockId, facts.Result.Chunks.Count, ChanceOf(node, facts));
+        {
+            // The system chunk is at least as likely to differ as any other, and more likely only if it always does.
+            open.Exposed(facts.Result.BlockId, facts.Result.Chunks.Count, ChanceOf(node, facts, isSystem: true));
+        }
+
         if (facts.IsWrong)
         {
             open.Wrong(height, at);
@@ -119,7 +123,8 @@ public sealed class StartRecorder(Scene scene)
         if (current[node] is { } open)
         {
             open.Works(verdict.At);
-            if (verdict.IsExposed) open.Exposed(facts.Result.BlockId, 1, ChanceOf(node, facts));
+            if (verdict.IsExposed)
+                open.Exposed(facts.Result.BlockId, 1, ChanceOf(node, facts, facts.Result.IsSystemChunk(verdict.Chunk)));
             if (verdict.IsWrong)
             {
                 open.Wrong(facts.Result.Height, verdict.At);
@@ -184,8 +189,8 @@ public sealed class StartRecorder(Scene scene)
     /// The probability that a node's result for one chunk differs from the specified one. For verification nodes, rule
     /// changes that affect only registers are excluded, because the chunk is approved under both rules.
     /// </summary>
-    private double ChanceOf(int node, ResultFacts facts) =>
-        Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified,
+    private double ChanceOf(int node, ResultFacts facts, bool isSystem) =>
+        Sensitivity.Between(scene.BehaviourOf(node, facts.Result).OnChunk(isSystem), facts.Specified.OnChunk(isSystem),
             part => part.Difference != Difference.Register || scene.RoleOf(node) != Role.Verification);
 
     /// <summary>Records the detection of a node's diverged state, which its current process may have

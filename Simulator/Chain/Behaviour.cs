@@ -68,6 +68,12 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
         : Key == 0 ? []
         : [this];
 
+    /// <summary>Whether every block's system chunk differs, whatever the sensitivity.</summary>
+    internal bool ChangesSystemChunk { get; init; }
+
+    /// <summary>Whether any chunk can differ.</summary>
+    internal bool ChangesChunks => SensitivityPerBillion > 0 || ChangesSystemChunk;
+
     private Sum? Terms { get; init; }
 
     Behaviour IBehaviours.Of(Height height, CommittedState? state) => this;
@@ -97,6 +103,13 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
         return last.Differs(chance, content) ? before.Altered(last.Difference, last.Key) : before;
     }
 
+    /// <summary>This behaviour with the sensitivity that applies to a system chunk, or to any other.</summary>
+    internal Behaviour OnChunk(bool isSystem) => !isSystem || !ChangesSystemChunk ? this : this with
+    {
+        SensitivityPerBillion = Billion,
+        Terms = Terms is var (rest, last) ? new Sum(rest.OnChunk(isSystem), last.OnChunk(isSystem)) : null,
+    };
+
     /// <summary>Combines this behaviour with another; each affects its own chunks. Order and repetition do not matter.
     /// </summary>
     /// <param name="part">A single behaviour, not a combination.</param>
@@ -107,7 +120,11 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
         if (part.Key == 0 || part.Key == last.Key) return this;
         if (part.Key < last.Key) return rest.Plus(part).Plus(last);
         long ofAny = Billion - ((Billion - SensitivityPerBillion) * (Billion - part.SensitivityPerBillion) / Billion);
-        return new Behaviour(Mix64.Then(Key, part.Key), ofAny) { Terms = new Sum(this, part) };
+        return new Behaviour(Mix64.Then(Key, part.Key), ofAny)
+        {
+            Terms = new Sum(this, part),
+            ChangesSystemChunk = ChangesSystemChunk || part.ChangesSystemChunk,
+        };
     }
 
     /// <summary>A combination of behaviours, as a linked list.</summary>

@@ -72,6 +72,8 @@ public sealed record ExecutionResult(
         var state = new Commitment(Mix64.Then(33, root.Id.Value));
         return Of(root, default, [new Chunk(0, Chunk.ContentOf(root.Id, 0, default), state, state)], null, contracts);
     }
+
+    internal bool IsSystemChunk(int index) => index == Chunks.Count - 1;
 }
 
 /// <summary>An execution result signed by an execution node.</summary>

@@ -245,8 +245,8 @@ internal static class BlockExecution
             ulong content = machine.DrawsChunksByHeight
                 ? Chunk.ContentAt(planned.Block.Height, i)
                 : Chunk.ContentOf(planned.Block.Id, i, collection);
-            if (machine.Outcome(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content)
-                is not (Commitment end, ulong emitted, ulong registers)) return null;
+            if (machine.Outcome(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content,
+                isSystem: i == guarantees.Length) is not (Commitment end, ulong emitted, ulong registers)) return null;
             chunks[i] = new Chunk(i, content, state, end) { Events = emitted, Registers = registers };
             state = end;
         }

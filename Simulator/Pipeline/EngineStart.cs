@@ -107,9 +107,9 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
 
     /// <summary>A chunk's outcome, including events and registers.</summary>
     internal ChunkOutcome? Outcome(
-        Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content)
+        Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content, bool isSystem = false)
     {
-        ChunkOutcome? outcome = rules.Of(height, state, timestamp).Outcome(chance, start, content);
+        ChunkOutcome? outcome = rules.Of(height, state, timestamp).OnChunk(isSystem).Outcome(chance, start, content);
         for (int i = 0; i < Bugs.Count && outcome is { } right; i++)
         {
             if (Bugs[i].Strikes(chance, height, state, content)) outcome = Bugs[i].OutcomeOf(right, Process);

@@ -138,7 +138,8 @@ public sealed class VerificationEngine : IEngine
         if (job is not Job.Verify verify || queue.Find(verify.Result.Id, verify.Chunk) is not { } done) return;
         ExecutionResult result = verify.Result;
         Chunk chunk = result.Chunks[verify.Chunk];
-        if (machine.Outcome(result.Height, result.State, result.Timestamp, chunk.Start, chunk.Content) is not { } own)
+        if (machine.Outcome(result.Height, result.State, result.Timestamp, chunk.Start, chunk.Content,
+            result.IsSystemChunk(chunk.Index)) is not { } own)
         {
             // The chunk stays in the persisted queue, so it is retried after the restart.
             into.Report(new Notice.ChunkCrashed(result.BlockId, result.Height));

@@ -261,6 +261,9 @@ public sealed record ScenarioGrid(WrittenGrid Text)
 
     private static WrittenUpgrade At(WrittenUpgrade text, double? sensitivity, double? bugChance)
     {
+        if (sensitivity is not null && text.ImageTexts.SelectMany(image => image.Behaviours)
+            .FirstOrDefault(one => one.Value.Behaviour.ChangesSystemChunk) is { Name.At: var at })
+            throw at.Error("a grid's 'sensitivities' apply to all chunks alike; remove them, or 'system-chunk'");
         long? perBillion = sensitivity is { } share ? (long)Math.Round(share * Billion) : null;
         long? bugsPerBillion = bugChance is { } chance ? (long)Math.Round(chance * Billion) : null;
         return text with

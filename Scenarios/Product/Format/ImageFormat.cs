@@ -63,6 +63,11 @@ public static class ImageFormat
         Synonyms = ["chunks-affected", "chance"],
     };
 
+    internal static readonly Field<bool> SystemChunk = new("system-chunk", Scalars.Truth,
+        "Whether the rules change every block's system chunk, as a new system transaction does. The share of affected "
+        + "chunks then applies to the others.", "false")
+    { NoEstimateIf = isOn => isOn };
+
     internal static readonly Field<long> ForVersion = new("protocol-version", Scalars.Version(LastVersion),
         "Applies only to blocks with this protocol state version.", "all blocks");
 
@@ -95,8 +100,8 @@ public static class ImageFormat
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
-            "an image behaviour", [BehaviourName, Sensitivity, DifferenceFormat.Key, .. Conditions], Behaviour),
-            0, 100),
+            "an image behaviour", [BehaviourName, Sensitivity, SystemChunk, DifferenceFormat.Key, .. Conditions],
+            Behaviour), 0, 100),
         "How the image executes and verifies chunks. The first matching entry applies, but under compiled-height and "
         + "compiled-time all do. Without one, the image keeps the original rules.");
 
@@ -197,6 +202,7 @@ public static class ImageFormat
             new Behaviour(Mix64.OfText(at.Get(BehaviourName)), (long)Math.Round(at.Get(Sensitivity) * Billion))
             {
                 Difference = at.Or(DifferenceFormat.Key, default),
+                ChangesSystemChunk = at.Or(SystemChunk, false),
             })
         {
             ExecutionVersion = at.Has(ForExecution) ? (ulong)at.Get(ForExecution) : null,

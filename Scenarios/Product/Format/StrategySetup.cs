@@ -109,10 +109,17 @@ internal sealed record PlannedChange(
     /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }
 
+    /// <inheritdoc cref="Behaviour.ChangesSystemChunk"/>
+    public bool ChangesSystemChunk { get; init; }
+
     /// <summary>The version of the new image in studies.</summary>
     public static string NewVersion(bool isPatch) => isPatch ? "0.41.1" : "0.42.0";
 
     /// <summary>The new image's <c>behaviours</c> key, optionally restricted to some blocks.</summary>
     public YamlMapping Rules(params IReadOnlyList<(string, object?)> condition) => Mapping(("behaviours", List(Mapping(
-        [("name", "new-rules"), ("sensitivity", ChunksAffected), DifferenceFormat.Entry(Difference), .. condition]))));
+    [
+        ("name", "new-rules"), ("sensitivity", ChunksAffected),
+        (ImageFormat.SystemChunk.Key, ChangesSystemChunk ? true : null), DifferenceFormat.Entry(Difference),
+        .. condition,
+    ]))));
 }

@@ -86,13 +86,14 @@ internal static class StudyFormat
     { AppliesToOrderings = true };
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys, ReleaseRules.Key],
+        [Changed, ImageFormat.SystemChunk, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys, ReleaseRules.Key],
         at => new StudyChange(at.Or(Changed, ReleaseRules.Of(at) is null ? Percent : 0), at.Or(Bug, null))
         {
             Rules = ReleaseRules.Of(at),
             Costs = ReleaseCosts.Of(at),
             Difference = at.Or(DifferenceFormat.Key, default),
             IsPatch = at.Or(Release, false),
+            ChangesSystemChunk = at.Or(ImageFormat.SystemChunk, false),
         })
     { Advice = KeyHints.Empty },
         "What the release changes.")
@@ -129,9 +130,14 @@ internal static class StudyFormat
         Synonyms = ["lead", "stage", "staging"],
     };
 
+    private static readonly Field<bool> Roles = new("roles",
+        Choices.Of("the roles to upgrade", [("all", false), ("execution-and-verification", true)]),
+        "Under hcu. execution-and-verification: as in Flow's guide, the other roles keep the old image, so there are "
+            + "no waves.", "all");
+
     private static readonly Field<StudyRollout> Rollout = new("rollout",
         new Section<StudyRollout>("the rollout of a study",
-            [Waves, Over, Across, MaxOffline, Never, Staged, CanaryFormat.Key], RolloutOf)
+            [Waves, Over, Across, MaxOffline, Never, Staged, CanaryFormat.Key, Roles], RolloutOf)
         {
             Advice = KeyHints.Empty,
         },
@@ -308,6 +314,7 @@ internal static class StudyFormat
         {
             Staged = at.Or(Staged, SimDuration.Zero) > SimDuration.Zero ? at.Get(Staged) : null,
             Canary = at.Or(CanaryFormat.Key, null),
+            SparesOtherRoles = at.Or(Roles, false),
         };
 
     private static YamlMapping RestoresOf(Values at)

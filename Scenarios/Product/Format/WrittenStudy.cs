@@ -82,6 +82,9 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
 
     /// <summary>Whether the release raises only the patch number.</summary>
     public bool IsPatch { get; init; }
+
+    /// <inheritdoc cref="Behaviour.ChangesSystemChunk"/>
+    public bool ChangesSystemChunk { get; init; }
 }
 
 /// <summary>A bug in a study's release.</summary>
@@ -104,6 +107,14 @@ internal sealed record StudyRollout(
 
     /// <summary>The nodes upgraded before the first wave; null for none.</summary>
     public StudyCanary? Canary { get; init; }
+
+    /// <summary>Whether <c>hcu</c> upgrades only execution and verification nodes.</summary>
+    public bool SparesOtherRoles { get; init; }
+
+    /// <summary>The roles that get the release under a strategy.</summary>
+    public IEnumerable<Role> RolesUnder(StrategySetup strategy) => SparesOtherRoles && strategy == StrategySetup.Hcu
+        ? strategy.StopsAtActivation
+        : NodesFormat.Roles.Select(role => role.Role);
 }
 
 /// <summary>The nodes that join during a study.</summary>

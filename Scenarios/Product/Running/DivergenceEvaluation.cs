@@ -56,6 +56,8 @@ internal static class DivergenceEvaluation
     {
         string? rules = Shares(images.SelectMany(image => image.Behaviours)
             .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
+        if (images.SelectMany(image => image.Behaviours).Any(entry => entry.Behaviour.ChangesSystemChunk))
+            rules += ", and every system chunk where 'system-chunk' is set";
         string? bugs = Shares(
             images.SelectMany(image => image.Bugs).Select(bug => (bug.ChancePerBillion, bug.Difference)));
         return rules is null && bugs is null

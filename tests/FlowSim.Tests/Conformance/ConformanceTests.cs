@@ -172,7 +172,7 @@ public sealed class ConformanceTests
         }));
         Assert.That(lines, Does.Contain("semver  3 files  385 cases, 1 mismatches, 2 not replayed")
             .And.Contain("version-beacon-validate  1 files  49 cases, 0 mismatches"));
-        Assert.That(lines[^1], Is.EqualTo("511 cases, 1 mismatches, 3 not replayed"));
+        Assert.That(lines[^1], Is.EqualTo("524 cases, 1 mismatches, 3 not replayed"));
     }
 
     [Test]

@@ -144,7 +144,7 @@ internal static class BehaviourRules
 
     /// <summary>Whether two behaviours can give different results for some chunk.</summary>
     public static bool Differ(Behaviour one, Behaviour other) =>
-        one != other && one.SensitivityPerBillion + other.SensitivityPerBillion > 0;
+        one != other && (one.ChangesChunks || other.ChangesChunks);
 
     /// <summary>How an image executes the first blocks of the run.</summary>
     private static Behaviour AtFirst(Image image, PlannedRun run) => image.FirstOf(entry =>

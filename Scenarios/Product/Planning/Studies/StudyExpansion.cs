@@ -35,7 +35,8 @@ internal static class StudyExpansion
         // Use no grid when sensitivity analysis varies an input: grid cell names contain the share of affected chunks,
         // which may change.
         bool isGrid = StudyArms.IsGrid(text) && !worlds.Any(other => other.IsInput);
-        bool isOfRules = real.TrueForAll(one => one.Study.Change is { Rules: not null, ChunksAffected: 0, Bug: null });
+        bool isOfRules = real.TrueForAll(one =>
+            one.Study.Change is { Rules: not null, ChunksAffected: 0, ChangesSystemChunk: false, Bug: null });
         YamlMapping expanded = Over(text, variants[0], planned, isGrid);
         YamlMapping unasked = Question.Aggregate(expanded, (all, key) => all.With(key, null));
         YamlMapping printed = isGrid && unasked.Entries.Count == expanded.Entries.Count ? expanded
@@ -193,6 +194,7 @@ internal static class StudyExpansion
             StudySchedule.Seconds(schedule.ActivationTime), study.Change.Difference)
         {
             Cap = study.Cap,
+            ChangesSystemChunk = study.Change.ChangesSystemChunk,
             SwapsVerifiers = study.SwapsVerifiers,
         };
         UpgradePlan plan = arm.Strategy.PlanFor(change);

@@ -79,6 +79,8 @@ internal static class StudyNotes
                 + (studies.Any(one => one.Drain is not null) ? ", and 'drain' replaces it" : "");
         if (IsIdle(one => one.Procedure.Drain is not null, one => one == StrategySetup.Hcu))
             yield return "'drain' applies only to hcu, which is not among the 'strategies'";
+        if (IsIdle(one => one.Rollout.SparesOtherRoles, one => one == StrategySetup.Hcu))
+            yield return "'roles' applies only to hcu, which is not among the 'strategies'";
         if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
@@ -111,7 +113,8 @@ internal static class StudyNotes
             + (world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
         (long Share, SimDuration Time, string Key, string Span, string Effect)[] causes =
         [
-            (study.CountsCriticalChunks ? 0 : study.Change.ChunksAffected, waves.Length, "'chunks-affected",
+            (study.CountsCriticalChunks || study.Change.ChangesSystemChunk ? 0 : study.Change.ChunksAffected,
+                waves.Length, "'chunks-affected",
                 "of the rollout", "will show exposure but hardly any divergence from the change"),
             (study.Change.Bug?.ChunksAffected ?? 0, real.WindowUntil - real.WavesFrom,
                 "the bug's 'chunks-affected", "after the first wave begins", "will seldom trigger the bug"),

@@ -52,7 +52,9 @@ internal static class StudyText
         yield return FormattableString.Invariant(
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
         yield return $"The {(study.Change.IsPatch ? "patch " : "")}release changes "
-            + $"{Share(study.Change.ChunksAffected)} of chunks"
+            + (study.Change.ChangesSystemChunk
+                ? $"every system chunk and {Share(study.Change.ChunksAffected)} of the others"
+                : $"{Share(study.Change.ChunksAffected)} of chunks")
             + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
                 ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
                     + (real.Period.LastBugHeight is null ? "" : " in the window")
@@ -81,12 +83,18 @@ internal static class StudyText
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
         (_, StudySchedule schedule, StudyClock clock, _) = real;
         SimDuration end = real.WavesFrom + waves.Length;
-        yield return $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from " + (end < CompressionText.HoursFrom
+        string rollout = $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from "
+            + (end < CompressionText.HoursFrom
                 ? $"{Span(real.WavesFrom)} to {Span(end)}"
                 : CompressionText.Range(SimTime.Zero + real.WavesFrom, SimTime.Zero + end))
             + (study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
             + (study.Rollout.Never > 0 ? $"; {Share(study.Rollout.Never)} of nodes miss their wave." : ".");
-        if (study.Rollout.Canary is { } canary)
+        bool hasWaves = real.All.Any(one =>
+            !one.Rollout.SparesOtherRoles || one.Strategies.Any(strategy => strategy != StrategySetup.Hcu));
+        if (hasWaves) yield return rollout;
+        if (study.Rollout.SparesOtherRoles && study.Strategies.Contains(StrategySetup.Hcu))
+            yield return "Under hcu, only execution and verification nodes upgrade.";
+        if (hasWaves && study.Rollout.Canary is { } canary)
             yield return $"Before it, {(canary.Count > 0 ? Words.Count(canary.Count, "node") : Share(canary.Share))} "
                 + $"of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries, with a soak time of "
                 + $"{Interval(waves.Soak)}.";

@@ -71,10 +71,10 @@ internal sealed class StudyWaves
     /// </summary>
     public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule) =>
     [
-        .. NodesFormat.Roles.Select(role => role.Role).Except(strategy.StopsAtActivation)
+        .. rollout.RolesUnder(strategy).Except(strategy.StopsAtActivation)
             .Select(role => RolloutOf(role, schedule.WavesFrom)),
-        .. NodesFormat.Roles.Where(_ => schedule.StagedAt is not null)
-            .Select(role => new PlannedRollout("new", FoundersOf(role.Role), schedule.StagedAt!.Value, Window: null)),
+        .. rollout.RolesUnder(strategy).Where(_ => schedule.StagedAt is not null)
+            .Select(role => new PlannedRollout("new", FoundersOf(role), schedule.StagedAt!.Value, Window: null)),
     ];
 
     /// <summary>Builds one role's rollout. A wave without nodes of the role becomes a pause.</summary>

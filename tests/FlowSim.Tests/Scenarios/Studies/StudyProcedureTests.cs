@@ -57,6 +57,16 @@ public sealed class StudyProcedureTests
     public void Keys_that_ask_for_nothing_keep_the_runs(string keys) =>
         Assert.That(Runs(keys).Select(run => run.Asked), Is.EqualTo(Runs("").Select(run => run.Asked)));
 
+    [TestCase("hcu", "", new[] { Role.Verification })]
+    [TestCase("hcu", "staged: 1m", new[] { Role.Execution, Role.Verification })]
+    [TestCase("rolling", "", new[] { Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access })]
+    public void Only_hcu_can_spare_the_other_roles(string strategy, string more, Role[] reached)
+    {
+        RunSpec spec = Runs($"strategies: {strategy}, verifiers: by-operator, "
+            + $"rollout: {{ roles: execution-and-verification, {more} }}")[0].Spec;
+        Assert.That(Steps(spec).Select(step => spec.Nodes[step.Node].Role).Distinct(), Is.EquivalentTo(reached));
+    }
+
     [Test]
     public void No_rollout_reaches_an_outdated_node([Values("hcu", "protocol-version", "rolling")] string strategy)
     {
