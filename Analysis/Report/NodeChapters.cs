@@ -64,6 +64,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         DrainStep.StopLost => new Step(ChapterKind.Response, "lose the manual stop in a restart"),
         DrainStep.Stopped => new Step(ChapterKind.Plan, "stop executing, without exiting,", boundary),
         DrainStep.Paused => new Step(ChapterKind.Response, "restart with execution paused, to serve chunk data"),
+        DrainStep.AutoUpgrade => new Step(ChapterKind.Cause, "upgrade automatically, while old verifiers are up"),
         DrainStep.VerifierOverdue =>
             new Step(ChapterKind.Response, "are still on the old image; execution nodes upgrade anyway"),
         _ => null,

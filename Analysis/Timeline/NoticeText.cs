@@ -205,6 +205,7 @@ internal static class ProcessNotices
         DrainStep.StopLost => "has lost its manual stop",
         DrainStep.Stopped => "stops executing, and stays up",
         DrainStep.Paused => "starts with execution paused",
+        DrainStep.AutoUpgrade => "upgrades automatically, before its turn",
         DrainStep.Sealed => "is told that the last old block is sealed",
         DrainStep.SealOverdue => "is told that the last old block's seal is overdue",
         DrainStep.VerifiersDown => "is told that the old verification nodes are down",

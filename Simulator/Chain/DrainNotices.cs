@@ -15,6 +15,9 @@ public enum DrainStep : byte
     /// <summary>An execution node that exited at the height starts its old image with execution paused.</summary>
     Paused,
 
+    /// <summary>An execution node that exited at the height gets the release before its turn.</summary>
+    AutoUpgrade,
+
     /// <summary>The last old block is sealed, so verification nodes restart.</summary>
     Sealed,
 

@@ -33,6 +33,9 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// <summary>Until when operators keep execution stopped, or a node down, as far as is known yet.</summary>
     public SimTime BusyUntil { get; private set; }
 
+    /// <summary>Whether sealing stalls as planned, so that operators silence its alert.</summary>
+    public bool IsStallPlanned => phase == Phase.AwaitingVerifiers && lastSealed.Next >= Height;
+
     private Height Height => drain.Boundary.Height;
 
     private Release Release => context.Spec.Releases[0];
@@ -66,8 +69,13 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// <returns>False if the node gets the release now.</returns>
     public bool Holds(SimTime now, int node)
     {
-        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution
-            || executors[node].IsAutomatic || IsNew(context.Installations.NextOf(node))) return false;
+        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution) return false;
+        if (executors[node].IsAutomatic || IsNew(context.Installations.NextOf(node)))
+        {
+            Report(now, DrainStep.AutoUpgrade, node);
+            return false;
+        }
+
         executors[node].HasExited = true;
         context.Restarts.StartAfter(context.Reactions.SwapDelay(node, context.Installations.OnDisk(node)), now, node);
         return true;

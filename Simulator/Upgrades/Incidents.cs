@@ -42,6 +42,9 @@ internal sealed class Incidents
         if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
     }
 
+    /// <summary>The drain, whose planned stall is not an incident; null for none.</summary>
+    public DrainRun? Drain { get; init; }
+
     public void Begin()
     {
         if (Array.Exists(watches, watch => watch.Plan.When != Alarm.NodeFailure))
@@ -68,6 +71,7 @@ internal sealed class Incidents
             if (watch.Plan.When == Alarm.NodeFailure) continue;
             Height reached = watch.Plan.When == Alarm.NoFinalBlock ? chain.Final : chain.Sealed;
             if (now >= spork.Stop) watch.Since = SimTime.Max(watch.Since, spork.Back);
+            if (watch.Plan.When == Alarm.NoSeal && Drain is { IsStallPlanned: true }) watch.Since = now;
             bool isStalled = reached == watch.Reached;
             if (!isStalled) (watch.Reached, watch.Since) = (reached, now);
             if (runbook is not null) Follow(now, watch, runbook, isStalled);

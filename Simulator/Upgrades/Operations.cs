@@ -60,8 +60,8 @@ internal sealed class Operations
         context.Pause.Rollouts = rollouts;
         Runbook = runbook?.Invoke(context);
         releases = new ReleaseSwaps(context, Runbook?.Plan);
-        incidents = new Incidents(context, Runbook);
         if (spec.Drain is { } drain) Drain = new DrainRun(context, drain, releases, Runbook, databaseOf!, luck);
+        incidents = new Incidents(context, Runbook) { Drain = Drain };
     }
 
     /// <summary>The runbook's executor; null without a runbook.</summary>

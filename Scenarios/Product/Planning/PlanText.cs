@@ -154,6 +154,7 @@ public static class PlanText
                     .Select(time => $", new rules from block timestamp {PlannedLength.Format(time)}"))
                 + string.Concat(text.Behaviours.Select(entry =>
                     KindOf("behaviour", entry.Name.Text, entry.Value.Behaviour.Difference)))
+                + (text.Image.Behaviours.Any(one => one.Behaviour.ChangesSystemChunk) ? ", new system chunks" : "")
                 + string.Concat(text.Bugs.Select(bug => KindOf("bug", bug.Name.Text, bug.Value.Difference)))
                 + (text.StartUp is null ? "" : $", start-up {FlowText.Inner(text.StartUp)}")
                 + (text.Costs is null ? "" : $", processing: {text.Costs.Text}");

@@ -51,7 +51,7 @@ public sealed class DrainTests
     [Long]
     [TestCase("lost-stops: 3", Paused, 3, true)]
     [TestCase("lost-stops: 1", StopLost, 1, true)]
-    [TestCase("auto-upgrades: 1, absent-verifiers: 4, absent-for: 30s", StopLost, 1, false)]
+    [TestCase("auto-upgrades: 1, absent-verifiers: 4, absent-for: 30s", AutoUpgrade, 1, false)]
     [TestCase("absent-verifiers: 4, absent-for: 30s", VerifierOverdue, 0, true)]
     [TestCase("absent-verifiers: 2, absent-for: 90s, grace: 5s", VerifierOverdue, 2, true)]
     [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 5s", VerifierOverdue, 3, false)]
@@ -79,6 +79,11 @@ public sealed class DrainTests
         Assert.That(run.Trace.At<Notice.Diagnosed>(0).Single().Cause, Is.EqualTo(IncidentCause.RefusingVerifiers));
         Assert.That(run.IsUpgraded);
     }
+
+    [Test, Long]
+    public void The_planned_stall_raises_no_alert() => Assert.That(
+        new Drained(Runs($"{Study}, recovery: {{ for: 40s }}, drain: {{ absent-verifiers: 1, absent-for: 1m }}",
+            Nodes)[0]).Trace.Who<Notice.IncidentNoticed>(), Is.Empty);
 
     [Test, Long]
     public void Without_a_beacon_execution_resumes_on_the_old_image()
