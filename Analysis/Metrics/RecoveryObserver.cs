@@ -48,7 +48,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
             case Notice.Sporked when isSporked:
                 steps.Add(entry.At);
                 break;
-            case Notice.CalledOff:
+            case Notice.CalledOff or Notice.Draining { Step: DrainStep.Unannounced }:
                 isCalledOff = true;
                 break;
         }

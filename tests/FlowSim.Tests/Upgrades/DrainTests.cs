@@ -4,7 +4,7 @@ using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
 namespace FlowSim.Tests.Upgrades;
 
-/// <summary>A drain, its deadlines and its hazards, with every chunk changed. The height is planned for 96 s.</summary>
+/// <summary>A drain, its deadlines and its hazards, with every chunk changed.</summary>
 public sealed class DrainTests
 {
     private const string Study = "strategies: hcu, change: { chunks-affected: 100% }, "
@@ -88,11 +88,12 @@ public sealed class DrainTests
     [Test, Long]
     public void Without_a_beacon_execution_resumes_on_the_old_image()
     {
-        PlannedRun planned = Runs($"{Study}, drain: {{}}", Nodes)[0];
+        PlannedRun planned = Runs($"{Study}, drain: {{}}, recovery: runbook", Nodes)[0];
         Drained run = new(planned, planned.Spec with { Protocol = planned.Spec.Protocol! with { Governance = [] } });
         Assert.That(run.Steps, Is.EqualTo([StopSet, Stopped, Unannounced]));
         Assert.That(run.Stops(Role.Verification), Is.Empty);
         Assert.That(run.LastSealed, Is.GreaterThan(run.Height));
+        Assert.That(run.Measured["called-off"], Is.EqualTo(1));
     }
 
     [Test]
@@ -129,12 +130,15 @@ public sealed class DrainTests
             (RunObserver observer, LandmarkLog log) = (new(default, spec, 0), new());
             RunResult result = Simulation.Run(
                 spec, [.. OracleCatalogue.All(spec), observer, log, new Listener(Trace.Add)]);
-            Story = RunStory.Of(spec, observer.Measure(result), log, compression: null).Lines(18);
+            Measured = observer.Measure(result);
+            Story = RunStory.Of(spec, Measured, log, compression: null).Lines(18);
         }
 
         public List<TraceEvent> Trace { get; } = [];
 
         public IReadOnlyList<string> Story { get; }
+
+        public Measurement Measured { get; }
 
         public Height Height { get; }
 
