@@ -14,6 +14,8 @@ internal enum LandmarkKind : byte
 
     // Changes of the finalized chain. An epoch precedes its phase.
     Epoch, Phase, Switchover, EpochSetUp, EpochCommitted, ProtocolVersion, EmergencySeal, IncorrectSeal,
+
+    // The notice of that name.
     Draining,
 }
 

@@ -105,7 +105,7 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
         && one.Obstacle.Nodes.All(node => node.How is Involvement.Outdated or Involvement.Result)
         && log.Events.Any(entry => entry.At <= one.SeenAt
             && (entry.Kind, entry.Value) is (LandmarkKind.StoppedAtBoundary, _)
-                or (LandmarkKind.OutsideVersionRange, 0));
+                or (LandmarkKind.OutsideVersionRange, 0) or (LandmarkKind.Draining, (long)DrainStep.Stopped));
 
     private bool IsStillBehind(Disruption one) => one is { Of: Progression.Sealing, During.Until: { } until }
         && log.Sealed.Last < log.Finalized.At(until);

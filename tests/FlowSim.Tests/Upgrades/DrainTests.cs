@@ -127,11 +127,10 @@ public sealed class DrainTests
         public Drained(PlannedRun run, RunSpec? instead = null)
         {
             (spec, Height) = (instead ?? run.Spec, new Height(ActivationOf(run)));
-            (RunObserver observer, LandmarkLog log) = (new(default, spec, 0), new());
-            RunResult result = Simulation.Run(
-                spec, [.. OracleCatalogue.All(spec), observer, log, new Listener(Trace.Add)]);
+            RunObserver observer = new(default, spec, 0);
+            RunResult result = Simulation.Run(spec, [.. OracleCatalogue.All(spec), observer, new Listener(Trace.Add)]);
             Measured = observer.Measure(result);
-            Story = RunStory.Of(spec, Measured, log, compression: null).Lines(18);
+            Story = RunStory.Of(spec, Measured, RunCourse.Of(Measured.Course)!, compression: null).Lines(18);
         }
 
         public List<TraceEvent> Trace { get; } = [];

@@ -114,8 +114,8 @@ internal static class StudyNotes
         (long Share, SimDuration Time, string Key, string Span, string Effect)[] causes =
         [
             (study.CountsCriticalChunks || study.Change.ChangesSystemChunk ? 0 : study.Change.ChunksAffected,
-                waves.Length, "'chunks-affected",
-                "of the rollout", "will show exposure but hardly any divergence from the change"),
+                waves.Length, "'chunks-affected", "of the rollout",
+                "will show exposure but hardly any divergence from the change"),
             (study.Change.Bug?.ChunksAffected ?? 0, real.WindowUntil - real.WavesFrom,
                 "the bug's 'chunks-affected", "after the first wave begins", "will seldom trigger the bug"),
         ];
