@@ -159,6 +159,7 @@ internal sealed class Engines
     {
         Bugs = start.Image?.Bugs ?? [],
         DrawsChunksByHeight = run.Upgrade?.DrawsChunksByHeight ?? false,
+        RealTime = run.Nodes[node].Role == Role.Verification ? run.Upgrade?.RealTime : null,
         Process = Mix64.Then(start.Key, start.Disk.Finalized.Id.Value),
     };
 

@@ -57,9 +57,11 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",
             { Pipeline: { Sealing.EmergencySealing: true } or { EmergencySealers: not null } } => "emergency sealing",
             { Pipeline.Verification.DescendantApproval: false } => "withheld approvals",
+            _ when upgrade.RealTime is not null => "time compression",
             _ when upgrade.Acts.Count + upgrade.Recoveries.Count > 0 => "scripted operator actions",
             _ when upgrade.Images is not [{ Behaviours.Count: 0 }, { Behaviours.Count: 1 }] =>
                 "anything but one change of execution rules",
+            _ when upgrade.Images[1].ForEveryBlock.ChangesSystemChunk => "a changed system chunk",
             _ => null,
         };
 

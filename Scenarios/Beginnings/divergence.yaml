@@ -1,5 +1,5 @@
 # How often do rolling or rejoining nodes diverge under each upgrade strategy?
-format: 2   # Not in flow-go: under hcu, verification nodes stop at the height (the default, verifiers: like-execution).
+format: 2
 scenarios:
   - name: divergence
     question: How often do rolling or rejoining nodes diverge?
@@ -13,3 +13,5 @@ scenarios:
       restarts: { every: 30m }                        # per node
       restores: { every: 15m, backup-age: 1m..4m }    # per execution, verification or access node
       joiners: { share: 10%, on-old-image: 50% }      # half before the rollout, half after activation
+      verifiers: by-operator                          # as in flow-go, they do not stop under hcu
+      verifier-restarts: { before: 0s, after: 10s }   # around the upgrade height

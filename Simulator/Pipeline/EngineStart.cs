@@ -93,6 +93,9 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
     /// <summary>Whether rule changes and bugs select chunks by height and index alone, not by block ID.</summary>
     internal bool DrawsChunksByHeight { get; init; }
 
+    /// <inheritdoc cref="UpgradeSpec.RealTime"/>
+    internal RealTimeHeights? RealTime { get; init; }
+
     /// <summary>A chunk's end state; null if the process crashes on it.</summary>
     /// <param name="state">The protocol state that the block commits to; null if not simulated.</param>
     /// <param name="start">The chunk's start state.</param>
@@ -109,7 +112,8 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
     internal ChunkOutcome? Outcome(
         Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content, bool isSystem = false)
     {
-        ChunkOutcome? outcome = rules.Of(height, state, timestamp).OnChunk(isSystem).Outcome(chance, start, content);
+        Behaviour own = RealTime?.RulesFor(chance, height, content, isSystem) ?? rules.Of(height, state, timestamp);
+        ChunkOutcome? outcome = own.OnChunk(isSystem).Outcome(chance, start, content);
         for (int i = 0; i < Bugs.Count && outcome is { } right; i++)
         {
             if (Bugs[i].Strikes(chance, height, state, content)) outcome = Bugs[i].OutcomeOf(right, Process);

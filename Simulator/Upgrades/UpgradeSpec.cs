@@ -61,6 +61,9 @@ public sealed record UpgradeSpec
     /// blocks have the same affected chunks.</summary>
     public bool DrawsChunksByHeight { get; init; }
 
+    /// <summary>The blocks that time compression spares for verification nodes; null for none.</summary>
+    internal RealTimeHeights? RealTime { get; init; }
+
     /// <summary>Whether the run's critical chunks are counted. Only observers read it.</summary>
     internal bool CountsCriticalChunks { get; init; }
 

@@ -59,6 +59,7 @@ internal static class CompressionFormat
     public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>
         upgrade is null || compression is not { Factor: var factor } ? upgrade : upgrade with
         {
+            RealImages = upgrade.Images,
             Images = [.. upgrade.Images.Select(image => image with
             {
                 Behaviours = [.. image.Behaviours.Select(entry => entry with

@@ -236,7 +236,8 @@ internal static class StudyFormat
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
             RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key, RunbookFormat.InStudy,
-            .. ProcedureFormat.Keys, HaltRiskFormat.Key], Build)
+            HaltRiskFormat.Key, RealTimeFormat.InStudy,
+            .. ProcedureFormat.Keys], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -272,6 +273,7 @@ internal static class StudyFormat
             Procedure = ProcedureFormat.Of(at),
             Runbook = at.Or(RunbookFormat.InStudy, null),
             CountsCriticalChunks = HaltRiskFormat.OfStudy(at),
+            IsRealAroundHeight = at.Or(RealTimeFormat.InStudy, false),
             StopsLate = at.Or(OldImageStops, false),
             Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor

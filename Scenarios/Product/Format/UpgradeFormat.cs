@@ -78,7 +78,7 @@ public static class UpgradeFormat
         return new Section<WrittenUpgrade>("upgrade",
             [
                 Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified, Reference,
-                AffectedChunks, HaltRiskFormat.Key, DrainFormat.Key,
+                AffectedChunks, HaltRiskFormat.Key, RealTimeFormat.Key, DrainFormat.Key,
             ],
             at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
         {
@@ -103,6 +103,7 @@ public static class UpgradeFormat
             Recoveries = at.Or(Recovery, default).Scripts ?? [],
             HasNetworkReference = at.Or(Reference, false),
             DrawsChunksByHeight = at.Or(AffectedChunks, false),
+            RealTime = at.Or(RealTimeFormat.Key, null!),
             CountsCriticalChunks = at.Or(HaltRiskFormat.Key, false),
             Drain = at.Or(DrainFormat.Key, null),
         };
@@ -157,6 +158,12 @@ public sealed record WrittenUpgrade(
 
     /// <inheritdoc cref="UpgradeSpec.CountsCriticalChunks"/>
     internal bool CountsCriticalChunks { get; init; }
+
+    /// <inheritdoc cref="UpgradeSpec.RealTime"/>
+    internal RealTimeHeights? RealTime { get; init; }
+
+    /// <summary>The images before time compression raised their shares; null without compression.</summary>
+    internal IReadOnlyList<Image>? RealImages { get; init; }
 
     /// <summary>The images that runs use; a grid may have overridden their fractions of affected chunks.</summary>
     public IReadOnlyList<Image> Images { get; init; } = [.. ImageTexts.Select(text => text.Image)];

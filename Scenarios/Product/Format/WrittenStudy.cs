@@ -32,6 +32,9 @@ internal sealed record WrittenStudy(
     /// </summary>
     public bool StopsLate { get; init; }
 
+    /// <summary>Whether time may be compressed everywhere but around the verifiers' restarts.</summary>
+    public bool IsRealAroundHeight { get => field && SwapsVerifiers; init; }
+
     /// <summary>Whether the halt risk is estimated from critical chunks.</summary>
     public bool CountsCriticalChunks { get; init; }
 

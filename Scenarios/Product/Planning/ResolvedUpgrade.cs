@@ -73,6 +73,7 @@ internal sealed class ResolvedUpgrade(
             Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
             HasNetworkReference = text.HasNetworkReference,
             DrawsChunksByHeight = text.DrawsChunksByHeight,
+            RealTime = RealTimeFormat.Of(text),
             CountsCriticalChunks = text.CountsCriticalChunks,
         };
         PlannedUpgrade plan = new(scenario, text, spec, starters, nodes, isOfOneSeed);

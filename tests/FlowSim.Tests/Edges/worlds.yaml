@@ -300,6 +300,45 @@ scenarios:
     duration: { time: 45s }
     sets: [ { name: base } ]
 
+  - name: spared
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+    seeds: 1
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 0.01% }
+      rollout: { waves: 1 }
+      verifiers: by-operator
+      verifier-restarts: { before: 0s, after: 10s }
+      time-compression: 2
+      real-time: around-height
+
+  - name: spared-expanded
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+    pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service } }
+    epoch: { views: 1000, target-view-time: 800ms }
+    protocol:
+      staking-views: 900
+      dkg-phase-views: 20
+      safety-threshold: 20
+      extension-views: 100
+      governance: [ { at: 1s, freeze-period: 10 }, { at: 20s, version-boundary: { height: 70, version: 0.42.0 } } ]
+    compressed: { by: 2 }
+    upgrade:
+      images:
+        - { name: old, version: 0.41.0 }
+        - { name: new, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 0.001 } ] }
+      strategy: { name: hcu }
+      releases: [ { image: new, at: 0s } ]
+      operators: { downtime: 2s, swap-delay: 2s }
+      real-time: { height: 70, blocks-before: 10, blocks-after: 10 }
+    seeds: 1
+    duration: { time: 80s }
+    sets: [ { name: base } ]
+
   - name: moving
     question: Why?
     profile: mainnet-2025

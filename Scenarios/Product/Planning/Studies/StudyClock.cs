@@ -103,6 +103,8 @@ internal sealed class StudyClock
     public string Downtimes(StudyVariant variant)
     {
         if (variants.Any(one => one.Study.Runbook is not null)) return "Downtimes and recoveries are not compressed.";
+        if (variants.Any(one => one.Study.IsRealAroundHeight))
+            return "Downtimes and the verifiers' restarts around the height are not compressed.";
         OperatorSpec simulated = OperatorsOf(Compressed(variant));
         (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
         return $"Downtime and swap delay are simulated as {StudyText.Span(down)} and {StudyText.Span(swap)}, which "
@@ -225,9 +227,21 @@ internal sealed class StudyClock
             ("a wave", waves.Slot), .. Intervals(study).Select(one =>
                 (one.Input.Field.CompressedAs!, RestoreFormat.Ages.Read(one.Value).Oldest)),
         ];
-        // No compression: each simulated chunk in the verifiers' restart period would stand for several real ones.
-        if (study.TimesVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
-        if (study.Drain is not null) yield return new Limit(1, "'drain' is in real time");
+        if (study.IsRealAroundHeight)
+        {
+            // The restarts must fit into the window, which ends half a rollout after the height.
+            SimDuration around = variant.Transition.Before + variant.Transition.After;
+            yield return Limit.Of(rollout.Nanoseconds / around.Times(3).Nanoseconds,
+                $"the rollout ({StudyText.Interval(rollout)})",
+                $"3 times as long as the real time around the height ({StudyText.Span(Milliseconds(around))})");
+        }
+        else if (study.SwapsVerifiers)
+        {
+            // Each simulated chunk in the verifiers' restart period would stand for several real ones.
+            yield return new Limit(1, $"'{(study.Drain is null ? "verifier-restarts" : "drain")}' is in real time "
+                + "(see 'real-time: around-height')");
+        }
+
         // No compression: with it, early-upgraded nodes would execute most affected chunks during catch-up, where
         // divergence causes no fork.
         if (study.HasEarlyNodes) yield return new Limit(1, "whether 'early' nodes cause a fork depends on real time");
@@ -257,9 +271,11 @@ internal sealed class StudyClock
                 one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least)))))
             : keys;
 
-    /// <summary>A delay's minimum median. With a runbook, downtimes stay, as outages count in real time.</summary>
+    /// <summary>A delay's minimum median. Downtimes stay if outages, or the pause at the height, count in real time.
+    /// </summary>
     private SimDuration Least(InputPath delay) =>
-        delay.Field.CompressedDownTo > SimDuration.Zero && variants.Any(one => one.Study.Runbook is not null)
+        delay.Field.CompressedDownTo > SimDuration.Zero
+            && variants.Any(one => one.Study.Runbook is not null || one.Study.IsRealAroundHeight)
             ? SimDuration.FromSeconds(366 * 86_400)
             : delay.Field.CompressedDownTo!.Value;
 

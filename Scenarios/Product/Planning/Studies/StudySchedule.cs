@@ -1,6 +1,7 @@
 using System.Numerics;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -155,6 +156,11 @@ internal sealed class StudySchedule
         {
             LastHeight = (ulong)long.Max(1, until.Nanoseconds / view.Nanoseconds),
         };
+
+    /// <summary>An <c>hcu</c> arm's value of <c>real-time</c>; null if it needs none.</summary>
+    public YamlMapping? RealTimeOf(StudyVariant variant) => clock.Factor > 1 && variant.Study.IsRealAroundHeight
+        ? RealTimeFormat.Written(Activation, ViewsIn(variant.Transition.Before), ViewsIn(variant.Transition.After))
+        : null;
 
     public SimDuration TimeOf(long views) => view.Times(views);
 

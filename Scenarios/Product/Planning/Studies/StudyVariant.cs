@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -30,6 +31,12 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     public SimDuration Overrun => Study.Drain is { } drain
         ? (drain.Length + SimDuration.Max(World.Downtime, World.SwapDelay + World.LoadState)).Times(5, 4)
         : Study.TimesVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
+
+    /// <summary>The time around the activation height whose blocks a verification node may check with the wrong
+    /// version because of its planned restart. It allows for a sealing lag, and for a surge of blocks.</summary>
+    public (SimDuration Before, SimDuration After) Transition => (Reach + Slack, Overrun + Slack);
+
+    private SimDuration Slack => SimDuration.Max(DivergenceWindow.FollowUp, World.TargetView.Times(30));
 
     /// <summary>The requested and actual share of joining execution nodes; null without joiners.</summary>
     public Analysis.Result.JoinerShare? JoinerShare => Study.Joiners is not { Share: var written } ? null : new(

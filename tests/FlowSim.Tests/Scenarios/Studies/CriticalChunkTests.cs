@@ -42,6 +42,7 @@ public sealed class CriticalChunkTests
     [TestCase("rollout: { staged: 1m }", "staged")]
     [TestCase("change: { bug: { chunks-affected: 1% } }", "bugs")]
     [TestCase("restores: { every: 1h }", "restores")]
+    [TestCase("change: { system-chunk: true }", "system")]
     [TestCase("joiners: { share: 10% }", "joiners")]
     [TestCase("outdated: { verification: 1 }", "outdated")]
     [TestCase("strategies: [rolling]", "strategy")]
@@ -73,9 +74,10 @@ public sealed class CriticalChunkTests
     public void With_every_chunk_changed_the_estimates_are_what_the_runs_show()
     {
         ScenarioResult result = Result($"{Counted}, {Repair}, change: {{ chunks-affected: 100% }}", "seeds: 1..3",
-            "sets: [ { name: a }, { name: stop, upgrade-study: { verifiers: like-execution } } ]");
+            "sets: [ { name: a }, { name: stop, upgrade-study: { verifiers: like-execution } }, "
+            + "{ name: drain, upgrade-study: { drain: { window: 10s } } } ]");
         Assert.That(result.HaltRisk!.Arms.Select(arm => (arm.AsWritten!.Risk.Value, arm.Halts.Events)),
-            Is.EqualTo([(1.0, 3), (0.0, 0)]));
+            Is.EqualTo([(1.0, 3), (0.0, 0), (0.0, 0)]));
         // The assumed outage leaves out the operators' polls, and all repair steps but one.
         Assert.That(result.Find("expected-downtime", "a")!.Estimate!.Value,
             Is.EqualTo(result.Samples[0].Runs.Average(run => run["sealing-lost"])!.Value).Within(60));

@@ -1,0 +1,18 @@
+# Does a six-hour upgrade with flow-go's verifiers give the same rates if only the restarts are in real time?
+format: 2
+x-base: &base
+  question: How often do execution nodes diverge, and how often does sealing halt?
+  profile: mainnet-2026
+  nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
+  pipeline: { workload: { rate: 0.1 } }
+  epoch: { target-view-time: 4s }   # makes the uncompressed runs affordable
+  parameters: { hotstuff-min-timeout: 6s, cruise-ctl-max-view-duration: 5s }
+x-study: &study
+  strategies: [hcu]
+  change: { chunks-affected: 1% }
+  rollout: { waves: 1, over: 6h }
+  restores: { every: 12h, backup-age: 2h }
+  verifiers: by-operator
+scenarios:
+  - { <<: *base, name: around-height, seeds: 1..100, upgrade-study: { <<: *study, real-time: around-height } }
+  - { <<: *base, name: throughout, seeds: 1..50, upgrade-study: *study }

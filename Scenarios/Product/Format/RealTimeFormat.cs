@@ -1,0 +1,37 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to.</summary>
+internal static class RealTimeFormat
+{
+    public static readonly Field<bool> InStudy = new("real-time",
+        Choices.Of("a period", [("throughout", false), ("around-height", true)]),
+        "If operators restart verification nodes. throughout: time is not compressed. around-height: a long rollout is "
+            + "compressed, but not these restarts, nor downtimes and swap delays.", "throughout")
+    { SharedBecause = "it decides the compression factor, which all sets share" };
+
+    private static readonly ScalarShape<long> Blocks = Scalars.Whole(0, 1_000_000_000_000);
+    private static readonly Field<long> Boundary = new("height", Blocks, "The upgrade height.", true);
+    private static readonly Field<long> Before = new("blocks-before", Blocks, "Blocks before it.", true);
+    private static readonly Field<long> After = new("blocks-after", Blocks, "Blocks from it on.", true);
+
+    public static readonly Field<RealTimeHeights> Key = new("real-time",
+        new Section<RealTimeHeights>("the blocks in real time", [Boundary, Before, After], at =>
+            new RealTimeHeights(new Height((ulong)at.Get(Boundary)), (ulong)at.Get(Before), (ulong)at.Get(After))),
+        "Written by 'flowsim plan --expand', beside 'compressed'. In these blocks, verification nodes meet the second "
+            + "image's real share of affected chunks.");
+
+    /// <summary>The YAML value for <see cref="Key"/>.</summary>
+    public static YamlMapping Written(long boundary, long before, long after) =>
+        Yaml.Mapping((Boundary.Key, boundary), (Before.Key, before), (After.Key, after));
+
+    /// <summary>Completes an upgrade's blocks with its rules. A scenario that is not compressed raises no share.
+    /// </summary>
+    public static RealTimeHeights? Of(WrittenUpgrade upgrade) => upgrade.RealTime is not { } heights ? null
+        : upgrade is { Strategy: HeightCoordinatedUpgrade, Images: [{ Behaviours.Count: 0 }, var raised, ..] }
+            ? heights with { Real = (upgrade.RealImages?[1] ?? raised).ForEveryBlock, Raised = raised.ForEveryBlock }
+            : throw upgrade.At.Error($"'{Key.Key}' needs the strategy hcu, from a first image without 'behaviours' to "
+                + "a second one; remove the key");
+}
