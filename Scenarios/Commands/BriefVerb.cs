@@ -54,6 +54,11 @@ internal static class BriefVerb
         {
             Description = "With hcu: the share of chunks whose result the release changes, as in 1% (default: 0.01%).",
         };
+        Option<string?> replay = new("--replay-log")
+        {
+            Description = "With hcu: measure that share from the saved output of flow-go's 'util "
+                + "verify-execution-result'.",
+        };
         Option<string?> procedure = new("--procedure")
         {
             Description = "With hcu: prescribe this timing of the verification nodes' restarts (spread, together or "
@@ -95,7 +100,7 @@ internal static class BriefVerb
             """)
         {
             nodes, to, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt, placement,
-            affected, procedure, seeds, making.Results, making.Workers,
+            affected, replay, procedure, seeds, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -117,6 +122,16 @@ internal static class BriefVerb
             {
                 order = order.Playbook is ByHeight ? order.Affecting(affected.Name, share)
                     : throw new ScenarioException($"{affected.Name} requires --strategy hcu");
+            }
+
+            if (parsed.GetValue(replay) is { } log)
+            {
+                if (order.Playbook is not ByHeight) throw new ScenarioException("--replay-log requires --strategy hcu");
+                if (parsed.GetValue(affected) is not null)
+                    throw new ScenarioException("--chunks-affected and --replay-log both set the share; use one");
+                ReplayLog counts = InputFile.Opened(log, log, said => new ScenarioException($"--replay-log: {said}"),
+                    file => ReplayLogReader.Read(file, log));
+                order = order.Measured(counts, Path.GetFileName(log));
             }
 
             if (parsed.GetValue(procedure) is { } name) order = order with { Chosen = TimingOf(order, name) };

@@ -34,6 +34,21 @@ public sealed partial record BriefOrder(
     /// <summary><see cref="ChunksAffected"/> as a fraction.</summary>
     internal double ChunkShare => ChunksAffected / (double)StudyFormat.Everything;
 
+    /// <summary>Whether every system chunk changes; <see cref="ChunksAffected"/> is then of the others.</summary>
+    internal bool ChangesSystemChunk { get; init; }
+
+    /// <summary>The fraction of all chunks that change, if a block has one user chunk per cluster.</summary>
+    internal double ShareOfAllChunks =>
+        ChangesSystemChunk ? (1 + (Clusters * ChunkShare)) / (1 + Clusters) : ChunkShare;
+
+    /// <summary>What the release changes, such as <c>1 % of chunks</c>.</summary>
+    internal string Change => ChangesSystemChunk
+        ? $"every system chunk and {ProcedureComparison.Percent(ChunksAffected)} of the others"
+        : $"{ProcedureComparison.Percent(ChunksAffected)} of chunks";
+
+    /// <summary>What the replay log showed, as a sentence; null without a log.</summary>
+    internal string? Replay { get; init; }
+
     /// <summary>The comparison of HCU procedures; null until it has run, and under other strategies.</summary>
     internal ProcedureComparison? Comparison { get; init; }
 
@@ -92,6 +107,10 @@ public sealed partial record BriefOrder(
             throw new ScenarioException($"{option}: {wrong.Message}");
         }
     }
+
+    /// <summary>A copy for the release that a replay log measured.</summary>
+    internal BriefOrder Measured(ReplayLog log, string name) =>
+        this with { ChunksAffected = log.Share, ChangesSystemChunk = log.ChangesSystemChunk, Replay = log.Text(name) };
 
     /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
     public int FewerSeeds => (Seeds + 1) / 2;

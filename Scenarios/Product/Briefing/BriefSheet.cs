@@ -87,8 +87,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
 
     public static string AssumedShare(BriefOrder order) =>
-        $"Assumed: the release changes the result of {ProcedureComparison.Percent(order.ChunksAffected)} of chunks. "
-            + "Ask its authors, and set --chunks-affected.";
+        order.Replay is { } measured ? $"{measured} Simulated: {order.Change}."
+            : $"Assumed: the release changes the result of {order.Change}. Measure it, and use --replay-log.";
 
     /// <summary>Summarizes the versions that were read from the node list.</summary>
     public static IEnumerable<string> Fleet(FleetSchedule plan)
@@ -155,7 +155,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     ];
 
     private HaltRisk? Risk => order is { Playbook: ByHeight, Chosen: not null }
-        ? HaltRisk.OfWhole(order.ChunksAffected, Planned.Halts)
+        ? HaltRisk.OfWhole(ProcedureSearch.Asked(order), Planned.Halts)
         : order.Comparison?.Risk(Planned);
 
     private SheetPart Halt() => new(MayHalt, HarmText.Inserted(

@@ -133,7 +133,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     /// <summary>The mean time until a chunk is rejected by all its verifiers because they are outdated.</summary>
     private double SecondsToHalt(int late, int all) =>
         1 / (Preparations.PerSecond(order, clusters) * Preparations.AllAmong(late, all)
-            * (order.Playbook is ByHeight ? order.ChunkShare : order.Playbook.ChunksRefused));
+            * (order.Playbook is ByHeight ? order.ShareOfAllChunks : order.Playbook.ChunksRefused));
 
     private NodeSpec[] Late(Role role) =>
         [.. Of(role).Except(inventory.On(inventory.To))];

@@ -146,7 +146,10 @@ public abstract partial class Playbook(string name, string moment)
 
     /// <summary>The change to the target version, with new rules from the given time on.</summary>
     private protected static PlannedChange ChangeOf(BriefOrder order, SimDuration at, double chunksAffected) =>
-        new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected);
+        new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected)
+        {
+            ChangesSystemChunk = order.ChangesSystemChunk,
+        };
 
     /// <summary>A variant of the planned upgrade in which blocks execute slowly.</summary>
     private protected static Rehearsal SlowBlocks(Rehearsal planned) =>

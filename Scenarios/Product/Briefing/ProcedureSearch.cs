@@ -23,6 +23,10 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     /// </summary>
     private const int EnoughHalts = ProcedureStudy.PilotSeeds / 2;
 
+    /// <summary>The share of all chunks that the user's release changes, in millionths.</summary>
+    public static long Asked(BriefOrder order) =>
+        (long)Math.Round(order.ShareOfAllChunks * Format.StudyFormat.Everything);
+
     /// <summary>Compares the HCU procedures; returns null if a simulation failed.</summary>
     public ProcedureComparison? Run()
     {
@@ -31,7 +35,7 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
         ProcedureStudy study = new(order, share);
         output.Write($"Comparing procedures at {ProcedureComparison.Percent(share)} of chunks.\n");
         if (evaluate([study.Timings(timings)]) is not [var timed]) return null;
-        ProcedureComparison first = new(order.ChunksAffected, share, timings, timed);
+        ProcedureComparison first = new(Asked(order), share, timings, timed);
         return evaluate([study.Timings(timings), study.Precautions(first.Best)]) is [_, var stressed]
             ? first with { Precautions = stressed }
             : null;
@@ -43,7 +47,7 @@ internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
     /// </summary>
     private long? Share(VerifierTiming baseline)
     {
-        long share = Math.Clamp(order.ChunksAffected, Lowest, HighestFirst);
+        long share = Math.Clamp(Asked(order), Lowest, HighestFirst);
         for (; 2 * share <= Highest; share *= 2)
         {
             if (evaluate([new ProcedureStudy(order, share).Pilot(baseline)]) is not [var pilot]) return null;

@@ -13,7 +13,7 @@ internal static class VersionChecks
             yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
                 + "version can diverge on any block before the height: the probability is "
                 + PerHour(1)
-                + $" per hour if the new rules change {ProcedureComparison.Percent(order.ChunksAffected)} of chunks"
+                + $" per hour if the new rules change {order.Change}"
                 + ". Revert now, and compare its state with the latest seal. If the height has already passed, do not "
                 + "revert: finish with a rolling upgrade.");
         if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)
@@ -48,7 +48,7 @@ internal static class VersionChecks
         NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];
 
         string PerHour(double exposed) => Preparations.Percent(
-            1 - Math.Exp(-3600 * Preparations.PerSecond(order, order.Clusters) * exposed * order.ChunkShare));
+            1 - Math.Exp(-3600 * Preparations.PerSecond(order, order.Clusters) * exposed * order.ShareOfAllChunks));
     }
 
     private static string Run(NodeSpec[] nodes) =>

@@ -50,7 +50,7 @@ internal static class StudyFormat
         Synonyms = ["strategy"],
     };
 
-    private static readonly Field<long> Changed = new("chunks-affected", ChunkShare,
+    internal static readonly Field<long> Changed = new("chunks-affected", ChunkShare,
         "Share of chunks whose result the new rules change.", "1%")
     {
         Label = "Chunks affected",
@@ -86,13 +86,15 @@ internal static class StudyFormat
     { AppliesToOrderings = true };
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, ImageFormat.SystemChunk, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys, ReleaseRules.Key],
+        [Changed, ImageFormat.SystemChunk, ReplayLog.Key, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys,
+            ReleaseRules.Key],
         at => new StudyChange(at.Or(Changed, ReleaseRules.Of(at) is null ? Percent : 0), at.Or(Bug, null))
         {
             Rules = ReleaseRules.Of(at),
             Costs = ReleaseCosts.Of(at),
             Difference = at.Or(DifferenceFormat.Key, default),
             IsPatch = at.Or(Release, false),
+            Log = at.Has(ReplayLog.Key) ? at.Placed(ReplayLog.Key) : null,
             ChangesSystemChunk = at.Or(ImageFormat.SystemChunk, false),
         })
     { Advice = KeyHints.Empty },

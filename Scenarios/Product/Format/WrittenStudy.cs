@@ -83,6 +83,9 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
     /// <summary>What differs in an affected chunk: state, events or registers.</summary>
     public Difference Difference { get; init; }
 
+    /// <summary>The path of the release's <see cref="ReplayLog"/>; null for none.</summary>
+    public YamlScalar? Log { get; init; }
+
     /// <summary>Whether the release raises only the patch number.</summary>
     public bool IsPatch { get; init; }
 

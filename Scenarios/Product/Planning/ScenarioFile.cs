@@ -91,7 +91,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// <summary>Loads one scenario from its YAML, skipping the named validation rules.</summary>
     internal static ScenarioFile Of(
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
-        Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
+        Of(files, format,
+            [ScenarioFormat.Section.Read(ReplayLog.Applied(scenario, files)) with { Unchecked = skipped }], 0, null,
+            null);
 
     private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
         int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds,
@@ -129,7 +131,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     {
         try
         {
-            return ScenarioFormat.File.Read(OldNames.Replaced(written));
+            return ScenarioFormat.File.Read(ReplayLog.Applied(OldNames.Replaced(written), files));
         }
         catch (ScenarioException wrong) when (wrong.Unknown is not null)
         {

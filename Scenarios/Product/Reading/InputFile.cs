@@ -28,16 +28,21 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
     /// <param name="mention">Creates an error that points to the reference to this file.</param>
     /// <param name="most">The size limit in bytes.</param>
     public static InputFile Read(
-        string path, string name, Func<string, ScenarioException> mention, int most = MostBytes)
+        string path, string name, Func<string, ScenarioException> mention, int most = MostBytes) =>
+        Opened(path, name, mention, file => Of(name, Bounded(file, ref most) ?? throw mention(most == MostSnapshot
+            ? FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB, the snapshot limit") :
+            FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB; ")
+            + (most == MostBytes ? "no FlowSim input is that large" : "split it into several files"))));
+
+    /// <summary>Reads a file as a stream, and turns I/O errors into messages.</summary>
+    internal static T Opened<T>(string path, string name, Func<string, ScenarioException> mention, Func<Stream, T> read)
     {
         if (Directory.Exists(path)) throw mention($"'{name}' is a directory; a file is needed");
         if (!File.Exists(path)) throw mention($"there is no file '{name}'");
         try
         {
-            return Of(name, Bounded(path, ref most) ?? throw mention(most == MostSnapshot
-                ? FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB, the snapshot limit") :
-                FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB; ")
-                + (most == MostBytes ? "no FlowSim input is that large" : "split it into several files")));
+            using FileStream file = File.OpenRead(path);
+            return read(file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -103,9 +108,8 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
 
     /// <summary>A file's bytes, or null if it exceeds the limit.</summary>
     /// <remarks>Its length is not trusted, as it may be a pipe.</remarks>
-    private static byte[]? Bounded(string path, ref int most)
+    private static byte[]? Bounded(Stream file, ref int most)
     {
-        using FileStream file = File.OpenRead(path);
         using MemoryStream bytes = new();
         byte[] part = new byte[64 * 1024];
         for (int read = file.Read(part); read > 0; read = file.Read(part))
@@ -184,6 +188,16 @@ public sealed class Closure
             : InputFile.Read(Path.Combine(folder, mention.Text), shown, mention.At.Error);
         included[mention.Text] = file.Bytes;
         return file;
+    }
+
+    /// <summary>Reduces a referenced file that is too large to pack. The result takes the file's place.</summary>
+    /// <param name="reduce">Gets the file and its name in messages.</param>
+    internal byte[] Digest(YamlScalar mention, Func<Stream, string, byte[]> reduce)
+    {
+        if (included.TryGetValue(mention.Text, out byte[]? known)) return known;
+        string shown = Path.Combine(shownFolder, mention.Text);
+        return included[mention.Text] = packed.GetValueOrDefault(mention.Text) ?? InputFile.Opened(
+            Path.Combine(folder, mention.Text), shown, mention.At.Error, file => reduce(file, shown));
     }
 
     /// <summary>Whether the packed files have this name. A stored plan also packs its built-in profile.</summary>

@@ -29,7 +29,7 @@ internal sealed class LiveScenario
     public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> all)
     {
         (this.file, this.scenario) = (file, scenario);
-        written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
+        written = (YamlMapping)ReplayLog.Applied(LoneScenario.Of(file.Files.Root, scenario.NameInFile), file.Files);
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
         YamlMapping keys = scenario.WithFlagKeys ?? written;

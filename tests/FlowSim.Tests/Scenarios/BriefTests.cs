@@ -198,6 +198,7 @@ public sealed class BriefTests
     [TestCase("--epoch-ends", "2027-01-13 14:00", "--epoch-ends requires --at, the time of the upgrade")]
     [TestCase("--chunks-affected", "1", "--chunks-affected: '1' has no unit; write 1% or 100%")]
     [TestCase("--chunks-affected", "101%", "--chunks-affected: ")]
+    [TestCase("--replay-log", "none.log", "--replay-log: there is no file 'none.log'")]
     [TestCase("--height", "x", "--height: 'x' is not a whole number")]
     [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is not a built-in profile with all five roles; ")]
     public void A_mistake_in_an_option_is_one_line(string option, string value, string message)

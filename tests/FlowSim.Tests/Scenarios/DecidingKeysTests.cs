@@ -54,6 +54,8 @@ public sealed class DecidingKeysTests
             {
                 // It excludes nearly every other key, so no world has it; OrderingTests tries its values.
                 if (IsAtOrBelow(key, "scenarios[]/upgrade-study/orderings")) continue;
+                // It names a file; ReplayLogTests tries it.
+                if (key is "scenarios[]/upgrade-study/change/replay-log") continue;
                 // They need a screening, which takes seconds; UnsafeOrderingsTests tries their values.
                 if (key is "scenarios[]/upgrade-study/rare-cause/allocation"
                     or "scenarios[]/upgrade-study/rare-cause/min-seeds") continue;

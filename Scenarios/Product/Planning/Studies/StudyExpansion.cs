@@ -44,7 +44,12 @@ internal static class StudyExpansion
         return StudyArms.Asking(ScenarioFormat.Section.Read(unasked.With("assumed", null)), text, arms) with
         {
             Source = expanded.With(SweepFormat.Sweep.Key, text.Source!.Find(SweepFormat.Sweep.Key)),
-            Expanded = new ExpandedStudy(printed, StudyText.Assumptions(text, variants[0]),
+            Expanded = new ExpandedStudy(printed,
+                [
+                    .. StudyText.Assumptions(text, variants[0]),
+                    .. real.Select(one => one.Study.Change.Log).OfType<YamlScalar>()
+                        .Select(log => ReplayLog.Of(log, files).Text(log.Text)).Distinct(StringComparer.Ordinal),
+                ],
                 [
                     .. StudyNotes.Of(variants),
                     .. text.Sets.Where(_ => !isGrid).SelectMany(set => set.Notes).Distinct(StringComparer.Ordinal),

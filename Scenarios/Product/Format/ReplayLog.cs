@@ -1,0 +1,100 @@
+using System.Text;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>How many chunks of one kind a release changed. Shares are in millionths.</summary>
+/// <param name="Low">The lower end of the share's 95% confidence interval.</param>
+/// <param name="High">Its upper end; a one-sided bound if no chunk changed.</param>
+internal sealed record ChangedChunks(long Changed, long Total, long Low, long High)
+{
+    private const long All = StudyFormat.Everything;
+
+    /// <summary>The share to simulate, rounded up: the measured one, or its upper bound if no chunk changed.</summary>
+    public long Share => Changed == 0 ? High : ((Changed * All) + Total - 1) / Total;
+
+    /// <summary>The sampling unit is the block, as its chunks often change together.</summary>
+    /// <remarks>The bound enters run IDs, so it is the rule of three, which needs only integers.</remarks>
+    public static ChangedChunks Of(IEnumerable<(int Changed, int Total)> blocks)
+    {
+        (int Changed, int Total)[] some = [.. blocks.Where(block => block.Total > 0)];
+        (long changed, long total) = (some.Sum(block => (long)block.Changed), some.Sum(block => (long)block.Total));
+        if (changed == 0) return new(0, total, 0, some.Length < 3 ? All : ((3 * All) + some.Length - 1) / some.Length);
+        Estimate rate = ClusteredRate.Of(some)!;
+        return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
+    }
+
+    public string Text(string kind) => Invariant($"{Changed:N0} of {Total:N0} {kind} chunks ") + (Changed == 0
+        ? $"(at most {Percent(High)}; 95 % bound)"
+        : $"({Percent(Share)}; 95 % CI: {Percent(Low)} to {Percent(High)})");
+
+    private static string Percent(long share) => share is >= All / 100 and <= All / 100 * 99
+        ? Invariant($"{share / 10_000m:0.#} %")
+        : Invariant($"{share / 10_000m:0.####} %");
+}
+
+/// <summary>What a release changed when flow-go's <c>util verify-execution-result</c> replayed sealed blocks.</summary>
+internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
+{
+    /// <summary>Begins the line that stands for a log in workers, stored plans and bundles.</summary>
+    public const string Mark = "flowsim-replay/1 ";
+
+    public static readonly Field<string> Key = new("replay-log", Scalars.Text,
+        "A file with the output of flow-go's 'util verify-execution-result', built from the release. It sets "
+            + "'chunks-affected' and 'system-chunk', unless they are written beside it.")
+    { OnlyInSets = "it names a file; write one of 'sets' for each log" };
+
+    /// <summary>Whether to simulate every system chunk as changed: at least half were.</summary>
+    public bool ChangesSystemChunk => 2 * System.Changed >= System.Total;
+
+    /// <summary>The share to simulate. Unless all system chunks change, both kinds get the larger one.</summary>
+    public long Share => ChangesSystemChunk ? User.Share : Math.Max(System.Share, User.Share);
+
+    /// <summary>The counts as a line that <see cref="ReplayLogReader"/> reads like the log.</summary>
+    public byte[] Digest => Encoding.UTF8.GetBytes(Mark + string.Join(' ', ((ChangedChunks[])[System, User])
+        .Select(one => Invariant($"{one.Changed} {one.Total} {one.Low} {one.High}"))) + "\n");
+
+    /// <summary>The log that a scenario names. Each is read from disk once.</summary>
+    public static ReplayLog Of(YamlScalar mention, Closure files)
+    {
+        using MemoryStream digest = new(files.Digest(mention, (log, name) => ReplayLogReader.Read(log, name).Digest));
+        return ReplayLogReader.Read(digest, mention.Text);
+    }
+
+    /// <summary>
+    /// Writes each log's values beside its key in a file or scenario, so that they override and vary like typed ones.
+    /// </summary>
+    public static YamlNode Applied(YamlNode node, Closure files) => Applied(node, "", files);
+
+    public string Text(string name) =>
+        $"Measured in {name}: the release changed {System.Text("system")} and {User.Text("user")}.";
+
+    private static YamlNode Applied(YamlNode node, string under, Closure files)
+    {
+        if (node is YamlList list)
+        {
+            YamlNode[] items = [.. list.Items.Select(one => one is YamlMapping ? Applied(one, under, files) : one)];
+            return items.SequenceEqual(list.Items) ? node : list with { Items = items };
+        }
+
+        if (node is not YamlMapping keys) return node;
+        if (under is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } mention)
+        {
+            ReplayLog log = Of(new Values(keys).Placed(Key), files);
+            YamlNode Or(string key, string value) =>
+                keys.Find(key) is { SaysNothing: false } own ? own : Yaml.At(mention.At, value)!;
+            (string share, string system) = (StudyFormat.Changed.Key, ImageFormat.SystemChunk.Key);
+            return keys.With(share, Or(share, Scalars.Percent.TextOf(log.Share)))
+                .With(system, Or(system, log.ChangesSystemChunk ? "true" : "false"));
+        }
+
+        YamlEntry[] entries = [.. keys.Entries.Select(entry => (under, entry.Key.Text)
+            is ("", "scenarios") or ("" or "scenarios", "sets" or "conditions" or "assumed") or ("assumed", "instead")
+            or (not ("upgrade-study" or "change"), "upgrade-study") or ("upgrade-study", "change")
+            ? entry with { Value = Applied(entry.Value, entry.Key.Text, files) }
+            : entry)];
+        return entries.SequenceEqual(keys.Entries) ? node : keys with { Entries = entries };
+    }
+}

@@ -1,0 +1,213 @@
+using System.Text;
+using static System.FormattableString;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>A replay's log gives the shares of changed chunks, or says why it cannot.</summary>
+/// <remarks>A block is a word with a letter per chunk, the system chunk last: x changed, o did not.</remarks>
+public sealed class ReplayLogTests
+{
+    private static readonly string Sample = Log("ox oxox x");
+
+    internal static string Log(string blocks) => string.Concat(blocks.Split(' ').SelectMany(Lines))
+        + Invariant($"09:30:02 INF matching chunks: {blocks.AsSpan().Count('o')}/{blocks.Count(char.IsLetter)}. ")
+        + "matching transactions: 6/14 chain=flow-mainnet datadir=data/1\n";
+
+    [Test]
+    public void System_and_user_chunks_are_counted_apart()
+    {
+        ReplayLog log = Read(Sample);
+        Assert.That((Counts(log), log.ChangesSystemChunk, log.Share), Is.EqualTo(("3/3 1/4", true, 250_000)));
+        Assert.That(log.System.Low, Is.EqualTo(1e6 * Math.Cbrt(0.025)).Within(1), "Clopper-Pearson");
+        log = Read(Log("xo ooo oox oo oo"));
+        Assert.That((Counts(log), log.ChangesSystemChunk, log.Share), Is.EqualTo(("1/5 1/7", false, 200_000)));
+    }
+
+    [Test]
+    public void No_mismatch_gives_an_upper_bound()
+    {
+        ReplayLog log = Read(Log(string.Join(' ', Enumerable.Repeat("ooo o", 500))));
+        Assert.That((log.System.Share, log.Share, log.ChangesSystemChunk), Is.EqualTo((3_000, 6_000, false)));
+    }
+
+    [Test]
+    public void Chunks_that_change_together_widen_the_interval()
+    {
+        static long High(string first) =>
+            Read(Log(string.Join(' ', Enumerable.Repeat("ooooo", 99).Prepend(first)))).User.High;
+        Assert.That(High("xxxxo ooooo ooooo ooooo"), Is.GreaterThan(High("xoooo xoooo xoooo xoooo")));
+    }
+
+    [Test]
+    public void The_way_a_log_was_saved_does_not_matter()
+    {
+        string coloured = Sample.Replace("INF ", "\e[32mINF\e[0m \e[1m", StringComparison.Ordinal)
+            .Replace(" height=", "\e[0m \e[36mheight=\e[0m", StringComparison.Ordinal)
+            .Replace(" error=", " \e[36merror=\e[0m\e[31m", StringComparison.Ordinal);
+        string[] texts =
+        [
+            coloured, Sample.ReplaceLineEndings("\r\n"), Sample.ReplaceLineEndings("\nJan 13 util[7]: "),
+            Without("matching"), "INF look for 'could not verify' in the log\n" + Sample,
+            Sample.Replace("differs", new string('f', 50_000), StringComparison.Ordinal),
+            Sample.Replace("differs", "verified chunk (index: 0) at block 1 (", StringComparison.Ordinal),
+            string.Concat(Lines("ox", 0).Take(2)) + Sample, Encoding.UTF8.GetString(Read(Sample).Digest),
+            "verifying height height=7\nexecution result not found block_id=ab height=7\n"
+                + "verified height successfully height=7\n" + Sample,
+        ];
+        Assert.That(texts.Select(Read), Has.All.EqualTo(Read(Sample)));
+        Assert.That(Read([0xFF, 0xFE, .. Encoding.Unicode.GetBytes(coloured)]), Is.EqualTo(Read(Sample)));
+    }
+
+    [Test]
+    public void A_log_may_end_at_any_character()
+    {
+        string text = Log("ox oxoo x");
+        int first = string.Concat(Lines("ox", 0)).Length;
+        Assert.That(Enumerable.Range(first, text.Length - first).Select(end => Counts(Read(text[..end])))
+                .Distinct(StringComparer.Ordinal),
+            Is.EqualTo(["1/1 0/1", "1/1 1/3", "1/1 1/4", "1/2 1/4", "2/3 1/4"]));
+    }
+
+    [Test]
+    public void A_log_that_would_bias_the_shares_is_refused()
+    {
+        (string Text, string Message)[] cases =
+        [
+            ("", "no block was verified"), (Without("INF"), "default --loglevel"),
+            (Without("verified chunk"), "r.log:2:1: a chunk of block 9001 is missing"),
+            (Sample + Sample, "block 9001 is verified a second time"),
+            (Without("9001"), "counts 4 mismatched chunks, but only 3"),
+            (Sample.Replace("00) at", "00)\nat", StringComparison.Ordinal), "r.log:3:1: this line is incomplete"),
+            ("ERR error encountered error=\"could not verify chunk (index: 0) at block 1 (\"", "--stop_on_mismatch"),
+            ("flowsim-replay/2 1 1 1 1 1 1 1 1", "newer FlowSim"),
+        ];
+        foreach ((string text, string message) in cases)
+            Assert.That(() => Read(text), Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
+    }
+
+    [Test]
+    [Long]
+    public void Interleaved_workers_are_counted_exactly_and_damage_never_crashes()
+    {
+        Random random = new(1);
+        for (int round = 0; round < 1_000; round++)
+        {
+            string[] blocks = [.. Enumerable.Range(0, random.Next(1, 9))
+                .Select(_ => random.GetString("oox", random.Next(1, 5)))];
+            List<Queue<string>> open = [.. blocks.Select((block, i) => new Queue<string>(Lines(block, i)))];
+            StringBuilder text = new();
+            for (; open.Count > 0; open.RemoveAll(one => one.Count == 0))
+                text.Append(open[random.Next(Math.Min(3, open.Count))].Dequeue());
+            string users = string.Concat(blocks.Select(block => block[..^1]));
+            ReplayLog log = Read(text.ToString());
+            Assert.That((log.System.Changed, log.System.Total, log.User.Changed, log.User.Total), Is.EqualTo(
+                (blocks.Count(block => block[^1] is 'x'), blocks.Length, users.AsSpan().Count('x'), users.Length)));
+
+            List<byte> bytes = [.. round % 5 == 0 ? log.Digest : Encoding.UTF8.GetBytes(text.ToString())];
+            for (int edit = 0; edit < 10 && bytes.Count > 0; edit++)
+            {
+                int at = random.Next(bytes.Count);
+                if (edit % 3 == 0) bytes[at] = (byte)random.Next(256);
+                else if (edit % 3 == 1) bytes.InsertRange(at, random.GetItems("0999 \n\e"u8, random.Next(25)));
+                else bytes.RemoveRange(at, random.Next(Math.Min(200, bytes.Count - at)));
+                try
+                {
+                    log = Read([.. bytes]);
+                }
+                catch (ScenarioException)
+                {
+                    continue;
+                }
+
+                Assert.That(log.Share, Is.InRange(1, 1_000_000));
+                Assert.That(Read(log.Digest), Is.EqualTo(log));
+            }
+        }
+    }
+
+    [Test]
+    [Long]
+    public void A_million_lines_reach_workers_as_one()
+    {
+        using Written files = new Written().With("s.yaml", Study("replay-log: r.log"));
+        using (StreamWriter log = new(files.PathOf("r.log")))
+        {
+            foreach (string line in Enumerable.Range(0, 250_000).SelectMany(i => Lines(i % 1_000 > 0 ? "oo" : "xo", i)))
+                log.Write(line);
+        }
+
+        PackedFiles packed = files.Load().Files.Pack();
+        Assert.That(packed.Included["r.log"], Has.Length.LessThan(100));
+        Assert.That(Read(packed.Included["r.log"]).User, Is.EqualTo(new ChangedChunks(250, 250_000, 879, 1_132)));
+        Assert.That(Ids(ScenarioFile.Of(Closure.Unpack(packed))), Is.EqualTo(Ids(Study("chunks-affected: 0.1%"))));
+    }
+
+    [TestCase("replay-log: r.log", "", "25%")]
+    [TestCase("replay-log: r.log, chunks-affected: 2%", "", "2%")]
+    [TestCase("replay-log: r.log", "sweep: { chunks-affected: [3%] }", "3%")]
+    [TestCase("chunks-affected: 2%", "sets: [ { name: a, upgrade-study: { change: { replay-log: r.log } } } ]", "25%")]
+    public void A_study_runs_as_if_the_shares_were_typed(string change, string keys, string share)
+    {
+        using Written files = new Written().With("r.log", Sample).With("s.yaml", Study(change, keys));
+        Assert.That(Ids(files.Load()), Is.EqualTo(Ids(Study($"chunks-affected: {share}, system-chunk: true"))));
+        Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.One.Contains("3 of 3 system chunks"));
+    }
+
+    [Test]
+    public void A_runbook_simulates_the_measured_release()
+    {
+        using Written files = new();
+        File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
+        BriefOrder order = new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Playbook.All[0],
+            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).Measured(Read(Sample), "r.log");
+        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order)));
+        Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;
+        Assert.That((rules.SensitivityPerBillion, rules.ChangesSystemChunk), Is.EqualTo((250_000_000, true)));
+        Assert.That(order.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");
+    }
+
+    private static IEnumerable<string> Lines(string chunks, int block)
+    {
+        string height = Invariant($"{9001 + block}");
+        yield return $"09:30:01 INF verifying height height={height}\n";
+        foreach ((int i, char chunk) in chunks.Index())
+        {
+            yield return chunk is 'o'
+                ? Invariant($"09:30:01 INF verified chunk (index: {i}) at block {height} (ab) successfully\n")
+                : (i == chunks.Length - 1 ? "09:30:01 WRN could not verify system" : "09:30:01 ERR could not verify")
+                    + Invariant($" chunk (index: {i}, ID: 00) at block {height} (ab) error=\"it differs\"\n");
+        }
+
+        yield return $"09:30:01 INF verified height successfully height={height}\n";
+    }
+
+    private static string Study(string change, string keys = "") => $$"""
+        format: 2
+        scenarios:
+          - name: s
+            question: q
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }
+            seeds: [1]
+            upgrade-study: { strategies: [hcu], change: { {{change}} } }
+            {{keys}}
+        """;
+
+    private static string[] Ids(string study) => Ids(ScenarioFile.Of("s.yaml", study));
+
+    private static string[] Ids(ScenarioFile file) => [.. Plan.Of(file).Select(run => run.Id)];
+
+    private static string Without(string word) =>
+        string.Join('\n', Sample.Split('\n').Where(line => !line.Contains(word, StringComparison.Ordinal)));
+
+    private static string Counts(ReplayLog log) =>
+        Invariant($"{log.System.Changed}/{log.System.Total} {log.User.Changed}/{log.User.Total}");
+
+    private static ReplayLog Read(string text) => Read(Encoding.UTF8.GetBytes(text));
+
+    private static ReplayLog Read(byte[] bytes)
+    {
+        using MemoryStream stream = new(bytes);
+        return ReplayLogReader.Read(stream, "r.log");
+    }
+}
