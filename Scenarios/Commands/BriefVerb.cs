@@ -61,8 +61,8 @@ internal static class BriefVerb
         };
         Option<string?> procedure = new("--procedure")
         {
-            Description = "With hcu: prescribe this timing of the verification nodes' restarts (spread, together or "
-                + "at-height), and skip the comparison, which takes most of the time.",
+            Description = "With hcu: prescribe this procedure (spread, together, at-height or drain), and skip the "
+                + "comparison, which takes most of the time.",
         };
         Option<string?> announced = new("--announced")
         {
@@ -171,7 +171,7 @@ internal static class BriefVerb
     private static VerifierTiming TimingOf(BriefOrder order, string name)
     {
         if (order.Playbook is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
-        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
+        IReadOnlyList<VerifierTiming> all = VerifierTiming.All(order);
         return all.FirstOrDefault(one => Nearest.IsSame(one.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
                 + Nearest.Allowed(name, [.. all.Select(one => one.Name)]));

@@ -20,6 +20,10 @@ public sealed record SheetPart(string Question, string Answer)
     /// <summary>Bullet points, each with a bold lead-in.</summary>
     public IReadOnlyList<(string Name, string Text)> Points { get; init; } = [];
 
+    /// <summary>The shell command that follows a point, by the point's name. It has no user's text.</summary>
+    internal IReadOnlyDictionary<string, string> Commands { get; init; } =
+        System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
+
     /// <summary>Table rows, header first; empty for no table.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Table { get; init; } = [];
 
@@ -59,13 +63,14 @@ public static class SheetHtml
         <h2>{Text(part.Question)}{(part.IsSimulated ? " <small>simulated</small>" : "")}</h2>
         {(part.Answer.Length == 0 ? "" : $"<p>{Text(part.Answer)}</p>")}
         {(part.Table.Count == 0 ? "" : Table(part))}
-        {(part.Points.Count == 0 ? "" : $"<ul>{string.Concat(part.Points.Select(Point))}</ul>")}
+        {(part.Points.Count == 0 ? "" : $"<ul>{string.Concat(part.Points.Select(one => Point(part, one)))}</ul>")}
         </section>
 
         """;
 
-    private static string Point((string Name, string Text) point) =>
-        $"<li><b>{Text(point.Name)}.</b> {Text(point.Text)}</li>";
+    private static string Point(SheetPart part, (string Name, string Text) point) =>
+        $"<li><b>{Text(point.Name)}.</b> {Text(point.Text)}"
+        + (part.Commands.TryGetValue(point.Name, out string? line) ? $"<pre>{Text(line)}</pre></li>" : "</li>");
 
     private static string Table(SheetPart part) =>
         $"<table><thead>{string.Concat(part.Table.Take(part.Heads).Select(row => Row(row, "th scope=\"col\"", "th")))}"
@@ -100,7 +105,11 @@ public static class SheetText
             }
 
             if (part.Points.Count > 0) text.Write("\n");
-            foreach ((string name, string point) in part.Points) text.Write($"- **{Line(name)}.** {Line(point)}\n");
+            foreach ((string name, string point) in part.Points)
+            {
+                text.Write($"- **{Line(name)}.** {Line(point)}\n");
+                if (part.Commands.TryGetValue(name, out string? command)) text.Write($"  `{command}`\n");
+            }
         }
 
         text.Write("\n");

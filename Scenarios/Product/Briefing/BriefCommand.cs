@@ -47,6 +47,8 @@ public sealed class BriefCommand(
 
         bool compares = order is { Playbook: ByHeight, Chosen: null };
         string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
+        if (order.Playbook is ByHeight)
+            folder.Attach(file, PrecautionText.Script, InputFile.BuiltIn("Briefing", PrecautionText.Script).Bytes);
         WriteFirst(order with { IsTimingOpen = compares }, file, folder, unfinished);
         Made? compared = null;
         if (compares)
@@ -88,7 +90,8 @@ public sealed class BriefCommand(
         if (blanks.Length > 0) output.Write($"\nThe runbook has blanks to fill in; use {Words.List(blanks)}.\n");
         string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
         if (page is Page) made.Folder.Remove(file, DraftPage);
-        output.Write($"\nRunbook: {made.Folder.Write(file, sheet, page)} (as Markdown: {page}.md)\n"
+        output.Write($"\nRunbook: {made.Folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
+            + (order.Playbook is ByHeight ? $"; send {PrecautionText.Script} with it\n" : "\n")
             + $"Simulation report: {made.Page}\nScenarios: {file}\n"
             + (compared is null ? "" : $"Comparison of procedures: {compared.Page}\n"));
         return made.Code;

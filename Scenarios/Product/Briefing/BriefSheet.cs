@@ -19,6 +19,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     /// <summary>A blank to fill in by hand.</summary>
     private const string Blank = "________________";
 
+    /// <summary>How much text the operators' rows may have for an HCU's steps to fit on the same page.</summary>
+    private const int MostRows = 8, MostPerRow = 120;
+
     internal const string Draft = "Draft: wait for the simulation to finish, and send the finished runbook. ";
 
     private readonly Inventory inventory = order.Inventory;
@@ -29,7 +32,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""),
         (outcomes.Count == 0 ? Draft : "") + order.Playbook.Told(order),
-        [Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
+        [.. Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
         [
             outcomes.Count == 0 ? "If the simulation was interrupted, repeat the command; finished runs are kept." :
                 $"Simulated with {Build.Name} and the profile {order.Profile}: "
@@ -119,12 +122,22 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private SheetPart[] Ready() => order.Playbook.Needed.Count == 0 ? [] : [new LateNodes(order, order.Clusters).Part];
 
-    private SheetPart Day() => new("Who does what?", "")
+    private SheetPart[] Day()
     {
-        Table = Duties.Of(order),
-        Heads = Duties.Heads,
-        Points = order.Playbook.Precautions(order),
-    };
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order), own = [.. table.Skip(Duties.Heads)];
+        SheetPart first = new("Who does what?", "")
+        { Table = table, Heads = Duties.Heads, Points = order.Playbook.Precautions(order) };
+        if (order.Playbook is not ByHeight) return [first];
+        SheetPart[] rest = PrecautionText.Later(order, plan);
+        if (own.Count > MostRows || own.Sum(row => row.Sum(cell => cell.Length)) > MostRows * MostPerRow)
+        {
+            first = first with { Table = [["", .. table[0].Skip(1)], .. table.Take(1..Duties.Heads)] };
+            rest = [new("Which nodes are yours?", "") { Table = [table[0], .. own] }, .. rest];
+        }
+
+        first = first with { Commands = PrecautionText.Commands(order) };
+        return [first, rest[0] with { IsOnNewSheet = true }, .. rest[1..]];
+    }
 
     private SheetPart Trouble() => new("What if finalization or sealing stalls?",
         "Identify the cause before you change any software. If consensus nodes exit with 'inconsistent seals for the "
@@ -269,15 +282,13 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private SheetPart Hangs()
     {
         Outcome[] others = [.. outcomes.Skip(1)];
-        Outcome stuck = others.MaxBy(Share)!;
+        Outcome[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
         Outcome late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
-        List<string> turns = [];
-        if (Share(stuck) > Share(Planned))
-            turns.Add($"{stuck.Rehearsal.If}, finalization or sealing halts in "
-                + FormattableString.Invariant($"{stuck.Stuck} of {Words.Count(stuck.Runs.Count, "run")}."));
+        List<string> turns = [.. stuck.Select(one =>
+            $"{one.Rehearsal.If}, finalization or sealing halts in {HaltRisk.Runs(one.Halts)}.")];
         turns.AddRange(others.Where(other => other.OtherHarms.Length > 0 && Planned.OtherHarms.Length == 0)
             .Select(other => $"{other.Rehearsal.If}, {other.OtherHarms}."));
-        if ((late != stuck || turns.Count == 0) && IsLonger(Normal(late), Normal(Planned)))
+        if (!stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
                 ? $"the network is back to normal after {late.HalfText(DivergenceMetrics.NormalAfter)} instead of "
                     + $"{Planned.HalfText(DivergenceMetrics.NormalAfter)}."

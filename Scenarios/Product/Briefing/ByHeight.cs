@@ -46,9 +46,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     public override string WithManyExecutionNodes => "Start none of them with the new version before the height.";
 
     public override string Told(BriefOrder order) =>
-        "Execution nodes stop automatically at "
+        (order.Timing.Drains ? "Execution nodes stop executing at " : "Execution nodes stop automatically at ")
         + (order.Height is { } height ? FormattableString.Invariant($"height {height}") : "the announced height")
-        + $", and resume with {order.Inventory.To}. Consensus and collection nodes keep their version.";
+        + $", and resume with {order.Inventory.To}{(order.Timing.Drains ? " after the verification nodes" : "")}. "
+        + "Consensus and collection nodes keep their version.";
 
     public override IReadOnlyList<Role> Needed => [Role.Execution, Role.Verification];
 
@@ -151,31 +152,43 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 (i == 0 || i >= batches ? "Now" : $"{Words.Time(Slot)} after the previous batch")
                     + $", at the latest {order.Clock.Text(step.From)}",
                 role == Role.Execution ? "The node executes new blocks" : "The node sends result approvals"),
+            (StepKind.AtHeight, _) when order.Timing.Drains => Chore.Of(step, "Execution nodes",
+                $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
+                $"On the coordinator's signal, after {height}{Expected(step)}", $"{sealing}, without a crash"),
             (StepKind.AtHeight, _) => Chore.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                $"At {height}{(order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")}",
-                $"{sealing}, without a crash"),
+                $"At {height}{Expected(step)}", $"{sealing}, without a crash"),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.",
                 role == Role.Verification && order.IsTimingOpen ? "To be determined by the simulation"
-                    : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after the node finalizes "
-                        + Trigger(order, step) + (order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")
+                    : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after "
+                        + (order.Timing.Drains ? $"the block before {height} is sealed"
+                            : $"the node finalizes {Trigger(order)}") + Expected(step)
                     : Sentence(order.Clock.Text(step.From, step.Until)),
                 role == Role.Access ? "The node serves new blocks" : sealing),
         })];
+
+        string Expected(PlanStep step) => order.At is null ? "" : $", expected {order.Clock.Text(step.From)}";
     }
 
+    /// <summary>How many blocks before the upgrade height verification nodes begin to restart.</summary>
+    internal static long Lead(BriefOrder order) => ViewAt(order, order.Timing.Before);
+
+    /// <summary>The fault that leaves a backlog at the upgrade height: execution pauses from 40 s before it.</summary>
+    internal static YamlMapping Backlog(SimDuration height) => Mapping(("pause", Mapping(("role", "execution"))),
+        ("during", FormattableString.Invariant($"{height.TotalSeconds - 40:0}s..{height.TotalSeconds + 15:0}s")));
+
     /// <summary>The height at which a scripted restart begins, as text for the runbook.</summary>
-    internal static string Trigger(BriefOrder order, PlanStep step)
+    private static string Trigger(BriefOrder order)
     {
-        long lead = ViewAt(order, SimDuration.Zero - step.From);
+        long lead = Lead(order);
         return order.Height is { } known ? FormattableString.Invariant($"height {Math.Max(1, known - lead)}")
             : lead == 0 ? "the height"
             : FormattableString.Invariant($"the height minus {lead}");
     }
 
     internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) =>
-        PrecautionText.OfHcu(order, PlanFor(order));
+        [.. PrecautionText.OfHcu(order, PlanFor(order))];
 
     public override string CallOff(BriefOrder order) =>
         $"Governance only, until {order.Clock.Time(SimDuration.Zero - Frozen)}. Do not cancel during a sealing stall.";
@@ -197,6 +210,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             // rollout.
             ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
         };
+        if (order.Timing.Drains) upgrade = Drained();
         var planned = Rehearsal.AsPlanned(upgrade, height + Half(order) + plan.Overrun + Rest);
         IGrouping<string, NodeSpec> largest = order.Inventory.Of(Role.Execution)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count())
@@ -219,7 +233,16 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             (planned with { Length = height + Rest }).Variant("bug",
                 $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
-            .. order.Timing.IsScripted ? (Rehearsal[])
+            (planned with { Faults = List(Backlog(height)) }).Variant("backlog", "If execution is 40 s behind at the "
+                    + (order.Timing.Drains ? "height" : "height, and the coordinator orders a drain in time"),
+                order.Timing.Drains ? upgrade : Drained(("lost-stops", order.Inventory.Of(Role.Execution).Count()))),
+            .. order.Timing.Drains ?
+            [
+                planned.Variant("lost-stop", "If a restart erases an execution node's stop",
+                    Drained(("lost-stops", 1))),
+                planned.Variant("auto-upgrade", "If an execution node loses its stop and upgrades automatically",
+                    Drained(("auto-upgrades", 1))),
+            ] : order.Timing.IsScripted ? (Rehearsal[])
             [
                 planned.Variant("late-scripts", $"If the scripts stop verification nodes {Words.Time(Late)} late",
                     upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] }),
@@ -227,6 +250,12 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
                 upgrade.With("operators", Scripts.With(Slow("downtime", "2m", 0.5)))),
         ];
+
+        UpgradePlan Drained(params IReadOnlyList<(string, object?)> hazards) => upgrade with
+        {
+            Drain = Mapping([("window", VerifierTiming.Drain.After), .. hazards]),
+            Rollouts = RolloutsOf(order with { Timing = VerifierTiming.Drain }, height),
+        };
 
         PlannedRollout Delayed(PlannedRollout rollout) => rollout.NotBefore is { } block
             ? rollout with { From = rollout.From + Late, NotBefore = block + ViewAt(order, Late) }
@@ -237,12 +266,14 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for both their scheduled time
     /// and the height expected by then, in case the chain is late.
     /// </summary>
-    private PlannedRollout[] RolloutsOf(BriefOrder order, SimDuration height, params NodeSpec[] without) =>
-    [
-        .. PlanFor(order).Rollouts(height, without).Select(rollout => rollout.From < height - order.Timing.Before
+    private PlannedRollout[] RolloutsOf(BriefOrder order, SimDuration height, params NodeSpec[] without)
+    {
+        FleetSchedule plan = PlanFor(order);
+        if (order.Timing.Drains) plan = plan with { Steps = [.. plan.Steps.Where(step => !step.IsScripted)] };
+        return [.. plan.Rollouts(height, without).Select(rollout => rollout.From < height - order.Timing.Before
             ? rollout
-            : rollout with { NotBefore = ViewAt(order, height) - ViewAt(order, height - rollout.From) }),
-    ];
+            : rollout with { NotBefore = ViewAt(order, height) - ViewAt(order, height - rollout.From) })];
+    }
 
     /// <summary>
     /// A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1% of chunks
@@ -254,7 +285,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         if (behind.Length == 0) yield break;
         double share = Math.Max(0.01, order.ChunkShare);
         YamlMapping rules = ChangeOf(order, height, share).Rules();
-        yield return planned.Variant("left-behind",
+        yield return (planned with { Absent = behind }).Variant("left-behind",
             $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
                 + FormattableString.Invariant($"rules change {100 * share:0.####} % of chunks"),
             planned.Upgrade with { New = rules, Rollouts = RolloutsOf(order, height, behind) });

@@ -98,7 +98,9 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     }
 
     public override string Seen(BriefOrder order) =>
-        "Execution nodes agree, but verification nodes report a chunk fault, and sealing has stalled.";
+        "Execution nodes agree, but verification nodes report a chunk fault, and sealing has stalled. At any log "
+            + "level, their verification_verifier_result_approvals_total has fallen behind "
+            + "verification_verifier_verifiable_chunk_received_total, before or after their restart.";
 
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 

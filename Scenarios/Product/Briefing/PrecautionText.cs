@@ -1,15 +1,24 @@
-using FlowSim.Upgrades;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>What operators must do around an upgrade besides restarting their nodes.</summary>
-/// <remarks>
-/// The metrics are in flow-go's module/metrics/compliance.go, and the log line in its stop_control.go.
-/// </remarks>
+/// <summary>What operators and their coordinator must do around an upgrade besides restarting nodes.</summary>
+/// <remarks>The metrics are in flow-go's module/metrics, the admin commands in its admin/README.md, and the log line in
+/// its stop_control.go. Flow's guide runs nodes at --loglevel ERROR, which hides that line.</remarks>
 internal static class PrecautionText
 {
-    private const string FinalizedHeight = "consensus_compliance_finalized_height";
+    /// <summary>The script that is saved beside an HCU's runbook.</summary>
+    public const string Script = "watch-height.sh";
+
     private const string SealedHeight = "consensus_compliance_sealed_height";
+
+    private const string Boundary = "Check the boundary", Stop = "Set the stop", Lag = "Check the sealing lag";
+    private const string Verifier = "To restart a verification node", Executor = "To upgrade an execution node";
+
+    /// <summary>The sealing lag that counts as a backlog, in blocks. ASSUMPTION: about twice the usual.</summary>
+    private const int MostLag = 25;
 
     public static (string Name, string Text) BackUp => ("Back up", "Before the upgrade, back up each execution node. "
         + "Stop one verification node at a time, copy its --datadir, and restart it with the same version. A recovery "
@@ -18,35 +27,99 @@ internal static class PrecautionText
     public static (string Name, string Text) WatchSealing => ("Watch sealing",
         $"Call if {SealedHeight} does not rise for 2 min. Say which of your nodes are restarting.");
 
-    /// <summary>An HCU's precautions, in chronological order.</summary>
+    /// <summary>An operator's steps in an HCU, in chronological order.</summary>
     /// <remarks>A version boundary stops only execution nodes that are too old, so nothing else prevents these
     /// mistakes.</remarks>
-    public static IReadOnlyList<(string Name, string Text)> OfHcu(BriefOrder order, FleetSchedule plan)
+    public static IEnumerable<(string Name, string Text)> OfHcu(BriefOrder order, FleetSchedule plan)
     {
-        (SemanticVersion old, SemanticVersion target) = (plan.Previous, order.Inventory.To);
-        return
-        [
-            ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it before the "
-                + "time in the table. Confirm which version each node runs."),
-            BackUp,
-            ("Set the boundary", $"Governance sets the version boundary to {plan.Boundary} for the upgrade height. "
-                + "It does so well before the deadline for cancelling."),
-            ("Check the boundary", "Execution nodes must have logged 'New version beacon found' with the upgrade "
-                + "height as stop_height. If they have not, upgrade no node, start no script, and call."),
-            ("To cancel", "Governance cancels, by the deadline above, if fewer than two execution nodes are ready. "
-                + "Follow the plan until the cancellation is sealed. Then turn off all restart scripts, and return "
-                + $"upgraded nodes to {old}."),
-            .. plan.Steps.Where(step => step.IsScripted).Select(step => ("To restart a verification node",
-                $"It does not stop by itself. Have a script read {FinalizedHeight} every second from the node's own "
-                    + $"endpoint, not from Prometheus. Once it is at least {ByHeight.Trigger(order, step)}, the "
-                    + $"script stops the node, starts {target} and ends. Do not go by the clock: stopping late "
-                    + "risks a halt.")),
-            WatchSealing,
-            ("To restore an execution node", $"Never start {target} on a backup from before the height, even days "
-                + $"later: the node would execute old blocks with the new rules. Start {old}, wait until it stops at "
-                + $"the height, and then start {target}. Take a new backup once the height is sealed."),
-            ("To join, or to restore a verification node", "Wait until the height is sealed. Then start "
-                + $"{target} from a root snapshot or backup that was taken after that."),
-        ];
+        (bool drains, var target) = (order.Timing.Drains, order.Inventory.To);
+        yield return ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it "
+            + $"before the time in the table. {(drains ? "Turn automatic upgrades off. " : "")}Confirm which version "
+            + "each node runs.");
+        yield return BackUp;
+        if (drains)
+        {
+            yield return (Stop, "Before governance sets the boundary, send this to each execution node, and report "
+                + "its 'ok'. A restart erases the stop, and it cannot be set again after the boundary. Such a node "
+                + $"exits at the height: start it with {plan.Previous} and --pause-execution until its turn.");
+        }
+
+        yield return (Boundary, "Before governance sets it, raise each execution node's log level at its --admin-addr. "
+            + "The node must then log 'New version beacon found' with the upgrade height as stop_height. If it does "
+            + "not, upgrade no node, start no script, and call.");
+        if (plan.Steps.Any(step => step.IsScripted))
+        {
+            yield return (Verifier, $"It does not stop by itself. Start {Script} beforehand, on the node's own "
+                + $"--metricport. RESTART is your command that stops the node and starts {target}. "
+                + (drains ? "Tell the coordinator at once when the old version is down."
+                    : "Do not go by the clock: stopping late risks a halt."));
+        }
+
+        if (drains) yield return (Executor, "Run this only on the coordinator's signal. Leave out --pause-execution.");
+        yield return WatchSealing;
     }
+
+    /// <summary>The commands of an HCU's steps, by the step's name.</summary>
+    public static Dictionary<string, string> Commands(BriefOrder order) => new(StringComparer.Ordinal)
+    {
+        [Stop] = Admin("stop-at-height", $$"""{"height": {{Height(order, 0)}}, "crash": false}"""),
+        [Boundary] = Admin("set-log-level", "\"info\""),
+        [Verifier] = Watch(order.Timing.Drains ? $"sealed {Height(order, 1)} && RESTART"
+            : $"finalized {Height(order, ByHeight.Lead(order))} && RESTART"),
+        [Executor] = Watch($"executed {Height(order, 1)} && RESTART"),
+        [Lag] = Watch(Invariant($"lag {MostLag}")),
+    };
+
+    /// <summary>The sections of an HCU's runbook that follow the operators' page.</summary>
+    public static SheetPart[] Later(BriefOrder order, FleetSchedule plan) =>
+    [
+        new("What does the coordinator do?", "") { Points = [.. Coordinator(order, plan)], Commands = Commands(order) },
+        new("How to restore or add a node?", "")
+        {
+            Points =
+            [
+                ("To restore an execution node", $"Never start {order.Inventory.To} on a backup from before the "
+                    + "height, even days later: the node would execute old blocks with the new rules. Start "
+                    + $"{plan.Previous}, wait until it stops at the height, and then start {order.Inventory.To}. Take "
+                    + "a new backup once the height is sealed."),
+                ("To join, or to restore a verification node", "Wait until the height is sealed. Then start "
+                    + $"{order.Inventory.To} from a root snapshot or backup that was taken after that."),
+            ],
+        },
+    ];
+
+    private static IEnumerable<(string, string)> Coordinator(BriefOrder order, FleetSchedule plan)
+    {
+        bool drains = order.Timing.Drains;
+        Upgrades.Drain waits = VerifierTiming.DrainTimes;
+        yield return ("Set the boundary", $"Governance sets the version boundary to {plan.Boundary} for the upgrade "
+            + $"height, once the execution nodes have {(drains ? "their stop and " : "")}the higher log level. It does "
+            + "so well before the deadline for cancelling.");
+        yield return (Lag, "Run this at a node that is up to date, shortly before that deadline and again until the "
+            + Invariant($"height. More than {MostLag} unsealed blocks are a backlog."));
+        yield return ("To cancel", "Governance cancels, by the deadline, if there is a backlog or fewer than two "
+            + "execution nodes are ready. Follow the plan until the cancellation is sealed. Then turn off all restart "
+            + $"scripts, and return upgraded nodes to {plan.Previous}."
+            + (drains ? " Restart the execution nodes one at a time, to clear their stops." : ""));
+        yield return ("If the lag rises later", drains ? "Keep to the plan: it waits until the backlog is sealed."
+            : "Upgraded verification nodes would reject the backlog, so drain it first. Have operators turn off all "
+                + "restart scripts and automatic upgrades. When an execution node exits at the height, they start it "
+                + $"with {plan.Previous} and --pause-execution. Once the block before the height is sealed, they "
+                + $"restart the verification nodes with {order.Inventory.To} within {Words.Time(waits.Window)}.");
+        yield return (drains ? "Give the signal" : "To end that drain", "Tell the execution nodes to upgrade once all "
+            + $"old verification nodes are down, or {Words.Time(waits.Window + waits.Grace)} after the seal of the "
+            + $"last old block. If nothing is sealed for {Words.Time(waits.Deadline)} before that block, and you find "
+            + "no cause, have the verification nodes restart anyway.");
+    }
+
+    /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
+    private static string Height(BriefOrder order, long lead) =>
+        order.Height is { } known ? Invariant($"{Math.Max(1, known - lead)}")
+        : lead == 0 ? "HEIGHT"
+        : Invariant($"HEIGHT-{lead}");
+
+    private static string Watch(string arguments) => $"sh {Script} http://localhost:8080/metrics {arguments}";
+
+    private static string Admin(string command, string data) => "curl localhost:9002/admin/run_command -H "
+        + $$"""'Content-Type: application/json' -d '{"commandName": "{{command}}", "data": {{data}}}'""";
 }

@@ -32,6 +32,12 @@ public sealed partial record Rehearsal(string Name, string If)
     /// <summary>The <c>processing</c> section; null for the profile's.</summary>
     internal YamlNode? Costs { get; init; }
 
+    /// <summary>The <c>faults</c>; null for none.</summary>
+    internal YamlNode? Faults { get; init; }
+
+    /// <summary>The nodes whose operators do nothing.</summary>
+    internal IReadOnlyList<NodeSpec> Absent { get; init; } = [];
+
     /// <summary>The only seed to run; null to run the requested number of seeds.</summary>
     public ulong? Seed { get; init; }
 
@@ -63,7 +69,7 @@ public sealed partial record Rehearsal(string Name, string If)
         ("profile", order.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", order.OwnNetwork),
         ("pipeline",
             Mapping(("clusters", order.Clusters == 1 ? 1 : null), ("switches", Mapping(("ledger", "service"))))),
-        ("processing", Costs), ("state", order.FirstState(Length)),
+        ("processing", Costs), ("faults", Faults), ("state", order.FirstState(Length)),
         ("protocol", Mapping(("staking-views", Word($"{order.Lengths.StakingViews}") with
         {
             Comment = "                # the DKG starts after these views",
@@ -99,7 +105,11 @@ public sealed partial record Rehearsal(string Name, string If)
                 .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))))))
             .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
 
-        string FirstImage(NodeSpec node) => ImageOf(inventory.Current(node)) + (early.Contains(node) ? "-early" : "");
+        // A drain leaves out nodes below the first image. The runbook includes them, and they execute as it does.
+        string FirstImage(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
+            && node.Role is Role.Execution or Role.Verification && inventory.Current(node).CompareTo(plan.Previous) < 0
+            ? ImageOf(plan.Previous)
+            : ImageOf(inventory.Current(node)) + (early.Contains(node) ? "-early" : "");
     }
 }
 

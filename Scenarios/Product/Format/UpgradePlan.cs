@@ -37,6 +37,9 @@ internal sealed record UpgradePlan(string Strategy)
 
     public IReadOnlyList<PlannedRollout> Rollouts { get; init; } = [];
 
+    /// <summary>The keys of <c>drain</c>; null for none.</summary>
+    public YamlMapping? Drain { get; init; }
+
     private YamlMapping More { get; init; } = Mapping();
 
     public static YamlMapping Named(IEnumerable<string> nodes) => Mapping(("nodes", List(nodes.Select(Quoted))));
@@ -59,7 +62,7 @@ internal sealed record UpgradePlan(string Strategy)
                 ? List(Mapping(("image", released), ("at", time(ReleaseAt))))
                 : null),
             ("reference", UsesNetworkReference ? "network" : null),
-            ("rollouts", Rollouts.Select(rollout => rollout.Written(time)))).With(More);
+            ("rollouts", Rollouts.Select(rollout => rollout.Written(time)))).With(More).With("drain", Drain);
 }
 
 /// <summary>An entry of <c>rollouts</c>. Shares are in millionths.</summary>

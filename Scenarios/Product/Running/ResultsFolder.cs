@@ -106,6 +106,10 @@ public sealed partial class ResultsFolder
         return Path.Combine(place.Newest, $"{name}.html");
     }
 
+    /// <summary>Saves a file that is published with the next document.</summary>
+    internal void Attach(string scenarioFile, string name, byte[] content) =>
+        Attempt(Path.Combine(PlaceOf(scenarioFile).Own, name), stream => stream.Write(content));
+
     /// <summary>Removes both formats of a document, if it exists.</summary>
     internal void Remove(string scenarioFile, string name)
     {

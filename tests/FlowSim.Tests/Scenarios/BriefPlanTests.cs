@@ -85,7 +85,7 @@ public sealed class BriefPlanTests
         Sheet draft = new BriefSheet(OrderOf(files, FleetOf("0.49.0", ""), "hcu"), [],
             new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
         Assert.That(draft.Lead, Does.StartWith("Draft: "));
-        Assert.That(draft.Parts[0].Points.Select(point => point.Text),
+        Assert.That(draft.Parts[1].Points.Select(point => point.Text),
             Has.One.StartsWith("Governance sets the version boundary to 0.50.0 "));
     }
 
@@ -140,8 +140,7 @@ public sealed class BriefPlanTests
         };
         Assert.That(Duties.Lines(order),
             Has.One.Contains($"by script. Within 10 s after the node finalizes height {block}"));
-        Assert.That(order.Playbook.Precautions(order).Select(one => one.Text),
-            Has.One.Contains($"at least height {block}, the script stops the node, starts 0.50.0 and ends"));
+        Assert.That(PrecautionText.Commands(order).Values, Has.One.EndsWith($" finalized {block} && RESTART"));
         Assert.That(Blocks("as-planned"), Is.EqualTo(450 + offset).Within(1));
         Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
 
@@ -234,7 +233,7 @@ public sealed class BriefPlanTests
             Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
 
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
-        IReadOnlyList<IReadOnlyList<string>> table = sheet.Parts[0].Table;
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order);
         List<string> printed = [];
         for (int column = 1; column < table[0].Count; column++)
         {

@@ -50,7 +50,11 @@ public sealed class UpgradePlanTests
             Governance = one.Governance, Old = one.Old, New = one.New, Strategy = one.Strategy,
             Rollouts = one.Rollouts, Operators = one.Operators, Mistakes = one.Mistakes, Processing = one.Processing,
             Recovery = one.Recovery, Length = one.Length,
-        }).Zip(typed, (copy, one) => copy with { Upgrade = copy.Upgrade with { ReleaseAt = one.Upgrade.ReleaseAt } })];
+        }).Zip(typed, (copy, one) => copy with
+        {
+            Upgrade = copy.Upgrade with { ReleaseAt = one.Upgrade.ReleaseAt, Drain = one.Upgrade.Drain },
+            Faults = one.Faults,
+        })];
         Assert.That(Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", copies),
             Is.EqualTo(Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", typed)));
     }

@@ -208,7 +208,7 @@ internal static class StudyExpansion
                 DifferenceFormat.Entry(bug.Difference), ("below-height", lastBugHeight + 1));
         if (study.Runbook is { Text: var times })
             plan = plan.With(RunbookFormat.Key, times is YamlMapping { Entries: [] } ? RunbookFormat.Word : times);
-        if (arm.Strategy == StrategySetup.Hcu) plan = plan.With(DrainFormat.Key.Key, study.Procedure.Drain?.Text);
+        if (arm.Strategy == StrategySetup.Hcu) plan = plan with { Drain = study.Procedure.Drain?.Text };
         if (arm.Strategy == StrategySetup.Hcu)
             plan = plan.With(RealTimeFormat.Key.Key, schedule.RealTimeOf(arm.Variant));
         plan = plan with

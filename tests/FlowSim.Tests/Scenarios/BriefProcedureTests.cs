@@ -1,0 +1,74 @@
+using FlowSim.Tests.Upgrades;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>What an HCU's runbook prescribes holds in its own scenarios, even if every chunk changes.</summary>
+public sealed class BriefProcedureTests
+{
+    private static readonly string Examples = Path.Combine(SchemaTests.Repository(), "docs", "examples");
+
+    [TestCase("at-height", "as-planned", true)]
+    [TestCase("at-height", "backlog", false)]
+    [TestCase("drain", "as-planned", false)]
+    [TestCase("drain", "backlog", false)]
+    [TestCase("drain", "lost-stop", false)]
+    [Long]
+    public void A_drain_holds_whether_planned_or_begun_on_a_backlog(string procedure, string variant, bool halts)
+    {
+        Measurement run = Run(procedure, variant);
+        Assert.That(Outcome.IsStuck(run), Is.EqualTo(halts));
+        if (!halts) Assert.That(run["upgrades-passed"], Is.EqualTo(1));
+    }
+
+    [TestCase("as-planned", false)]
+    [TestCase("left-behind", true)]
+    [Long]
+    public void Verifiers_that_missed_the_last_upgrade_take_part_in_a_drain(string variant, bool halts) =>
+        Assert.That(Outcome.IsStuck(Run("drain", variant, verifiers: "0.48.0")), Is.EqualTo(halts));
+
+    [Test]
+    public void A_drain_stops_at_the_height_and_waits_for_the_block_before_it()
+    {
+        SheetPart first = Draft(Order(Path.Combine(Examples, "nodes.csv"), "drain")).Parts[0];
+        string commands = string.Join('\n', first.Points.Select(point => first.Commands.GetValueOrDefault(point.Name)));
+        Assert.That(commands, Does.Match("""(?s)"height": 1500, "crash": false.*set-log-level"""
+            + ".*sealed 1499 && RESTART.*executed 1499 && RESTART"));
+    }
+
+    [Test]
+    public void Many_operators_do_not_push_the_steps_off_the_first_page()
+    {
+        BriefOrder order = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
+        IReadOnlyList<SheetPart> parts = Draft(order).Parts;
+        Assert.That((parts[0].Table.Count, parts[1].IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
+        Assert.That(parts[1].Table.Skip(1), Is.EqualTo(Duties.Of(order).Skip(Duties.Heads)));
+    }
+
+    private static Sheet Draft(BriefOrder order) =>
+        new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+
+    private static BriefOrder Order(string list, string procedure)
+    {
+        BriefOrder order = new(Inventory.Read(list, "0.50.0"), Playbook.All[0], SimDuration.FromSeconds(60), null, null,
+            "mainnet-2026", 1);
+        return order.Affecting("", "100%") with
+        {
+            Height = 1500,
+            Chosen = VerifierTiming.All(order).Single(one => one.Name.Equals(procedure, StringComparison.Ordinal)),
+        };
+    }
+
+    private static Measurement Run(string procedure, string variant, string verifiers = "0.49.0")
+    {
+        using Written files = new Written().With("nodes.csv", "id,role,operator,version\n" + string.Concat(
+            from role in NodesFormat.Roles
+            from owner in role.Role is Role.Collection or Role.Access ? "a" : "abcd"
+            select $"{role.Name}-{owner},{role.Name},{owner},"
+                + $"{(role.Role == Role.Verification && owner > 'a' ? verifiers : "0.49.0")}\n"));
+        BriefOrder order = Order(files.PathOf("nodes.csv"), procedure);
+        IReadOnlyList<Rehearsal> all = order.Playbook.Rehearsals(order);
+        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", all));
+        return new RunbookWorld(Plan.Of(files.Load())
+            .Single(run => run.Scenario.Name.Equals(variant, StringComparison.Ordinal))).Measured;
+    }
+}
