@@ -64,6 +64,11 @@ internal static class BriefVerb
             Description = "With hcu: prescribe this procedure (spread, together, at-height or drain), and skip the "
                 + "comparison, which takes most of the time.",
         };
+        Option<string?> emergency = new("--emergency-sealing")
+        {
+            Description = "Whether a consensus node has emergency sealing: on or off (default: off, and with hcu "
+                + "both, as mainnet's setting is not published).",
+        };
         Option<string?> announced = new("--announced")
         {
             Description = "The channel or address of the announcement, for the runbook.",
@@ -100,7 +105,7 @@ internal static class BriefVerb
             """)
         {
             nodes, to, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt, placement,
-            affected, replay, procedure, seeds, making.Results, making.Workers,
+            affected, replay, procedure, emergency, seeds, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -135,7 +140,7 @@ internal static class BriefVerb
             }
 
             if (parsed.GetValue(procedure) is { } name) order = order with { Chosen = TimingOf(order, name) };
-            order = order.Checked();
+            order = order.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
             if (order.At?.AddSeconds(order.Playbook.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
             order = order with
@@ -162,6 +167,14 @@ internal static class BriefVerb
     private static IEnumerable<(string, long)>? PlacementOf(string? typed, RttMatrix regions) => typed is null ? null
         : NetworkFormat.Placement.Read(YamlText.Parse(new InputFile("--placement", [], $"{{ {typed} }}")))
             .Select(place => (regions.Regions[regions.IndexOf(place.Region)], place.Share));
+
+    private static bool? IsOn(string option, string? typed) => typed?.ToLowerInvariant() switch
+    {
+        null => null,
+        "on" or "true" or "yes" => true,
+        "off" or "false" or "no" => false,
+        _ => throw new ScenarioException($"{option}: '{typed}' is neither on nor off"),
+    };
 
     private static Playbook PlaybookOf(string name) =>
         Playbook.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal))

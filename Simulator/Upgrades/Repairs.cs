@@ -24,10 +24,14 @@ internal sealed class Repairs(
     private SimTime busyUntil;
     private bool finishes;
     private bool startsOutdated;
+    private bool hasEmergencySealer;
     private int occasion;
 
     /// <summary>Whether an execution node has yet to catch up with the seals.</summary>
     public bool IsCatchingUp => behind.Count > 0;
+
+    /// <summary>Whether emergency sealing is allowed, and has not been tried yet.</summary>
+    public bool MayEmergencySeal => context.Spec.Runbook!.TriesEmergencySealing && !hasEmergencySealer;
 
     private IEnumerable<int> Executing => diagnosis.Of(Role.Execution).Concat(diagnosis.Of(Role.Verification));
 
@@ -81,6 +85,13 @@ internal sealed class Repairs(
             case RunbookStep.FinishUpgrade:
                 finishes = true;
                 break;
+            case RunbookStep.EmergencySeal:
+                hasEmergencySealer = true;
+                // The heaviest node leads, and so proposes seals, most often.
+                foreach (int node in diagnosis.Of(Role.Consensus).Where(context.Restarts.IsUp)
+                    .OrderByDescending(node => context.Nodes[node].Weight).Take(1))
+                    Act(now, node, _ => [new Order.Mend(Remedy.EmergencySealing)]);
+                break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(step));
         }
@@ -110,6 +121,8 @@ internal sealed class Repairs(
     public void FinishUpgrade(SimTime now)
     {
         if (!finishes || now < plan.FixAt) return;
+        if (hasEmergencySealer && plan.IsActive(context.Chain.Sealed))
+            managed.UnionWith(diagnosis.Of(Role.Verification).Where(node => IsDue(now, node)));
         foreach (int node in managed.Where(node => IsDue(now, node)).ToList())
         {
             if (context.Nodes[node].Role == Role.Verification) Reverify(now, node);

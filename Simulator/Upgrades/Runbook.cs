@@ -22,6 +22,10 @@ public sealed record Runbook(int Release)
     /// 2023-11-08.</summary>
     public SimDuration SporkAfter { get; init; } = SimDuration.FromSeconds(9_000);
 
+    /// <summary>Whether operators first try <see cref="RunbookStep.EmergencySeal"/> on refusing verifiers. That
+    /// diagnosis means that no execution node ran a wrong version, and that no fork was found.</summary>
+    internal bool TriesEmergencySealing { get; init; }
+
     /// <summary>The recovery steps for an incident cause, in order. Simulated operators take them, and runbooks print
     /// them.</summary>
     public static IReadOnlyList<RunbookStep> StepsFor(IncidentCause cause) => cause switch
@@ -78,4 +82,7 @@ public enum RunbookStep : byte
     /// <summary>Repaired nodes get the release as soon as they may run it, except those that stop by themselves for the
     /// upgrade.</summary>
     FinishUpgrade,
+
+    /// <summary>One consensus node restarts with emergency sealing, and keeps it for the rest of the run.</summary>
+    EmergencySeal,
 }

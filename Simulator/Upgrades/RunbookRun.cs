@@ -92,7 +92,10 @@ internal sealed class RunbookRun
         }
 
         context.Report(now, 0, new Notice.Diagnosed(found, wasDown));
-        foreach (RunbookStep step in Runbook.StepsFor(found)) steps.Enqueue(step);
+        IReadOnlyList<RunbookStep> remedy = found is IncidentCause.RefusingVerifiers && repairs.MayEmergencySeal
+            ? [RunbookStep.EmergencySeal, RunbookStep.FinishUpgrade]
+            : Runbook.StepsFor(found);
+        foreach (RunbookStep step in remedy) steps.Enqueue(step);
         GoOn(now);
     }
 

@@ -88,7 +88,8 @@ public sealed class RecordBacktest : IPublishedFigures
                 .AsFit("the 8 s to connect are the recorded pause itself. A study's default swap delay adds 20 s"),
             Outage(arms["outage"].Single()),
         ];
-        return new FamilyResult(findings, [.. Shares(arms), "", Early(arms["early"]), "", .. LeftOut()]);
+        return new FamilyResult(findings,
+            [.. Shares(arms), "", Early(arms["early"]), "", .. Emergency(arms), "", .. LeftOut()]);
     }
 
     private static Finding AsPlanned(BacktestArm arm) => new(
@@ -174,6 +175,28 @@ public sealed class RecordBacktest : IPublishedFigures
         + "seals before 2026-02-26, these runs halted: "
         + string.Join("; ", arms.Select(arm => $"{Count(arm.Halts, arm.Runs.Count)} at {arm.Share} of chunks"))
         + ". The record cannot test these shares, because early nodes became known only through their forks.";
+
+    private static IEnumerable<string> Emergency(ILookup<string, BacktestArm> arms)
+    {
+        yield return "The runs above have no emergency sealing. Mainnet's setting is not published, so these are both "
+            + $"cases, at {DefaultShare} of chunks and with restarts {Spread.Restarts}:";
+        yield return "";
+        yield return "| early nodes | emergency sealing | halts | unverified seals, all runs "
+            + "| runs with an incorrect seal | record |";
+        yield return "|---|---|---|---|---|---|";
+        foreach (BacktestArm arm in ((string[])[Spread.Scenario, "emergency", "early", "emergency-early"])
+            .SelectMany(name => arms[name]).Where(arm => arm.Share is DefaultShare))
+        {
+            double Sum(Analysis.Measures.MetricDefinition metric) =>
+                arm.Runs.Sum(run => run.Values.GetValueOrDefault(metric.Name));
+            bool isEarly = arm.Scenario is "early" or "emergency-early";
+            yield return $"| {(isEarly ? "as above" : "none")} "
+                + $"| {(arm.Scenario is "emergency" or "emergency-early" ? "one consensus node" : "off")} "
+                + Invariant($"| {Count(arm.Halts, arm.Runs.Count)} | {Sum(PipelineMetrics.EmergencySeals)} ")
+                + Invariant($"| {Sum(WindowMetrics.IncorrectSeal)} ")
+                + $"| {(isEarly ? "cannot test" : Spread.IsConsistent(arm) ? "allows" : "rejects")} |";
+        }
+    }
 
     private static IEnumerable<string> LeftOut()
     {

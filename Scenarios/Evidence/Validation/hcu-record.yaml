@@ -60,3 +60,15 @@ scenarios:
     upgrade-study: { <<: *early, recovery: runbook }
     seeds: 1..32
     sets: [ *usual ]
+
+  # Mainnet's setting of emergency sealing is not published. One node with it is enough.
+  - <<: *planned
+    name: emergency
+    question: How often does an HCU halt if one consensus node has emergency sealing?
+    pipeline: { switches: { emergency-sealing: &one { role: consensus, count: 1 } } }
+    sets: [ *usual ]
+  - <<: *february
+    name: emergency-early
+    question: And if one execution node is early and one verification node is outdated?
+    pipeline: { switches: { fork-rule: pre-fix, emergency-sealing: *one } }
+    sets: [ *usual ]

@@ -64,15 +64,16 @@ public sealed class BriefCommand(
         }
 
         IReadOnlyList<Rehearsal> rehearsals = order.Playbook.Rehearsals(order.Rehearsed);
-        Made made = Rehearse(order, file, command, rehearsals, isContinued: false, cancel);
+        Rehearsal[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(order.Rehearsed)];
+        Made made = Rehearse(order, file, command, all, isContinued: false, cancel);
         if (made.Folder is null || !made.Outcomes.ContainsKey(rehearsals[0].Name)) return made.Code;
         Outcome[] outcomes = [.. rehearsals.Select(one => made.Outcomes.GetValueOrDefault(one.Name)).OfType<Outcome>()];
         Rehearsal[] trials =
-            [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial()).OfType<Rehearsal>()];
+            [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial(order)).OfType<Rehearsal>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
         {
             output.Write("\nSome runs halted or lost a node. Simulating the runbook's recovery steps on them.\n");
-            made = Rehearse(order, file, command, [.. rehearsals, .. trials], isContinued: true, cancel);
+            made = Rehearse(order, file, command, [.. all, .. trials], isContinued: true, cancel);
             if (made.Folder is null) return made.Code;
         }
 

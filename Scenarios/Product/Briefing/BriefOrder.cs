@@ -49,6 +49,9 @@ public sealed partial record BriefOrder(
     /// <summary>What the replay log showed, as a sentence; null without a log.</summary>
     internal string? Replay { get; init; }
 
+    /// <summary>Whether a consensus node has emergency sealing; null if unknown.</summary>
+    internal bool? EmergencySealing { get; init; }
+
     /// <summary>The comparison of HCU procedures; null until it has run, and under other strategies.</summary>
     internal ProcedureComparison? Comparison { get; init; }
 

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>Builds the operators' runbook.</summary>
 /// <param name="order">The upgrade.</param>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
-/// <param name="trials">The outcomes of the recovery trials, by cause name.</param>
+/// <param name="trials">The outcomes of all scenarios by name, which for a recovery trial is its cause's.</param>
 internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcomes,
     IReadOnlyDictionary<string, Outcome> trials)
 {
@@ -62,6 +62,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 $"Assumed: {order.TransactionRate} transactions per second. A higher load makes more chunks, and so "
                     + "more halts.",
             ] : [],
+            .. order.EmergencySealing is { } isOn
+                ? [$"Assumed: {(isOn ? "one" : "no")} consensus node runs with --emergency-sealing-active."]
+                : (string[])[],
             .. order is { Playbook: ByHeight, Chosen.Name: var chosen }
                 ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
                 : (string[])[],
@@ -115,6 +118,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private SheetPart[] Simulated() => outcomes.Count > 0
         ? [
             Halt(), .. order.IsShort ? (SheetPart[])[Pause(), Wrong(), Hangs()] : [Packed()],
+            .. EmergencyCases.Part(order, trials),
             .. order.Comparison is { } compared ? [compared.Part] : (SheetPart[])[],
         ]
         : checks.Fatal is { } fatal ? [new SheetPart(MayHalt, fatal)]
@@ -148,7 +152,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         [
             .. Rows().Select(row => outcomes.Count > 0 ? row : [.. row.SkipLast(1)]),
         ],
-        Points = Cause.Terms,
+        Points = StepText.TermsFor(order),
         IsOnNewSheet = true,
     };
 

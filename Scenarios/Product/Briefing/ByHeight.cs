@@ -226,9 +226,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             SlowBlocks(planned),
             planned.Variant("too-early",
                 $"If {largest.Key} upgrades its execution nodes {Words.Time(Half(order))} too early",
-                upgrade.With("mistakes", List(Mapping(("act", "swap"),
-                    ("of", UpgradePlan.Named(largest.Select(node => node.Name))),
-                    ("at", Rehearsal.Text(height - Half(order))), ("image", Rehearsal.ImageOf(order.Inventory.To)))))),
+                TooEarly(order, upgrade, largest)),
             // Keep the run short: unsealed blocks make each further minute slower to simulate.
             (planned with { Length = height + Rest }).Variant("bug",
                 $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
@@ -261,6 +259,12 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             ? rollout with { From = rollout.From + Late, NotBefore = block + ViewAt(order, Late) }
             : rollout;
     }
+
+    /// <summary>The plan in which some nodes start the release half a window before the height.</summary>
+    internal static UpgradePlan TooEarly(BriefOrder order, UpgradePlan upgrade, IEnumerable<NodeSpec> nodes) =>
+        upgrade.With("mistakes", List(Mapping(("act", "swap"), ("of", UpgradePlan.Named(nodes.Select(one => one.Name))),
+            ("at", Rehearsal.Text(order.Playbook.MomentIn(order) - Half(order))),
+            ("image", Rehearsal.ImageOf(order.Inventory.To)))));
 
     /// <summary>
     /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for both their scheduled time

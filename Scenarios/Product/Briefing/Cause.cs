@@ -105,7 +105,9 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 
     public override string Remedy(BriefOrder order) => "Do not roll back the upgrade. A block needs "
-        + $"{order.Inventory.To} from the height on, and {order.Plan.Previous} before it.{StepText.Then(Diagnosis)}";
+        + $"{order.Inventory.To} from the height on, and {order.Plan.Previous} before it."
+        + (!StepText.OffersEmergency(order) ? StepText.Then(Diagnosis) : $" Steps: {StepText.Emergency}. If that "
+            + $"fails, or no block may go unverified: {StepText.Names(Diagnosis)}.");
 }
 
 /// <summary>Too many nodes have stopped because their version is too old.</summary>

@@ -7,6 +7,8 @@ namespace FlowSim.Scenarios.Briefing;
 /// order, for simulated operators too.</summary>
 internal static class StepText
 {
+    public const string Emergency = "seal without approvals";
+
     /// <summary>The runbook's definitions of the named recovery steps.</summary>
     /// <remarks>flow-go has no command that makes a verification node verify a chunk again.</remarks>
     public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
@@ -14,6 +16,13 @@ internal static class StepText
         .. Enum.GetValues<RunbookStep>().Select(Of).OfType<(string Name, string Text)>()
             .Select(step => ($"To {step.Name}", step.Text)),
     ];
+
+    /// <summary>Whether the runbook offers emergency sealing as a remedy.</summary>
+    public static bool OffersEmergency(BriefOrder order) => order is { Playbook: ByHeight, EmergencySealing: not true };
+
+    /// <summary>The definitions of the steps that a runbook offers.</summary>
+    public static IReadOnlyList<(string Name, string Text)> TermsFor(BriefOrder order) => [.. Terms.Where(term =>
+        OffersEmergency(order) || !term.Name.Equals($"To {Emergency}", StringComparison.Ordinal))];
 
     /// <summary>Lists a cause's recovery steps by name, as in <c>re-verify, and finish</c>.</summary>
     public static string Names(IncidentCause cause) =>
@@ -51,6 +60,10 @@ internal static class StepText
             + "the new or fixed version. Under an HCU, an execution node gets it when it stops at the upgrade height. "
             + "Once the block before that height is sealed, a verification node re-verifies with it, from the same "
             + "copy."),
+        RunbookStep.EmergencySeal => (Emergency, "First confirm that every execution node ran the right version for "
+            + "each unsealed block, and that their results agree. Otherwise this seals an incorrect result for good. "
+            + "Restart one consensus node with --emergency-sealing-active. Once the height is sealed, upgrade the "
+            + "remaining verification nodes. Remove the flag when the lag is back to normal."),
         _ => throw new ArgumentOutOfRangeException(nameof(step)),
     };
 }

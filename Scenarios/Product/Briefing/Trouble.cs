@@ -42,11 +42,12 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     /// A scenario that repeats the first affected run, with operators following the runbook; null if no run was
     /// affected.
     /// </summary>
-    public Rehearsal? Trial() => Stopped is [var (rehearsal, run), ..]
+    public Rehearsal? Trial(BriefOrder order) => Stopped is [var (rehearsal, run), ..]
         ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
             rehearsal.Upgrade.With(RunbookFormat.Key,
-                Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"))))
+                Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"),
+                    ("emergency-sealing", Cause is RefusingVerifiers && StepText.OffersEmergency(order)))))
         : null;
 
     /// <summary>A table row: symptom, remedy and simulation evidence.</summary>
@@ -81,7 +82,9 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
                 var run when Outcome.IsStuck(run) => "the network did not recover.",
                 var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
                 var run when run[RecoveryMetrics.Outages.Name] > 0 =>
-                    $"sealing was down for {trial.HalfText(DivergenceMetrics.SealingLost)}.",
+                    $"sealing was down for {trial.HalfText(DivergenceMetrics.SealingLost)}"
+                        + (EmergencyCases.Unverified(trial) is > 0 and var blocks
+                            ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
                 var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
                 _ => "all nodes recovered without a halt.",
             };

@@ -23,8 +23,12 @@ internal static class RunbookFormat
         Scalars.Duration(SimDuration.Zero, Longest),
         "Time from the decision to spork until operators have the new root. ASSUMPTION.", "150m");
 
+    private static readonly Field<bool> Emergency = new("emergency-sealing", Scalars.Truth,
+        "If verifiers reject results although every execution node ran the right version, operators first restart one "
+            + "consensus node with emergency sealing. It stays on for the rest of the run.", "false");
+
     private static readonly Section<WrittenRunbook?> Times = new("the runbook's times",
-        [RecoveryFormat.For, RecoveryFormat.Diagnosis, FixAfter, SporkAfter], Build)
+        [RecoveryFormat.For, RecoveryFormat.Diagnosis, FixAfter, SporkAfter, Emergency], Build)
     {
         KeyAdvice = entry => entry.Key.Text is "when" or "steps"
             ? "a scripted recovery is an entry of a list under 'upgrade': write '- ' before it"
@@ -111,7 +115,8 @@ internal static class RunbookFormat
             (long)Math.Round(new SimDuration(runbook.Alert.Diagnosis.Value(1UL << 63)).TotalSeconds));
         return $"the alert fires after {text(runbook.Alert.For)} without a seal or when a node fails, a diagnosis "
             + $"takes {text(median)} (median), a bug's fix {text(runbook.FixAfter)}, and a spork "
-            + text(runbook.SporkAfter);
+            + text(runbook.SporkAfter)
+            + (runbook.TriesEmergencySealing ? "; emergency sealing overrides refusing verifiers" : "");
     }
 
     private static WrittenRunbook Build(Values at)
@@ -126,6 +131,7 @@ internal static class RunbookFormat
             },
             FixAfter = at.Or(FixAfter, usual.FixAfter),
             SporkAfter = at.Or(SporkAfter, usual.SporkAfter),
+            TriesEmergencySealing = at.Or(Emergency, false),
         });
     }
 }

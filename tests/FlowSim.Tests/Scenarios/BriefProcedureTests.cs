@@ -26,6 +26,17 @@ public sealed class BriefProcedureTests
     public void Verifiers_that_missed_the_last_upgrade_take_part_in_a_drain(string variant, bool halts) =>
         Assert.That(Outcome.IsStuck(Run("drain", variant, verifiers: "0.48.0")), Is.EqualTo(halts));
 
+    [TestCase("every-chunk-emergency", "")]
+    [TestCase("all-early", "halt")]
+    [TestCase("all-early-emergency", "incorrect-seal")]
+    [Long]
+    public void Emergency_sealing_trades_halts_for_unverified_seals(string variant, string harms)
+    {
+        Measurement run = Run("at-height", variant);
+        Assert.That(string.Join(' ', Harm.Of(run).Select(harm => harm.Code)), Is.EqualTo(harms));
+        Assert.That(run["emergency-seals"] > 0, Is.EqualTo(harms is not "halt"));
+    }
+
     [Test]
     public void A_drain_stops_at_the_height_and_waits_for_the_block_before_it()
     {
@@ -66,7 +77,7 @@ public sealed class BriefProcedureTests
             select $"{role.Name}-{owner},{role.Name},{owner},"
                 + $"{(role.Role == Role.Verification && owner > 'a' ? verifiers : "0.49.0")}\n"));
         BriefOrder order = Order(files.PathOf("nodes.csv"), procedure);
-        IReadOnlyList<Rehearsal> all = order.Playbook.Rehearsals(order);
+        IReadOnlyList<Rehearsal> all = [.. order.Playbook.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
         files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", all));
         return new RunbookWorld(Plan.Of(files.Load())
             .Single(run => run.Scenario.Name.Equals(variant, StringComparison.Ordinal))).Measured;

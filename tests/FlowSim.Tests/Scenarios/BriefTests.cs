@@ -199,6 +199,7 @@ public sealed class BriefTests
     [TestCase("--chunks-affected", "1", "--chunks-affected: '1' has no unit; write 1% or 100%")]
     [TestCase("--chunks-affected", "101%", "--chunks-affected: ")]
     [TestCase("--replay-log", "none.log", "--replay-log: there is no file 'none.log'")]
+    [TestCase("--emergency-sealing", "of", "--emergency-sealing: 'of' is neither on nor off")]
     [TestCase("--height", "x", "--height: 'x' is not a whole number")]
     [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is not a built-in profile with all five roles; ")]
     public void A_mistake_in_an_option_is_one_line(string option, string value, string message)

@@ -43,6 +43,12 @@ public sealed class OperatorNamesTests
         ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
         ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
         ("without-netgo-without-adx", "Makefile", 23), ("--chunk-workers", "cmd/verification_builder.go", 83),
+        ("--admin-addr", "cmd/scaffold.go", 196), ("--metricport", "cmd/scaffold.go", 177),
+        ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
+        ("set-log-level", "cmd/scaffold.go", 2010), ("stop-at-height", "cmd/execution_builder.go", 198),
+        ("--pause-execution", "cmd/execution_config.go", 132), ("--emergency-sealing-active", Consensus, 163),
+        ("verification_verifier_verifiable_chunk_received_total", "module/metrics/verification.go", 163),
+        ("verification_verifier_result_approvals_total", "module/metrics/verification.go", 170),
     ];
 
     private static readonly (string Name, string File, int Line)[] NodeFlags =
@@ -116,6 +122,7 @@ public sealed class OperatorNamesTests
             var inventory = Inventory.Read(files.With("nodes.csv", nodes).PathOf("nodes.csv"), "0.50.0");
             BriefOrder order = new(inventory, playbook.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
                 "mainnet-2025", 1);
+            if (epoch is null) order = order with { Timing = VerifierTiming.Drain };
             SheetText.Write(text, new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal))
                 .Make());
         }

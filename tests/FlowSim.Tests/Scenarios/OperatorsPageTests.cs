@@ -51,7 +51,7 @@ public sealed class OperatorsPageTests
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade.")
             .And.Contain("if verification-3, 4 and 5 miss this upgrade too")
-            .And.Match("With these steps after a diagnosis of 10 min, sealing was down for [0-9]+ min"));
+            .And.Match("With these steps after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in"));
     }
 

@@ -52,6 +52,22 @@ public sealed class RunbookRemedyTests
         Assert.That(world.Measured["recovered-outages"], Is.EqualTo(cause is "diverged-node" ? 0 : 1));
     }
 
+    [TestCase("", true)]
+    [TestCase("early: { execution: 4, before: 1m }, ", false)]
+    [Long]
+    public void Emergency_sealing_ends_a_refusal_only_if_the_versions_were_right(string nodes, bool isUsed)
+    {
+        RunbookWorld world = OfStudy("strategies: hcu, change: { chunks-affected: 30% }, verifiers: by-operator, "
+            + $"verifier-restarts: {{ before: 30s, after: 0s }}, rollout: {{ over: 1m }}, {nodes}"
+            + "recovery: { for: 1m, diagnosis: 90s, emergency-sealing: true }");
+        world.AssertRecovered();
+        Assert.That(world.Causes, Is.EqualTo([isUsed ? IncidentCause.RefusingVerifiers : IncidentCause.WrongVersion]));
+        Assert.That(world.Deeds.Count(entry => entry.Notice is Notice.Mended { What: Remedy.EmergencySealing }),
+            Is.EqualTo(isUsed ? 1 : 0));
+        Assert.That((world.Measured["emergency-seals"] > 0, Harm.IncorrectSeal.IsIn(world.Measured)),
+            Is.EqualTo((isUsed, false)));
+    }
+
     [Test, Long]
     public void Each_step_ends_on_all_nodes_before_the_next_begins()
     {

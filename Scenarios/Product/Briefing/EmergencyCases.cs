@@ -1,0 +1,79 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>What emergency sealing prevents in an HCU, and its price. Mainnet's setting is not published.</summary>
+internal static class EmergencyCases
+{
+    /// <summary>The value of the switch. One node is enough, as the others accept seals without approvals.</summary>
+    public static readonly YamlMapping OneNode = Mapping(("role", "consensus"), ("count", 1));
+
+    private const string Planned = "as-planned", Everything = "every-chunk", Early = "all-early", On = "-emergency";
+
+    private static readonly (string Name, string If)[] Cases =
+    [
+        (Planned, "If all goes as planned"), (Everything, "If the release changes every chunk"),
+        (Early, "If it changes every chunk, and all execution nodes start it too early"),
+    ];
+
+    /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
+    public static IEnumerable<Rehearsal> Rehearsals(BriefOrder order)
+    {
+        if (order is not { Playbook: ByHeight, EmergencySealing: not false }) return [];
+        Rehearsal worst = order.Playbook.Rehearsals(order with { ChunksAffected = StudyFormat.Everything })[0];
+        Rehearsal[] all =
+        [
+            order.Playbook.Rehearsals(order)[0], worst,
+            worst with { Upgrade = ByHeight.TooEarly(order, worst.Upgrade, order.Inventory.Of(Role.Execution)) },
+        ];
+        // The extreme cases get one run each, as unsealed blocks are slow to simulate.
+        all = [.. all.Zip(Cases, (one, called) =>
+            one with { Name = called.Name, If = called.If, Seed = called.Name is Planned ? null : 1 })];
+        return all.Skip(1).Concat(all.Where(_ => order.EmergencySealing is null).Select(one =>
+            one with { Name = one.Name + On, If = $"{one.If}, with emergency sealing", HasEmergencySealing = true }));
+    }
+
+    /// <summary>The runbook's section; empty without runs.</summary>
+    /// <param name="outcomes">All simulated scenarios, by name.</param>
+    public static IEnumerable<SheetPart> Part(BriefOrder order, IReadOnlyDictionary<string, Outcome> outcomes)
+    {
+        bool isOn = order.EmergencySealing is true;
+        if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + On) is not { } planned
+            || outcomes.GetValueOrDefault(isOn ? Early : Early + On) is not { } early) yield break;
+        string unknown = isOn ? "" : "Mainnet's setting is not published; the other answers assume that it is off. ";
+        yield return new SheetPart("What does emergency sealing change?", unknown
+            + $"With it on one consensus node, the plan halted in {HaltRisk.Runs(planned.Halts)}. It seals rejected "
+            + "blocks unverified" + (early.Runs.Any(Harm.IncorrectSeal.IsIn)
+                ? ", and sealed incorrect results when the execution nodes upgraded too early." : "."))
+        {
+            Table =
+            [
+                ["Case", "Emergency sealing", "Runs that halted", "Sealing down for (median)",
+                    "Unverified seals (most in a run)", "Runs with an incorrect seal"],
+                .. from one in Cases
+                   from ending in (string[])["", On]
+                   let outcome = outcomes.GetValueOrDefault(one.Name + ending)
+                   where outcome is not null
+                   select (string[])
+                   [
+                       one.If, isOn || ending is On ? "on" : "off",
+                       Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
+                       outcome.HalfText(DivergenceMetrics.SealingLost), Invariant($"{Unverified(outcome)}"),
+                       Invariant($"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
+                   ],
+            ],
+            IsSimulated = true,
+        };
+    }
+
+    /// <summary>The most blocks that any run sealed without approvals.</summary>
+    public static int Unverified(Outcome outcome) =>
+        (int)outcome.Runs.Max(run => run[PipelineMetrics.EmergencySeals.Name] ?? 0);
+}
