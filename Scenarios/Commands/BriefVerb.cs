@@ -95,7 +95,7 @@ internal static class BriefVerb
         Option<string?> seeds = new("--seeds")
         {
             Description = "Seeds for the upgrade as planned; each variant uses half as many. With hcu, the "
-                + "comparison of procedures uses three times as many, and at least 12 (default: 10).",
+                + "comparison of procedures uses as many, and at least 4 (default: 10).",
         };
         MakingOptions making = new();
         Command verb = new("brief", """
@@ -184,7 +184,7 @@ internal static class BriefVerb
     private static VerifierTiming TimingOf(BriefOrder order, string name)
     {
         if (order.Playbook is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
-        IReadOnlyList<VerifierTiming> all = VerifierTiming.All(order);
+        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
         return all.FirstOrDefault(one => Nearest.IsSame(one.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
                 + Nearest.Allowed(name, [.. all.Select(one => one.Name)]));

@@ -53,11 +53,12 @@ public sealed class BriefCommand(
         Made? compared = null;
         if (compares)
         {
+            output.Write("Comparing procedures.\n");
             order = order with
             {
-                Comparison = new ProcedureSearch(order, output, scenarios =>
+                Comparison = new ProcedureStudy(order).Run(scenarios =>
                     (compared = Study($"{file[..^".yaml".Length]}-procedures.yaml", command, scenarios, cancel))
-                        is { Code: ExitCode.Ok } ? [.. compared.Scenarios.Select(done => done.Result)] : null).Run(),
+                        is { Code: ExitCode.Ok } ? compared.Scenarios : null),
             };
             if (order.Comparison is null) return compared!.Code;
             output.Write("Simulating the best procedure with all nodes.\n");
@@ -108,7 +109,11 @@ public sealed class BriefCommand(
         output.Write($"{sheet.Title}\n\n{order.Playbook.Told(order)}\n"
             + $"{string.Join('\n', BriefSheet.Fleet(order.Plan))}\n\n");
         if (order.Plan.Boundary is { } boundary)
-            output.Write($"{BriefSheet.AssumedShare(order)}\n\nGovernance: Set the version boundary to {boundary}.\n");
+        {
+            output.Write($"{BriefSheet.AssumedShare(order)}\n\nGovernance: Set the version boundary to {boundary}, "
+                + "once the execution nodes are prepared as the finished runbook says.\n");
+        }
+
         foreach (string line in Duties.Lines(order)) output.Write($"{line}\n");
         foreach (SheetPart part in sheet.Parts.Where(part => part.Question.Equals(LateNodes.MaySet,
             StringComparison.Ordinal))) output.Write($"\n{part.Question} {part.Answer}\n");
@@ -141,8 +146,8 @@ public sealed class BriefCommand(
     /// </summary>
     private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
         Make(options with { File = file, TellsCost = false },
-            BlockText.OfCommand(command, Rehearsal.Advice, scenarios, StudyFormat.Key.Key, "sets"), isContinued: true,
-            cancel);
+            BlockText.OfCommand(command, Rehearsal.Advice, scenarios, StudyFormat.Key.Key, "sets", "upgrade", "images",
+                "rollouts"), isContinued: true, cancel);
 
     /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
     private Made Make(RunOptions own, string text, bool isContinued, CancellationToken cancel)

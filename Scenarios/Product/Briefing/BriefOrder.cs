@@ -46,6 +46,9 @@ public sealed partial record BriefOrder(
         ? $"every system chunk and {ProcedureComparison.Percent(ChunksAffected)} of the others"
         : $"{ProcedureComparison.Percent(ChunksAffected)} of chunks";
 
+    /// <summary>Whether the user gave or measured the share.</summary>
+    internal bool IsShareKnown { get => field || Replay is not null; private init; }
+
     /// <summary>What the replay log showed, as a sentence; null without a log.</summary>
     internal string? Replay { get; init; }
 
@@ -103,7 +106,7 @@ public sealed partial record BriefOrder(
     {
         try
         {
-            return this with { ChunksAffected = StudyFormat.Share.Parse(share) };
+            return this with { ChunksAffected = StudyFormat.Share.Parse(share), IsShareKnown = true };
         }
         catch (FormatException wrong)
         {

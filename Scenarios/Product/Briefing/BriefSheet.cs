@@ -68,12 +68,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             .. order is { Playbook: ByHeight, Chosen.Name: var chosen }
                 ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
                 : (string[])[],
-            .. order.Comparison is null ? (string[])[] :
-            [
-                "The compared procedures differ only in when verification nodes restart. They run with the list's "
-                    + "numbers of execution and verification nodes, and few other nodes. These restart too, which "
-                    + "adds seconds of downtime to every procedure.",
-            ],
+            .. order.Comparison is { } compared ? [compared.Assumptions] : (string[])[],
         ])
     {
         Facts =
@@ -171,9 +166,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         ],
     ];
 
-    private HaltRisk? Risk => order is { Playbook: ByHeight, Chosen: not null }
-        ? HaltRisk.OfWhole(ProcedureSearch.Asked(order), Planned.Halts)
-        : order.Comparison?.Risk(Planned);
+    private HaltRisk? Risk => order.Playbook is not ByHeight ? null
+        : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts, order.Comparison);
 
     private SheetPart Halt() => new(MayHalt, HarmText.Inserted(
         Risk?.Text ?? (order.IsShort
@@ -288,8 +282,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         Outcome[] others = [.. outcomes.Skip(1)];
         Outcome[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
         Outcome late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
-        List<string> turns = [.. stuck.Select(one =>
-            $"{one.Rehearsal.If}, finalization or sealing halts in {HaltRisk.Runs(one.Halts)}.")];
+        List<string> turns = [.. stuck.Select(one => $"{one.Rehearsal.If}, "
+            + (one.Runs.Where(Outcome.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
+                ? "the network still waits for stopped nodes at the end of "
+                : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
         turns.AddRange(others.Where(other => other.OtherHarms.Length > 0 && Planned.OtherHarms.Length == 0)
             .Select(other => $"{other.Rehearsal.If}, {other.OtherHarms}."));
         if (!stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))

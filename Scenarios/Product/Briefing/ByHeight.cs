@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
 /// </summary>
-/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureSearch"/> finds the best timing.
+/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureStudy"/> finds the best timing.
 /// </remarks>
 public sealed class ByHeight() : Playbook("hcu", "the height")
 {
@@ -39,7 +39,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     [
         "Assumed: a script restarts a stopped execution node with the new version, and a ledger service keeps its "
             + "state. Mainnet's four HCUs since February 2026 worked this way, and paused execution for 8 s each.",
-        "Assumed: a verification or access node is offline for 10 s when it restarts.",
+        "Assumed: a verification or access node is offline for 10 s when it restarts. In a drain, reports and the "
+            + "coordinator's signal take no time; each delay adds to the pause.",
         "Assumed: a rollback reaches any height. The times of recoveries exclude restoring a backup.",
     ];
 
@@ -139,6 +140,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
 
     public override IReadOnlyList<Chore> Day(BriefOrder order)
     {
+        const string Open = "To be determined by the simulation";
         IReadOnlyList<PlanStep> steps = PlanFor(order).Steps;
         string height = order.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
         int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
@@ -157,10 +159,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 $"On the coordinator's signal, after {height}{Expected(step)}", $"{sealing}, without a crash"),
             (StepKind.AtHeight, _) => Chore.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                $"At {height}{Expected(step)}", $"{sealing}, without a crash"),
+                order.IsTimingOpen ? Open : $"At {height}{Expected(step)}", $"{sealing}, without a crash"),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.",
-                role == Role.Verification && order.IsTimingOpen ? "To be determined by the simulation"
+                role == Role.Verification && order.IsTimingOpen ? Open
                     : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after "
                         + (order.Timing.Drains ? $"the block before {height} is sealed"
                             : $"the node finalizes {Trigger(order)}") + Expected(step)
@@ -211,6 +213,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
         };
         if (order.Timing.Drains) upgrade = Drained();
+        // Spread restarts have begun before this backlog forms, so it is too late for a drain.
+        bool switches = order.Timing is { IsScripted: true, Drains: false };
         var planned = Rehearsal.AsPlanned(upgrade, height + Half(order) + plan.Overrun + Rest);
         IGrouping<string, NodeSpec> largest = order.Inventory.Of(Role.Execution)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count())
@@ -232,8 +236,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
             (planned with { Faults = List(Backlog(height)) }).Variant("backlog", "If execution is 40 s behind at the "
-                    + (order.Timing.Drains ? "height" : "height, and the coordinator orders a drain in time"),
-                order.Timing.Drains ? upgrade : Drained(("lost-stops", order.Inventory.Of(Role.Execution).Count()))),
+                    + (switches ? "height, and the coordinator orders a drain in time" : "height"),
+                switches ? Drained(("lost-stops", order.Inventory.Of(Role.Execution).Count())) : upgrade),
             .. order.Timing.Drains ?
             [
                 planned.Variant("lost-stop", "If a restart erases an execution node's stop",

@@ -39,9 +39,10 @@ internal static class PrecautionText
         yield return BackUp;
         if (drains)
         {
-            yield return (Stop, "Before governance sets the boundary, send this to each execution node, and report "
-                + "its 'ok'. A restart erases the stop, and it cannot be set again after the boundary. Such a node "
-                + $"exits at the height: start it with {plan.Previous} and --pause-execution until its turn.");
+            yield return (Stop, "Before governance sets the boundary, send this to each execution node's "
+                + "--admin-addr, and report its 'ok'. A restart erases the stop, and it cannot be set after the "
+                + $"boundary. A node without it exits at the height: start it with {plan.Previous} and "
+                + "--pause-execution until its turn.");
         }
 
         yield return (Boundary, "Before governance sets it, raise each execution node's log level at its --admin-addr. "
@@ -97,19 +98,21 @@ internal static class PrecautionText
             + "so well before the deadline for cancelling.");
         yield return (Lag, "Run this at a node that is up to date, shortly before that deadline and again until the "
             + Invariant($"height. More than {MostLag} unsealed blocks are a backlog."));
-        yield return ("To cancel", "Governance cancels, by the deadline, if there is a backlog or fewer than two "
-            + "execution nodes are ready. Follow the plan until the cancellation is sealed. Then turn off all restart "
-            + $"scripts, and return upgraded nodes to {plan.Previous}."
+        yield return ("To cancel", "Governance cancels, by the deadline, if sealing goes on with a backlog, or if "
+            + "fewer than two execution nodes are ready. Follow the plan until the cancellation is sealed. Then turn "
+            + $"off all restart scripts, and return upgraded nodes to {plan.Previous}."
             + (drains ? " Restart the execution nodes one at a time, to clear their stops." : ""));
         yield return ("If the lag rises later", drains ? "Keep to the plan: it waits until the backlog is sealed."
-            : "Upgraded verification nodes would reject the backlog, so drain it first. Have operators turn off all "
+            : "Upgraded verification nodes would reject the backlog, so drain it first. If three have already "
+                + "restarted, it is too late: keep to the plan, and expect a stall. Otherwise operators turn off all "
                 + "restart scripts and automatic upgrades. When an execution node exits at the height, they start it "
                 + $"with {plan.Previous} and --pause-execution. Once the block before the height is sealed, they "
                 + $"restart the verification nodes with {order.Inventory.To} within {Words.Time(waits.Window)}.");
         yield return (drains ? "Give the signal" : "To end that drain", "Tell the execution nodes to upgrade once all "
             + $"old verification nodes are down, or {Words.Time(waits.Window + waits.Grace)} after the seal of the "
             + $"last old block. If nothing is sealed for {Words.Time(waits.Deadline)} before that block, and you find "
-            + "no cause, have the verification nodes restart anyway.");
+            + "no cause, have the verification nodes restart anyway."
+            + (drains ? "" : " An execution node upgrades only after its exit at the height, and drops that flag."));
     }
 
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>

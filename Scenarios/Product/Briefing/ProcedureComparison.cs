@@ -1,105 +1,113 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>The results of comparing HCU procedures for the runbook. Shares of chunks are in millionths.</summary>
-/// <param name="Asked">The share of chunks that the user's release changes.</param>
-/// <param name="Simulated">The share at which the procedures are ranked.</param>
-/// <param name="Timings">The compared timings, the baseline first.</param>
-/// <param name="Timed">The result of <see cref="ProcedureStudy.Timings"/>.</param>
-internal sealed record ProcedureComparison(
-    long Asked, long Simulated, IReadOnlyList<VerifierTiming> Timings, ScenarioResult Timed)
+/// <summary>Chooses the HCU procedure that holds under every condition.</summary>
+/// <remarks>Nobody knows how likely each condition is, so the rule is minimax regret. A procedure's regret under a
+/// condition is its expected downtime minus that of the best procedure there.</remarks>
+/// <param name="Share">The fraction of chunks that the user's release changes.</param>
+/// <param name="Cells">Every procedure under every condition, with the same seeds.</param>
+/// <param name="IsShareKnown">If not, the choice must also hold at every share that the runs can estimate.</param>
+internal sealed record ProcedureComparison(double Share, IReadOnlyList<ProcedureRuns> Cells, bool IsShareKnown)
 {
     /// <summary>The result of <see cref="ProcedureStudy.Precautions"/>; null until the best timing is known.</summary>
     public ScenarioResult? Precautions { get; init; }
 
-    /// <summary>The restart timing of verification nodes that the study ranks first.</summary>
-    public VerifierTiming Best =>
-        Timings.First(one => Timed.Decision is not { } decision || Same(one.Name, decision.Ranking[0].Set));
+    /// <summary>The procedure whose largest regret is the smallest.</summary>
+    public VerifierTiming Best => field ??= BestAt(Shares);
+
+    /// <summary>The procedures whose largest regret is not significantly above the best one's.</summary>
+    public IEnumerable<VerifierTiming> Rivals => Timings.Where(one => one != Best && !Regrets(one, Shares)
+        .Any(theirs => Regrets(Best, Shares).All(own => Estimate.OfMean(Minus(theirs, own), "s")!.Low > 0)));
 
     /// <summary>The runbook's section that compares the procedures.</summary>
     public SheetPart Part => new("Why this procedure?", string.Join(' ', Verdict()))
     {
         Table =
         [
+            ["Expected downtime, and halt risk, for this release", .. Strain.All.Select(strain => strain.Heading)],
+            .. Timings.Select(IReadOnlyList<string> (one) =>
             [
-                $"At {Percent(Simulated)} of chunks", "Runs that halted", "Execution nodes that diverged",
-                "Mean downtime of sealing (95 % CI)",
-            ],
-            .. Timings.Select(one =>
-                Row($"Verification nodes restart {one.Text}{(one == Best ? " (this plan)" : "")}", Timed, one.Name)),
+                $"{one.Name}{(one == Best ? " (this plan)" : "")}: verifiers restart {one.Text}",
+                .. Of(one).Select(cell => $"{Words.Time(cell.Downtimes(Share).Average())}; "
+                    + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))),
+            ]),
         ],
         Points = Precautions is not { } stressed ? [] :
         [
             ("Staging, restores and joins", $"In a stress test, {Impact(stressed, ProcedureStudy.Careful)} with this "
                 + $"plan. With the version staged {Words.Time(ProcedureStudy.StagedFor)} before the height, "
                 + $"{Impact(stressed, ProcedureStudy.Staged)}. With restores and joins, "
-                + $"{Impact(stressed, ProcedureStudy.Restoring)}. Each node restarted, and in the last case was "
-                + $"restored, every {Words.Time(ProcedureStudy.Stress)} on average. Real rates are far lower."),
+                + $"{Impact(stressed, ProcedureStudy.Restoring)}. At least 1 % of chunks changed, and each node "
+                + $"restarted, and in the last case was restored, every {Words.Time(ProcedureStudy.Stress)} on "
+                + "average. Real rates are far lower."),
         ],
         IsSimulated = true,
     };
 
+    /// <summary>How the comparison's values were found, for the runbook's small print.</summary>
+    public string Assumptions => "Procedures are compared with the list's numbers of execution and verification nodes, "
+        + $"and few other nodes. Assumed: a halt lasts {Words.Time(ProcedureStudy.Outage)}; mainnet's one outage in an "
+        + "HCU lasted 4 h. " + (Cells.Any(cell => cell.IsEstimated)
+            ? "Risks in % are estimates from critical chunks, those that would halt sealing if they changed. They "
+                + "assume that chunks change independently, and that only chunks near the restarts can be critical."
+            : "Risks are from direct runs, as the estimate from critical chunks does not cover this case.");
+
+    private double[] Shares => IsShareKnown || !Cells.All(cell => cell.IsEstimated) ? [Share] : HaltRiskResult.Shares;
+
+    private IEnumerable<VerifierTiming> Timings => Cells.Select(cell => cell.Timing).Distinct();
+
     /// <summary>Formats a share in millionths as a percentage: <c>0.01 %</c>.</summary>
     public static string Percent(long share) => Invariant($"{share / 10_000m:0.####} %");
 
-    /// <summary>How often the best procedure halts the network, at the user's share of chunks.</summary>
-    /// <param name="planned">The runs of the plan on the whole node list, at that share.</param>
-    public HaltRisk Risk(Outcome planned) =>
-        new(Asked, Simulated, BestArm.RunsHalted, planned.Halts) { Outage = BestArm.MeanOutage };
+    /// <summary>A procedure's runs under each condition, the healthy network first.</summary>
+    public ProcedureRuns[] Of(VerifierTiming timing) => [.. Cells.Where(cell => cell.Timing == timing)];
 
-    /// <summary>
-    /// The evidence that verification nodes halt sealing under the best procedure, as a sentence. Null if no run
-    /// halted, or if an execution node diverged, which may explain the halts instead.
-    /// </summary>
-    public string? Refusals => BestArm.RunsHalted.Events == 0 || BestArm.Of(Role.Execution)!.Nodes.Events > 0 ? null
-        : $"The likeliest halt with this plan: in {HaltRisk.Runs(BestArm.RunsHalted)} that compare procedures, at "
-            + $"{Percent(Simulated)} of chunks.";
+    private static double[] Minus(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
 
-    private DivergenceArm BestArm => ArmOf(Timed, Best.Name);
+    private VerifierTiming BestAt(params double[] shares) => Timings.MinBy(one => MostRegret(one, shares))!;
+
+    private double MostRegret(VerifierTiming one, double[] shares) => Regrets(one, shares).Max(Enumerable.Average);
+
+    /// <summary>A procedure's regret in each run, at each share and under each condition.</summary>
+    private IEnumerable<double[]> Regrets(VerifierTiming timing, double[] shares) =>
+        from share in shares
+        from own in Of(timing)
+        select Minus(own.Downtimes(share), Cells.Where(cell => cell.Strain == own.Strain)
+            .Select(cell => cell.Downtimes(share)).MinBy(Enumerable.Average)!);
 
     private IEnumerable<string> Verdict()
     {
-        if (Timed.Decision is { } decision)
+        double regret = MostRegret(Best, Shares);
+        string verdict = regret < 1 ? $"'{Best.Name}' loses the least time under each of the four conditions."
+            : $"Under each of four conditions, '{Best.Name}' loses at most {Words.Time(regret)} more than the best "
+                + "procedure there, and no other stays as close.";
+        Analysis.Measures.Measurement[] runs = [.. Of(Best).SelectMany(cell => cell.Runs)];
+        string[] harms = [.. Harm.Of(runs).Select(harm => HarmText.InRuns(harm, runs.Count(harm.IsIn), runs.Length))];
+        yield return HarmText.Inserted(verdict, harms.Length == 0 ? "" : $"it {Words.List(harms)}");
+        if (Rivals.Select(one => $"'{one.Name}'").ToArray() is [_, ..] open)
+            yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(open)}.";
+        if (Shares.Length > 1)
         {
-            string[] open = [.. Timings.Where(one => one != Best && !decision.Beats(Best.Name, one.Name))
-                .Select(one => one.Text)];
-            string verdict = $"Restarting verification nodes {Best.Text} lost the least time"
-                + (open.Length == 0 ? "."
-                    : $", but {Words.Count(Timed.Seeds, "seed")} do not show that it beats restarting them "
-                        + $"{string.Join(", or ", open)}.");
-            Measurement[] runs = [.. Timed.Samples.Where(sample => Same(sample.Scope.Set!, Best.Name))
-                .SelectMany(sample => sample.Runs)];
-            string[] harms =
-                [.. Harm.Of(runs).Select(harm => HarmText.InRuns(harm, runs.Count(harm.IsIn), runs.Length))];
-            yield return HarmText.Inserted(verdict, harms.Length == 0 ? "" : $"it {Words.List(harms)}");
+            yield return "That holds for any share of changed chunks, as the release's is only assumed."
+                + (BestAt(Share) == Best ? "" : $" If it is confirmed, '{BestAt(Share).Name}' loses less time.");
         }
 
-        if (Asked == Simulated) yield break;
-        yield return Asked < Simulated
-            ? $"At {Percent(Asked)} of chunks, halts are too rare to separate procedures, so they are compared at "
-                + $"{Percent(Simulated)}. At your share they differ far less, and restarts much slower than 10 s may "
-                + "reverse the ranking."
-            : $"Procedures are compared at {Percent(Simulated)} of chunks, as all may halt at {Percent(Asked)}.";
-    }
-
-    private static IReadOnlyList<string> Row(string label, ScenarioResult result, string set)
-    {
-        DivergenceArm arm = ArmOf(result, set);
-        IntervalEstimate? mean = result.Find(WindowMetrics.Downtime.Name, set)?.Estimate;
-        return
-        [
-            label, Counts(arm.RunsHalted), Counts(arm.Of(Role.Execution)!.Nodes),
-            mean is null ? "" : Words.Pause(mean.Value, mean.Censoring)
-                + (mean is { Low: { } low, High: { } high } ? $" ({Words.Time(low)} to {Words.Time(high)})" : ""),
-        ];
+        if (Shares.Length > 1 || !Cells.All(cell => cell.IsEstimated)) yield break;
+        double[] others = [.. HaltRiskResult.Shares.Where(share => BestAt(share) != Best)];
+        foreach (double share in others.Where(one => one < Share).TakeLast(1)
+            .Concat(others.Where(one => one > Share).Take(1)))
+        {
+            yield return $"At {Percent((long)Math.Round(share * StudyFormat.Everything))} of chunks, the choice would "
+                + $"be '{BestAt(share).Name}'.";
+        }
     }
 
     private static string Impact(ScenarioResult result, string set) =>

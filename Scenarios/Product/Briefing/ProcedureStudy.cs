@@ -1,7 +1,7 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Running;
 using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -9,19 +9,13 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>Builds the scenarios in which <c>flowsim brief</c> compares HCU procedures.</summary>
 /// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
 /// affect the results and are reduced.</remarks>
-/// <param name="share">The share of chunks that the simulated release changes, in millionths.</param>
-internal sealed class ProcedureStudy(BriefOrder order, long share)
+internal sealed class ProcedureStudy(BriefOrder order)
 {
     /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>
     public const string Careful = "careful", Staged = "staged", Restoring = "restores-and-joins";
 
-    public const int PilotSeeds = 8;
-
-    /// <summary>
-    /// The time to diagnose a halt. ASSUMPTION: near the mean of the recovery runbook's default. A constant adds no
-    /// variance to the comparison.
-    /// </summary>
-    public static readonly SimDuration Diagnosis = SimDuration.FromSeconds(40 * 60);
+    /// <summary>How long a halt lasts. ASSUMPTION: the recovery runbook's default alert and mean diagnosis.</summary>
+    public static readonly SimDuration Outage = SimDuration.FromSeconds(45 * 60);
 
     /// <summary>The mean time between restarts, and between restores, of one node in <see cref="Precautions"/>. It is
     /// far shorter than on a real network, so that a run of minutes has some.</summary>
@@ -29,60 +23,108 @@ internal sealed class ProcedureStudy(BriefOrder order, long share)
 
     public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
-    /// <summary>
-    /// The first seed of the pilot runs. The study uses lower seeds, so the pilot's choice of share does not bias it.
-    /// </summary>
-    private const int PilotFrom = 10_001;
+    private const int FewestSeeds = 4;
 
-    private const int FewestSeeds = 12, FewestStressSeeds = 4;
+    /// <summary>The time before the first restart, in which the version beacon is sealed and a backlog forms.</summary>
+    private static readonly SimDuration Lead = SimDuration.FromSeconds(80);
 
-    /// <summary>
-    /// The pilot scenario: a few runs of the baseline timing, to see whether enough halt at this share of changed
-    /// chunks.
-    /// </summary>
-    public YamlMapping Pilot(VerifierTiming baseline) => Scenario("pilot", "How often does the baseline halt?",
-        PilotFrom, PilotSeeds, Mapping(), [Set(baseline.Name, baseline.Written)]);
+    /// <summary>The time after the last restart in which a halt shows. Emergency sealing needs it twice.</summary>
+    private static readonly SimDuration Rest = SimDuration.FromSeconds(120);
 
-    /// <summary>The study that compares restart timings for verification nodes.</summary>
-    public YamlMapping Timings(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
-        "Which timing of the verification nodes' restarts loses the least time?", 1,
-        Math.Max(FewestSeeds, 3 * order.Seeds), Mapping(), timings.Select(one => Set(one.Name, one.Written)));
+    private readonly NodeSpec[] restarting = [.. order.Plan.Restarting(Role.Verification).Where(one => one.Weight > 0)];
 
-    /// <summary>
-    /// The scenario that stress-tests the best restart timing with staged releases, restores and joining nodes.
-    /// </summary>
-    public YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
-        "Do staging, restores and joins make execution nodes diverge?", 1,
-        Math.Clamp(FewestStressSeeds, order.FewerSeeds, order.Seeds),
-        best.Written.With("restarts", Mapping(("every", Stress))),
-        [
-            Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
-            Set(Restoring, Mapping(("restores", Mapping(("every", Stress))),
-                ("joiners", Mapping(("on-old-image", "0%"))))),
-        ]).With("decides", List(WindowMetrics.Diverged.Name));
+    /// <summary>How many verification nodes already run the release, and keep it.</summary>
+    private int Early => Staked(Role.Verification) - restarting.Length;
+
+    /// <summary>Compares the procedures; null if a simulation failed.</summary>
+    /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
+    public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
+    {
+        (VerifierTiming Timing, Strain Strain)[] cells =
+            [.. from timing in VerifierTiming.Candidates(order) from strain in Strain.All select (timing, strain)];
+        YamlMapping[] scenarios = [.. cells.Select(cell => Cell(cell.Timing, cell.Strain))];
+        if (simulate(scenarios) is not { } outcomes) return null;
+        ProcedureComparison compared = new(order.ChunkShare,
+            [.. cells.Zip(outcomes, (cell, outcome) => new ProcedureRuns(cell.Timing, cell.Strain, outcome.Runs))],
+            order.IsShareKnown);
+        return simulate([.. scenarios, Precautions(compared.Best)]) is [.., var stressed]
+            ? compared with { Precautions = stressed.Result }
+            : null;
+    }
+
+    /// <summary>One procedure under one condition. Each is a scenario of its own, as most need a third of the longest
+    /// one's time.</summary>
+    public YamlMapping Cell(VerifierTiming timing, Strain strain)
+    {
+        (SimDuration height, SimDuration delay) = (Lead + timing.Before, strain.Late ?? SimDuration.Zero);
+        int late = strain.Late is null ? 0 : restarting.CountBy(node => node.Operator, StringComparer.Ordinal)
+            .Select(own => own.Value).DefaultIfEmpty().Max();
+        string version = PlannedChange.NewVersion(isPatch: false);
+        PlannedChange change = new(version, HeightAt(height), order.ChunkShare)
+        {
+            SwapsVerifiers = true,
+            ChangesSystemChunk = order.ChangesSystemChunk,
+        };
+        UpgradePlan plan = StrategySetup.Hcu.PlanFor(change)
+            .With("operators", ByHeight.Scripts.With(Mapping(("downtime", strain.Downtime))))
+            .With(HaltRiskFormat.Key.Key, order.ChangesSystemChunk ? null : HaltRiskFormat.Word) with
+        {
+            Drain = !timing.Drains ? null
+                : Mapping(("window", timing.After), ("absent-verifiers", late), ("absent-for", strain.Late)),
+            Rollouts =
+            [
+                .. Restarts(0, Early, SimDuration.FromSeconds(1), SimDuration.Zero),
+                .. Restarts(Early, timing.Drains ? 0 : restarting.Length - late, Lead, timing.Before + timing.After),
+                .. Restarts(Staked(Role.Verification) - late, timing.Drains ? 0 : late, Lead + delay,
+                    timing.Before + timing.After),
+            ],
+        };
+        SimDuration length = height + timing.After + delay + (strain.Downtime ?? SimDuration.Zero)
+            + Rest.Times(order.EmergencySealing is true ? 2 : 1);
+        YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];
+        return Scenario($"{timing.Name}-{strain.Name}", $"What if verifiers restart {timing.Text}? {strain.Heading}.",
+            Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
+                ("protocol", Mapping(("staking-views", order.Lengths.StakingViews), ("governance", plan.Governance))),
+                ("upgrade", plan.Written(images, "new", Rehearsal.Text)),
+                ("faults", strain == Strain.Backlog ? List(ByHeight.Backlog(height)) : null),
+                ("duration", Mapping(("time", length))), ("sets", List(Set(timing.Name, null))), ("may-halt", true)));
+    }
 
     private static YamlMapping Set(string name, YamlMapping? keys) =>
         Mapping(("name", name), (StudyFormat.Key.Key, keys));
 
+    /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
+    private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
+        "Do staging, restores and joins make execution nodes diverge?",
+        Math.Clamp(FewestSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
+            ("decides", List(WindowMetrics.Diverged.Name)),
+            (StudyFormat.Key.Key, Mapping(("strategies", List(order.Playbook.Name)),
+                ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(Math.Max(order.ChunksAffected, 10_000))),
+                    (ImageFormat.SystemChunk.Key, order.ChangesSystemChunk))),
+                ("verifiers", "by-operator"), ("early", Early > 0 ? Mapping(("verification", Early)) : null),
+                ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", Trouble.Diagnosis))),
+                ("restarts", Mapping(("every", Stress)))).With(best.Written)),
+            ("sets", List(Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
+                Set(Restoring, Mapping(("restores", Mapping(("every", Stress))),
+                    ("joiners", Mapping(("on-old-image", "0%")))))))));
+
+    private PlannedRollout[] Restarts(int skipped, int count, SimDuration from, SimDuration window) => count == 0 ? [] :
+    [
+        new("new", UpgradePlan.Named(Enumerable.Range(skipped + 1, count)
+            .Select(number => FormattableString.Invariant($"verification-{number:D3}"))), from, window)
+        { NotBefore = from < Lead ? null : HeightAt(from) },
+    ];
+
+    private long HeightAt(SimDuration time) => (long)order.Lengths.ViewsIn((long)time.TotalSeconds);
+
     private int Staked(Role role) => order.Inventory.Of(role).Count(node => node.Weight > 0);
 
-    private YamlMapping Scenario(
-        string name, string question, int firstSeed, int seeds, YamlMapping keys, IEnumerable<YamlMapping> sets)
-    {
-        int early = order.Inventory.Of(Role.Verification).Except(order.Plan.Restarting(Role.Verification))
-            .Count(node => node.Weight > 0);
-        return Mapping(("name", name), ("question", Quoted(question)), ("profile", order.Profile),
-            ("nodes", Mapping(("consensus", 5), ("collection", order.Clusters), ("execution", Staked(Role.Execution)),
-                ("verification", Staked(Role.Verification)), ("access", 1))),
-            ("pipeline", Mapping(("clusters", order.Clusters), ("workload", Mapping(("rate", order.TransactionRate))),
-                ("switches",
-                    order.EmergencySealing is true ? Mapping(("emergency-sealing", EmergencyCases.OneNode)) : null))),
-            ("seeds", FormattableString.Invariant($"{firstSeed}..{firstSeed + seeds - 1}")),
-            ("decides", List(DivergenceMetrics.SealingLost.Name)),
-            (StudyFormat.Key.Key, Mapping(("strategies", List(order.Playbook.Name)),
-                ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(share)))),
-                ("verifiers", "by-operator"), ("early", early > 0 ? Mapping(("verification", early)) : null),
-                ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", Diagnosis)))).With(keys)),
-            ("sets", sets));
-    }
+    private YamlMapping Scenario(string name, string question, int seeds) => Mapping(("name", name),
+        ("question", Quoted(question)), ("profile", order.Profile),
+        ("nodes", Mapping(("consensus", 5), ("collection", order.Clusters), ("execution", Staked(Role.Execution)),
+            ("verification", Staked(Role.Verification)), ("access", 1))),
+        ("pipeline", Mapping(("clusters", order.Clusters), ("workload", Mapping(("rate", order.TransactionRate))),
+            ("switches", Mapping(("ledger", "service"),
+                ("emergency-sealing", order.EmergencySealing is true ? EmergencyCases.OneNode : null))))),
+        ("seeds", FormattableString.Invariant($"1..{seeds}")));
 }

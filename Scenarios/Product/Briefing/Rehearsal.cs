@@ -95,7 +95,7 @@ public sealed partial record Rehearsal(string Name, string If)
         YamlNode[] images =
         [
             // The first image is the default, and the one that executes correctly before the change.
-            .. inventory.Nodes.Except(early).Select(inventory.Current).Append(inventory.To).Order()
+            .. inventory.Nodes.Except(early).Select(FirstVersion).Append(inventory.To).Order()
                 .Prepend(plan.Previous).DistinctBy(ImageOf, StringComparer.Ordinal)
                 .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), plan.IsLikeTarget(version))),
             .. early.DistinctBy(FirstImage, StringComparer.Ordinal).Select(node =>
@@ -109,10 +109,12 @@ public sealed partial record Rehearsal(string Name, string If)
             .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
 
         // A drain leaves out nodes below the first image. The runbook includes them, and they execute as it does.
-        string FirstImage(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
+        SemanticVersion FirstVersion(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
             && node.Role is Role.Execution or Role.Verification && inventory.Current(node).CompareTo(plan.Previous) < 0
-            ? ImageOf(plan.Previous)
-            : ImageOf(inventory.Current(node)) + (early.Contains(node) ? "-early" : "");
+            ? plan.Previous
+            : inventory.Current(node);
+
+        string FirstImage(NodeSpec node) => ImageOf(FirstVersion(node)) + (early.Contains(node) ? "-early" : "");
     }
 }
 

@@ -15,7 +15,7 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
     /// before operators act.
     /// </summary>
-    private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
+    public static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
 
     /// <summary>
     /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
@@ -47,26 +47,24 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
             rehearsal.Upgrade.With(RunbookFormat.Key,
                 Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"),
-                    ("emergency-sealing", Cause is RefusingVerifiers && StepText.OffersEmergency(order)))))
+                    ("seal-without-approvals", Cause is RefusingVerifiers && StepText.OffersEmergency(order)))))
         : null;
 
     /// <summary>A table row: symptom, remedy and simulation evidence.</summary>
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
     public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
     [
-        Cause.Seen(order), Cause.Remedy(order),
-        $"{Found(Cause is RefusingVerifiers ? order.Comparison?.Refusals : null)} {Tried(trial)}".Trim(),
+        Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(trial)}".Trim(),
     ];
 
     /// <summary>Describes the runs in which this cause occurred.</summary>
-    /// <param name="compared">What the comparison of procedures showed about this cause, if anything.</param>
-    private string Found(string? compared)
+    private string Found()
     {
-        if (Stopped.Count == 0) return compared ?? "In no run.";
+        if (Stopped.Count == 0) return "In no run.";
         string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If, StringComparer.Ordinal).Select(alike =>
             $"{Words.Count(alike.Count(), "run")} "
                 + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
-        return $"{compared} In {string.Join("; in ", when)}. Nodes involved in the first: "
+        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
             + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
     }
 

@@ -47,13 +47,10 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// <summary>Restarts at random times in a window that is centred on the upgrade height.</summary>
     public static VerifierTiming Spread(SimDuration window) => new("spread", window.Times(1, 2), window.Times(1, 2));
 
-    /// <summary>The procedures that a runbook can prescribe.</summary>
-    public static IReadOnlyList<VerifierTiming> All(BriefOrder order) => [.. Candidates(order), Drain];
-
     /// <summary>The restart timings that <c>flowsim brief</c> compares, the baseline first.</summary>
     public static IReadOnlyList<VerifierTiming> Candidates(BriefOrder order) =>
     [
         Spread(SimDuration.Min(order.Window, LongestSpread)),
-        new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst),
+        new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst), Drain,
     ];
 }

@@ -23,7 +23,7 @@ internal static class RunbookFormat
         Scalars.Duration(SimDuration.Zero, Longest),
         "Time from the decision to spork until operators have the new root. ASSUMPTION.", "150m");
 
-    private static readonly Field<bool> Emergency = new("emergency-sealing", Scalars.Truth,
+    private static readonly Field<bool> Emergency = new("seal-without-approvals", Scalars.Truth,
         "If verifiers reject results although every execution node ran the right version, operators first restart one "
             + "consensus node with emergency sealing. It stays on for the rest of the run.", "false");
 

@@ -65,7 +65,7 @@ public sealed class BriefProcedureTests
         return order.Affecting("", "100%") with
         {
             Height = 1500,
-            Chosen = VerifierTiming.All(order).Single(one => one.Name.Equals(procedure, StringComparison.Ordinal)),
+            Chosen = VerifierTiming.Candidates(order).Single(one => Nearest.IsSame(one.Name, procedure)),
         };
     }
 

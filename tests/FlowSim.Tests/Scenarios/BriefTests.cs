@@ -330,7 +330,7 @@ public sealed class BriefTests
         string[] options = ["--strategy", "hcu", "--procedure", "at-height", "--window", "1m", "--seeds", "1"];
         (int code, string output, string error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Not.Contain("Pilot").And.Contain("Will the network halt? It can."));
+        Assert.That(output, Does.Not.Contain("Comparing").And.Contain("Will the network halt? It can."));
         string path = files.PathOf("results/nodes-hcu/brief.md"), page = File.ReadAllText(path);
         Assert.That(page, Does.Contain("'at-height' was set with").And.Not.Contain("To be determined"));
 

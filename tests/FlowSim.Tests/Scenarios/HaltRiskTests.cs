@@ -1,30 +1,61 @@
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>The runbook's one answer to "Will the network halt?".</summary>
+/// <summary>The runbook's choice of a procedure, and its one answer to "Will the network halt?".</summary>
 public sealed class HaltRiskTests
 {
-    /// <summary>If n chunks have no verifier on the right version, sealing halts with 1 - (1 - share)^n.</summary>
-    [Test]
-    public void The_halt_risk_scales_as_independent_chunks_do([Values(1, 7, 50)] int chunks) => Assert.That(
-        HaltRisk.Scaled(1 - Math.Pow(0.96, chunks), simulated: 40_000, asked: 100),
-        Is.EqualTo(1 - Math.Pow(0.9999, chunks)).Within(1e-12));
+    private static readonly VerifierTiming Quick = new("quick", SimDuration.Zero, SimDuration.FromSeconds(10));
 
-    /// <summary>Procedures are compared in 30 runs at 2% of chunks, and the whole list has 10 runs.</summary>
-    /// <remarks>The bounds are Clopper-Pearson's: 1 - 0.025^(1/30) is 12%, and 0.025^(1/30) is 88%.</remarks>
-    [TestCase(20_000, 0, 0, "at most 12 % of upgrades (95 % bound; 0 of 30 runs that compare procedures)")]
-    [TestCase(20_000, 30, 10, "at least 88 % of upgrades (95 % bound; 30 of 30 runs that compare procedures)")]
-    [TestCase(100, 8, 0, "about 0.15 % of upgrades", "8 of 30 runs at 2 %, so probably too low")]
-    [TestCase(100, 0, 5, "about 50 % of upgrades (95 % CI: 19 % to 81 %; 5 of 10 runs with all nodes)")]
-    [TestCase(100, 30, 10, "10 of 10 runs with all nodes")]
-    [TestCase(1_000_000, 8, 3, "about 30 % of upgrades", "3 of 10 runs with all nodes")]
-    [TestCase(0, 8, 0, "Not from the upgrade itself")]
-    [TestCase(0, 8, 10, "10 of 10 runs with all nodes")]
-    public void The_answer_names_its_runs(long asked, int compared, int whole, params string[] expected)
+    /// <summary>The drain pauses 60 s longer. With a backlog, the quick procedure's regret passes that where
+    /// 2,700 s × (1 - (1 - p)^200) = 120 s, at p = 0.0227%. On a healthy network it would lead up to 0.45%.</summary>
+    [TestCase(0.00022, "quick", "At 0.03 % of chunks, the choice would be 'drain'.")]
+    [TestCase(0.00023, "drain", "At 0.01 % of chunks, the choice would be 'quick'.")]
+    public void The_choice_has_the_smallest_regret_under_any_condition(double share, string best, string other)
     {
-        string text = new HaltRisk(asked, 20_000, Halts(compared, 30), Halts(whole, 10)).Text;
+        Assert.That((Compared(share).Best.Name, Compared(share).Rivals.Count()), Is.EqualTo((best, 0)));
+        Assert.That(Compared(share).Part.Answer, Does.EndWith(other));
+    }
+
+    [Test]
+    public void For_an_unmeasured_release_the_choice_holds_at_any_share() =>
+        Assert.That((Compared(0.0001) with { IsShareKnown = false }).Best, Is.EqualTo(VerifierTiming.Drain));
+
+    [Test]
+    public void A_lead_within_the_noise_is_said_to_be_open() =>
+        Assert.That(Compared(0.00023, noise: 20).Rivals, Is.EqualTo([Quick]));
+
+    [TestCase(0.0001, 0, "about 0.050 % of upgrades", "5 critical chunks in 10 runs", "behind, it halts in about 2.0")]
+    [TestCase(1, 0, "It did not", "at most 31 % of upgrades (95 % bound; no critical chunk in 10 runs). A bug")]
+    [TestCase(0.0001, 5, "about 50 % of upgrades (95 % CI: 19 % to 81 %; 5 of 10 runs with all nodes)")]
+    [TestCase(1, 1, "It can.", "1 of 10 runs with all nodes")]
+    [TestCase(0, 0, "Not from the upgrade itself")]
+    [TestCase(0, 10, "at least 69 % of upgrades (95 % bound; 10 of 10 runs with all nodes)")]
+    public void The_answer_names_its_runs(double share, int whole, params string[] expected)
+    {
+        var halts = Frequency.OfRuns(Enumerable.Range(0, 10).Select(run => run < whole));
+        string text = new HaltRisk(share > 0 ? "some chunks" : null, halts, Compared(share)).Text;
         foreach (string part in expected) Assert.That(text, Does.Contain(part));
     }
 
-    private static Frequency Halts(int halts, int runs) =>
-        Frequency.OfRuns(Enumerable.Range(0, runs).Select(run => run < halts));
+    [Test]
+    public void Without_critical_chunks_the_halted_runs_count()
+    {
+        Measurement direct = Run(2, new RiskBasis.Direct("emergency sealing")) with { UnsealedSince = SimTime.Zero };
+        ProcedureRuns cell = new(Quick, Strain.Healthy, [Run(1, new RiskBasis.Counted(0, 5, 9, 20, null)), direct]);
+        Assert.That((cell.IsEstimated, cell.Risk(0.01).Value), Is.EqualTo((false, 0.5)));
+        Assert.That(cell.Downtimes(0.01), Is.EqualTo([25, 2_700]));
+    }
+
+    private static ProcedureComparison Compared(double share, int noise = 0) => new(share,
+    [
+        .. from timing in (VerifierTiming[])[Quick, VerifierTiming.Drain]
+           from strain in Strain.All
+           let critical = timing.Drains ? 0 : strain == Strain.Backlog ? 200 : 5
+           select new ProcedureRuns(timing, strain, [.. Enumerable.Range(1, 10).Select(seed => Run(seed,
+               new RiskBasis.Counted(share, critical, 250,
+                   timing.Drains ? 80 + (seed % 2 == 0 ? noise : -noise) : 20, null)))]),
+    ], IsShareKnown: true);
+
+    private static Measurement Run(int seed, RiskBasis risk) => new(new RunKey("s", "a", (ulong)seed),
+        [new MetricValue(DivergenceMetrics.SealingLost.Name, 25)], new DurationHistogram(), new ViewSeries(1, []))
+    { Risk = risk };
 }

@@ -35,19 +35,21 @@ public sealed class OperatorsPageTests
         using StringWriter error = new();
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--strategy", "hcu",
             "--window", "2m", "--seeds", "3", "--workers", "1", "--out", files.PathOf("results"),
+            "--chunks-affected", "1%", "--emergency-sealing", "off",
             "--height", "1500", "--at", "2999-01-13 14:00", "--call", "Grace", "--announced", "the forum"],
             output, error);
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));
         string[] page = File.ReadAllLines(files.PathOf("results/nodes-hcu/brief.md"));
         Assert.That(page, Has
-            .Member("| Ada | execution-1 | verification-1 and 2 (at most 1 offline at a time) | access-1 |")
+            .Member("| Ada | execution-1 | verification-1 and 2 | access-1 |")
             .And.Member("| Eve |  | verification-5 |  |")
             .And.Member("- **If something goes wrong, call:** Grace").And.Member("- **Announced in:** the forum"));
         Assert.That(page, Has.One.Match("Never start 0.50.0 on a backup from before the height.* Start 0.49.0, wait"));
         Assert.That(page, Has.One.StartsWith("**Will the network halt?")
-            .And.One.Contains("At 0.01 % of chunks, halts are too rare")
-            .And.One.Contains("from 1 min before the height to 1 min after it (this plan)")
-            .And.One.Contains("| From 13:59 to 14:01 |"), "the table follows the comparison");
+            .And.One.Contains("no critical chunk in 4 runs")
+            .And.One.Contains("drain (this plan)")
+            .And.One.Contains(" sealed 1499 && RESTART"), "the table follows the comparison");
+        Assert.That(files.PathOf("results/nodes-hcu/watch-height.sh"), Does.Exist);
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade.")
             .And.Contain("if verification-3, 4 and 5 miss this upgrade too")

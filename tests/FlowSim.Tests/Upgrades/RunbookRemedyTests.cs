@@ -59,7 +59,7 @@ public sealed class RunbookRemedyTests
     {
         RunbookWorld world = OfStudy("strategies: hcu, change: { chunks-affected: 30% }, verifiers: by-operator, "
             + $"verifier-restarts: {{ before: 30s, after: 0s }}, rollout: {{ over: 1m }}, {nodes}"
-            + "recovery: { for: 1m, diagnosis: 90s, emergency-sealing: true }");
+            + "recovery: { for: 1m, diagnosis: 90s, seal-without-approvals: true }");
         world.AssertRecovered();
         Assert.That(world.Causes, Is.EqualTo([isUsed ? IncidentCause.RefusingVerifiers : IncidentCause.WrongVersion]));
         Assert.That(world.Deeds.Count(entry => entry.Notice is Notice.Mended { What: Remedy.EmergencySealing }),

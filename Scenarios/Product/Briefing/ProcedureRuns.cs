@@ -1,0 +1,34 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The runs of one HCU procedure under one condition, in the order of their seeds.</summary>
+internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
+    public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
+
+    public Frequency Halts => Frequency.OfRuns(Runs.Select(Outcome.IsStuck));
+
+    /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
+    public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
+
+    /// <summary>The probability of a halt, with its confidence interval.</summary>
+    public Estimate Risk(double share) =>
+        IsEstimated ? SetFigure.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
+
+    /// <summary>Each run's expected downtime of sealing, in seconds.</summary>
+    public double[] Downtimes(double share) => IsEstimated
+        ? [.. At(share).Runs.Select(run => ((RiskBasis.Counted)run.Risk! with
+        {
+            OutageSeconds = ProcedureStudy.Outage.TotalSeconds,
+        }).Of(WindowMetrics.Downtime)!.Value)]
+        : [.. Runs.Select(run =>
+            Outcome.IsStuck(run) ? ProcedureStudy.Outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
+
+    private SetOfRuns At(double share) => HaltEstimator.At(new SetOfRuns(Timing.Name, Runs), share);
+}
