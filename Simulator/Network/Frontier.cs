@@ -33,16 +33,18 @@ internal sealed class Frontier
     {
         long key = (Math.Min(time, LatestTime) << MemberBits) | unchecked((uint)member);
         int bucket = unchecked((int)Math.Min(time >> BucketBits, Buckets - 1));
+        int entry = used = unchecked(used + 1);
+        if (entry == entries.Length) Grow();
         if (bucket <= current)
         {
-            Insert(key);
+            Insert(sorted, first, end++, key);
             return;
         }
 
-        if (++used == entries.Length) Array.Resize(ref entries, 2 * used);
-        entries[used] = (key, heads[bucket]);
-        heads[bucket] = used;
-        waiting++;
+        ref int head = ref heads[bucket];
+        entries[entry] = (key, head);
+        head = entry;
+        waiting = unchecked(waiting + 1);
     }
 
     /// <summary>Takes the earliest entry. If there is none, resets the queue for the next search.</summary>
@@ -69,25 +71,28 @@ internal sealed class Frontier
         }
 
         current += 1 + heads.AsSpan(current + 1).IndexOfAnyExcept(0);
-        for (int entry = heads[current]; entry != 0; entry = entries[entry].Next)
-        {
-            Insert(entries[entry].Key);
-            waiting--;
-        }
-
-        heads[current] = 0;
+        ((long Key, int Next)[] linked, long[] keys, int count) = (entries, sorted, 0);
+        for (int entry = heads[current]; entry != 0; entry = linked[entry].Next)
+            Insert(keys, 0, unchecked(count++), linked[entry].Key);
+        (heads[current], end, waiting) = (0, count, waiting - count);
         return true;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Insert(long key)
+    /// <summary>Both arrays have room for all keys of a search, so that sorting needs no check.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void Grow()
     {
-        if (end == sorted.Length) Array.Resize(ref sorted, 2 * end);
-        long[] keys = sorted;
+        Array.Resize(ref entries, 2 * used);
+        Array.Resize(ref sorted, 2 * used);
+    }
+
+    /// <summary>Inserts a key into the sorted range that ends before <paramref name="place"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Insert(long[] keys, int from, int place, long key)
+    {
         unchecked
         {
-            int place = end++;
-            for (; place > first && keys[place - 1] > key; place--) keys[place] = keys[place - 1];
+            for (; place > from && keys[place - 1] > key; place--) keys[place] = keys[place - 1];
             keys[place] = key;
         }
     }

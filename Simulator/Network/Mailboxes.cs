@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Network;
 
 /// <summary>A copy of a receipt or guarantee in a node's mailbox.</summary>
@@ -63,16 +65,21 @@ internal sealed class Mailboxes
     /// Sets a node's height limit: its mailbox keeps only messages below that height, and the rest move to the event
     /// queue.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Limit(int node, Height limit)
     {
         ref Box box = ref boxes[node];
         bool isLower = limit < box.Limit;
         box.Limit = limit;
-        if (!isLower) return;
+        if (isLower) Release(ref box, node);
+    }
+
+    private void Release(ref Box box, int node)
+    {
         int kept = 0;
         foreach (ref readonly Mail mail in box.Mail.AsSpan(0, box.Count))
         {
-            if (HeightOf(mail.Message) < limit) box.Mail[kept++] = mail;
+            if (HeightOf(mail.Message) < box.Limit) box.Mail[kept++] = mail;
             else agenda.PutBack(mail.ArrivalAt(node));
         }
 

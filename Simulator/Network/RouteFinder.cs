@@ -203,9 +203,10 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         foreach (int member in missing)
         {
             if (isSettled[member] || first >= times[member] || inMesh.Contains(member)) continue;
+            Luck.Purpose beats = choice.About(peers.Keys[NodeOf(member)]);
             for (int beat = 0; beat < spec.AnnouncedHeartbeats; beat++)
             {
-                if (Luck.Below(choice.Draw(peers.Keys[NodeOf(member)], (ulong)beat), Million) < chance)
+                if (Luck.Below(beats.Draw((ulong)beat), Million) < chance)
                     Request(holder, member, first + (beat * spec.Heartbeat.Nanoseconds), 1 + (3 * (ulong)beat));
             }
         }

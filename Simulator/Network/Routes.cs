@@ -31,10 +31,11 @@ internal sealed class Routes
         (long latency, long wait, int turns) = (0, 0, 0);
         for (int member = 0; member < routes.Length; member++)
         {
-            Route route = routes[member];
-            MissesSome |= !route.Exists && peers.IsOnline(mesh.Members[member]);
-            (latency, wait, turns) =
-                (Math.Max(latency, route.Latency), Math.Max(wait, route.Wait), Math.Max(turns, route.Turns));
+            ref readonly Route route = ref routes[member];
+            if (!route.Exists && peers.IsOnline(mesh.Members[member])) MissesSome = true;
+            if (route.Latency > latency) latency = route.Latency;
+            if (route.Wait > wait) wait = route.Wait;
+            if (route.Turns > turns) turns = route.Turns;
         }
 
         Longest = new Route(latency, wait, turns, origin);
