@@ -20,7 +20,7 @@ internal static class ToldRun
     public static RunStory Story(OneRun one, TextWriter error, CancellationToken cancel)
     {
         PlannedRun run = one.Run;
-        RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
+        RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews) { Cancel = cancel };
         LastEvent last = new();
         IReadOnlyList<IProbe> oracles = one.IsCached ? [] : OracleCatalogue.All(run.Spec);
         RunResult result;
