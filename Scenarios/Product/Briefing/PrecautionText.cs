@@ -110,7 +110,8 @@ internal static class PrecautionText
                 + $"restart the verification nodes with {order.Inventory.To} within {Words.Time(waits.Window)}.");
         yield return (drains ? "Give the signal" : "To end that drain", "Tell the execution nodes to upgrade once all "
             + $"old verification nodes are down, or {Words.Time(waits.Window + waits.Grace)} after the seal of the "
-            + $"last old block. If nothing is sealed for {Words.Time(waits.Deadline)} before that block, and you find "
+            + "last old block if at most two are still up. With three or more, keep waiting: they can halt sealing. "
+            + $"If nothing is sealed for {Words.Time(waits.Deadline)} before that block, and you find "
             + "no cause, have the verification nodes restart anyway."
             + (drains ? "" : " An execution node upgrades only after its exit at the height, and drops that flag."));
     }

@@ -55,6 +55,7 @@ public sealed class DrainTests
     [TestCase("absent-verifiers: 4, absent-for: 30s", VerifierOverdue, 0, true)]
     [TestCase("absent-verifiers: 2, absent-for: 90s, grace: 5s", VerifierOverdue, 2, true)]
     [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 5s", VerifierOverdue, 3, false)]
+    [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 1h", VerifierOverdue, 0, true)]
     public void A_hazard_halts_sealing_only_if_all_verifiers_of_a_chunk_have_the_other_image(
         string hazard, DrainStep step, int nodes, bool survives)
     {
