@@ -41,8 +41,13 @@ internal sealed class SweepText(ScenarioResult result)
     public bool HasLowerBounds => result.Estimates.Any(one =>
         ArmTable.Mark(one).Length > 0 && Metrics(result).Contains(one.Metric, StringComparer.Ordinal));
 
-    /// <summary>The sets that the answer compares; none if it states a trend.</summary>
-    public string[] Compared => OfSets is { } gap ? [gap.Set, gap.Reference] : [];
+    /// <summary>The sets that the answer makes look good: those that it compares or calls the same, or the better end
+    /// of a significant trend.</summary>
+    public string[] Compared => OfSets is { } gap ? [gap.Set, gap.Reference]
+        : Ends(Steepest) is not { Difference.Value: not 0 } ends
+            ? [.. lines.SelectMany(line => (string[])[line[0].Set, line[^1].Set])]
+        : !ends.IsSignificant ? [ends.Set, ends.Reference]
+        : [ends.MeanGain > 0 ? ends.Set : ends.Reference];
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
     private Contrast? OfSets => Ends(Steepest) is not { IsSignificant: false, Difference.Value: var trend } ends ? null

@@ -25,6 +25,8 @@ public sealed class HarmTableTests
         + "verifier-restarts: { before: 0s, after: 10s }, change: { chunks-affected: 0% }, "
         + "recovery: { for: 1m, diagnosis: 10s } }";
 
+    private const string Sweep = "sweep: { downtime: [10s, 7s] }";
+
     private const string Arms =
         "sets: [ { name: slow }, { name: fast, upgrade-study: { operators: { downtime: 5s } } }";
 
@@ -45,6 +47,8 @@ public sealed class HarmTableTests
         ["robustness"] = runs => Varied(runs, VariantEvaluation.Robustness),
         ["tune"] = Tuned,
         ["upgrade study"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, Decides, $"{Arms} ]"))),
+        ["sweep with a trend"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, Decides, Sweep))),
+        ["flat sweep"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, "decides: [diverged-execution-share]", Sweep))),
         ["downtime"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, $"{Arms} ]"))),
         ["best in flow-go"] = runs => Answer(Evaluation.Of(runs.Of(Hcu,
             Arms + ", { name: other, upgrade-study: { verifiers: like-execution, max-version: exact } } ]"))),
@@ -147,7 +151,8 @@ public sealed class HarmTableTests
         private Measurement Changed(Measurement run, PlannedRun planned)
         {
             bool isFast = planned.Scenario.Sets.Count == 1
-                || planned.Set.Name.Contains("fast", StringComparison.Ordinal);
+                || planned.Set.Name.Contains("fast", StringComparison.Ordinal)
+                || planned.Set.Name.Contains("7s", StringComparison.Ordinal);
             double noise = 0.002 * planned.Spec.Seed;
             run = With(run with { Key = planned.Key, Digest = planned.Id },
                 "wait-to-finality-p50", (isFast ? 2 : 3) + noise);
