@@ -76,12 +76,14 @@ internal sealed class NewSeeds(
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))
         {
             DivergenceWindow? window = all.Any(one => one.Spec.Upgrade is not null) ? PlannedWindow.Of(all) : null;
+            HashSet<RunKey> drifting = [.. Harm.OffSchedule.In(batch.Plan.Where(one => one.Scenario == all[0].Scenario)
+                .Select(one => records.Find(one)?.Compact().Measurement).OfType<Measurement>()).Select(one => one.Key)];
             foreach (PlannedRun planned in all)
             {
                 if (records.Find(planned) is { } record)
                 {
                     runs.Add(NewRun.Of(planned, CountedWindow.Measured(planned, record, window),
-                        batch.TimelineLine(planned)) with
+                        batch.TimelineLine(planned), drifting.Contains(planned.Key)) with
                     {
                         Hint = CommandHint.OnRun("explain", run, planned.Key),
                     });
@@ -157,7 +159,9 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
     /// <summary>Summarizes a finished run.</summary>
     /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
     /// <param name="replay">The command that replays the run.</param>
-    public static NewRun Of(PlannedRun run, RunRecord record, string replay) => Of(run, [.. EventsOf(run, record)],
+    /// <param name="driftCounts">False if the set's other runs make up any drift of this one.</param>
+    public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true) => Of(run,
+        [.. EventsOf(run, record).Where(one => driftCounts || one.Event != RunEvent.OffSchedule)],
         HistoryEntry.ValuesOf(run, metric => record.Measurement.Find(metric.Name)), replay);
 
     public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,
