@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Chain;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
@@ -66,12 +67,20 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             (LandmarkKind.Member, var change) => change with { Clears = Outside },
             (LandmarkKind.Diverged, var change) when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
             _ => null,
-        }).OfType<Change>().Concat(Periods(NodeFlags.Paused,
+        }).OfType<Change>().Concat(Periods(NodeFlags.Paused, Drained(spec, course).Concat(
             from fault in spec.NodeFaults
             where fault.Effect.IsFrozen && fault.During.From <= course.EndedAt
             from node in fault.Nodes.Members.ToArray()
             select (spec.Nodes[node].Name,
-                new Outage(fault.During.From, fault.During.Until <= course.EndedAt ? fault.During.Until : null))));
+                new Outage(fault.During.From, fault.During.Until <= course.EndedAt ? fault.During.Until : null)))));
+
+    /// <summary>The times for which execution nodes wait at a manual stop, or with execution paused.</summary>
+    private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RunCourse course) =>
+        from stop in course.Events
+        where stop.Kind is LandmarkKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
+        select (spec.Nodes[stop.Node].Name, new Outage(stop.At, course.Events
+            .Where(one => one.Kind is LandmarkKind.Stopped && one.Node == stop.Node && one.At > stop.At)
+            .Min(one => (SimTime?)one.At)));
 
     private static IEnumerable<Change> Processes(Measurement run, string[] images)
     {

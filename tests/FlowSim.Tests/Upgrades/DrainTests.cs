@@ -23,6 +23,8 @@ public sealed class DrainTests
         Assert.That(run.Stops(Role.Execution), Has.Length.EqualTo(3).And.All.EqualTo(run.Stops(Role.Verification)[3]));
         Assert.That((run.IsUpgraded, run.Trace.Who<Notice.ChunkFault>().Length), Is.EqualTo((true, 0)));
         Assert.That(run.Story.Count(line => line.Contains("Drain: ", StringComparison.Ordinal)), Is.EqualTo(4));
+        Assert.That(run.Executors.Select(node => (node.At(SimTime.FromSeconds((long)seal)).Flags,
+            node.States[^1].Flags)), Has.Exactly(3).EqualTo((NodeFlags.Paused, NodeFlags.None)));
     }
 
     [Long]
@@ -141,6 +143,9 @@ public sealed class DrainTests
         public Measurement Measured { get; }
 
         public Height Height { get; }
+
+        public IEnumerable<NodeTrack> Executors =>
+            new PlayedRun(Measured, spec).Nodes.Where(node => node.Role is Role.Execution);
 
         public IEnumerable<DrainStep> Steps =>
             Trace.Select(one => one.Notice).OfType<Notice.Draining>().Select(one => one.Step).Distinct();
