@@ -105,9 +105,10 @@ internal static class StudyFormat
         "The share of each role that each wave adds, or a number of equal waves.", "[25%, 40%, rest]")
     { Alias = "waves", Label = "Waves", Stops = "" };
 
-    private static readonly Field<SimDuration> Over = new("over", Scalars.Duration(Second, Month),
+    private static readonly Field<SimDuration> Over = new("over",
+        Scalars.Duration(SimDuration.FromMilliseconds(1), Month),
         "The time for all waves; each gets an equal part. Default 3m, or as long as the waves need.")
-    { Alias = "over", Label = "Rollout time", Stops = $"{Times} 48h" };
+    { Alias = "over", Label = "Rollout time", Stops = $"{Times} 48h", CompressedAs = "the rollout" };
 
     private static readonly Field<string> Across = new("across", Scalars.OneOf("an event", [Switchover, "none"]),
         "epoch-switchover: an epoch ends halfway through the rollout.", "none");

@@ -163,17 +163,17 @@ internal sealed class StudyClock
         if (Factor == 1) return study;
         WrittenStudy shortened = StudyFormat.Key.Read(InputPath.All.Where(one => one.Field.CompressedDownTo is not null)
             .Aggregate(study.Keys, Shortened).Find(StudyFormat.Key.Key)!);
-        SimDuration over = Simulated(waves.Length);
+        WrittenStudy divided = StudyFormat.Key.Read(Intervals(variant).Aggregate(shortened.Keys, (keys, one) =>
+            InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
+                ? one.Input.Put(keys, Yaml.At(study.At, value))
+                : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
+            .Find(StudyFormat.Key.Key)!);
+        SimDuration over = divided.Rollout.Over!.Value.Time;
         SimDuration least = (StudyWorld.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
-        WrittenStudy divided = StudyFormat.Key.Read(Intervals(study).Aggregate(shortened.Keys, (keys, one) =>
-            InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
-                ? one.Input.Put(keys, Yaml.At(study.At, value))
-                : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
-            .Find(StudyFormat.Key.Key)!);
         return divided with
         {
             Strategies = study.Strategies,
@@ -224,7 +224,7 @@ internal sealed class StudyClock
         ]).MaxBy(one => one.Item2);
         (string Name, SimDuration? Length)[] intervals =
         [
-            ("a wave", waves.Slot), .. Intervals(study).Select(one =>
+            ("a wave", waves.Slot), .. Intervals(variant).Select(one =>
                 (one.Input.Field.CompressedAs!, RestoreFormat.Ages.Read(one.Value).Oldest)),
         ];
         if (study.IsRealAroundHeight)
@@ -280,10 +280,10 @@ internal sealed class StudyClock
             : delay.Field.CompressedDownTo!.Value;
 
     /// <summary>The study's values of the inputs that compression divides.</summary>
-    private static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(WrittenStudy study) =>
+    private static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
         from input in InputPath.All
         where input.Field.CompressedAs is not null
-        let value = input.ValueIn(study.Keys)
+        let value = input.ValueIn(variant.Waves.WithLength(variant.Study.Keys))
         where value is YamlScalar { Text: not Field.None }
         select (input, value);
 

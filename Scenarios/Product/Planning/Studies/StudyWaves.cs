@@ -44,6 +44,10 @@ internal sealed class StudyWaves
     /// <summary>The time for one wave.</summary>
     public SimDuration Slot { get; }
 
+    /// <summary>A study's keys with the rollout's length, whose default depends on the waves.</summary>
+    public YamlMapping WithLength(YamlMapping keys) =>
+        InputPath.Called("over")!.Put(keys, Yaml.Word(StudyText.Of(Length)));
+
     /// <summary>The pause between the canary wave and the first regular wave.</summary>
     public SimDuration Soak => rollout.Canary?.Soak ?? Slot;
 
