@@ -188,8 +188,8 @@ public sealed class CommandLine
             until the result is conclusive, use 'compare'.
             """)
         {
-            file, which.Scenario, which.Set, which.Seed, making.Results, making.Workers, making.Fresh, making.Unwatched,
-            making.Engine, making.Figures, details, shard, json.Option,
+            file, which.Scenario, which.Tag, which.Set, which.Seed, making.Results, making.Workers, making.Fresh,
+            making.Unwatched, making.Engine, making.Figures, details, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
@@ -231,7 +231,7 @@ public sealed class CommandLine
             Simulates the run again from its seed. To re-simulate the history of a real network, use 'relive'.
             """)
         {
-            file, which.Scenario, which.Set, which.Seed, results, views, node, headers,
+            file, which.Scenario, which.Tag, which.Set, which.Seed, results, views, node, headers,
         };
         verb.SetAction(parsed =>
         {
@@ -262,7 +262,7 @@ public sealed class CommandLine
             Also prints the assumptions, any warnings, and estimates of the time and of divergence in an HCU.
             """)
         {
-            file, which.Scenario, which.Set, which.Seed, expand,
+            file, which.Scenario, which.Tag, which.Set, which.Seed, expand,
         };
         verb.SetAction(parsed =>
         {

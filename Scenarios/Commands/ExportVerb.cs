@@ -56,7 +56,8 @@ internal static class ExportVerb
               perfetto      One run, as a trace.
             """)
         {
-            format, file, which.Scenario, which.Set, which.Seed, to, node, every, at, program, making.Results,
+            format, file, which.Scenario, which.Tag, which.Set, which.Seed, to, node, every, at, program,
+            making.Results,
         };
         verb.SetAction(parsed =>
         {

@@ -72,6 +72,8 @@ public sealed record SelectionOptions
         CompletionSources = { typed => CompletionVerb.ScenariosIn(typed.ParseResult) },
     };
 
+    internal Option<string?> Tag { get; } = new("--tag") { Description = "Only the scenarios with this tag." };
+
     public Option<string?> Set { get; } = new("--set") { Description = "Only this parameter set." };
 
     public Option<string?> Seed { get; } = new("--seed")
@@ -83,7 +85,8 @@ public sealed record SelectionOptions
     {
         string? seed = parsed.GetValue(Seed);
         return new Selection(parsed.GetValue(Scenario), parsed.GetValue(Set),
-            seed is null ? null : (ulong)CommandLine.Number("--seed", seed, 0, long.MaxValue, 0));
+            seed is null ? null : (ulong)CommandLine.Number("--seed", seed, 0, long.MaxValue, 0))
+        { Tag = parsed.GetValue(Tag) };
     }
 }
 

@@ -56,12 +56,11 @@ internal static class MeasuringVerbs
             the full sample as the reference. Exits with code 1 if a nominal coverage or error rate is not met.
             """)
         {
-            file, which.Scenario, studies, seeds, making.Results, making.Workers,
+            file, which.Scenario, which.Tag, studies, seeds, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), null, null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             using Interruption interruption = new();
             return new AuditCommand(options,
                 (int)CommandLine.Number("--studies", parsed.GetValue(studies), 1, 100_000, 200),
@@ -84,12 +83,11 @@ internal static class MeasuringVerbs
             assumptions by effect, use 'sensitivity'.
             """)
         {
-            file, which.Scenario, making.Results, making.Workers, json.Option,
+            file, which.Scenario, which.Tag, making.Results, making.Workers, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), null, null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             using Interruption interruption = new();
             return json.Run(parsed, options, output,
                 (asked, text) => new RobustnessCommand(asked, text, error, columns).Run(interruption.Token));
@@ -116,12 +114,11 @@ internal static class MeasuringVerbs
             parameter set, use 'robustness'.
             """)
         {
-            file, which.Scenario, estimate, making.Results, making.Workers, json.Option,
+            file, which.Scenario, which.Tag, estimate, making.Results, making.Workers, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), null, null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             using Interruption interruption = new();
             return json.Run(parsed, options, output, (asked, text) =>
                 new SensitivityCommand(asked, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }

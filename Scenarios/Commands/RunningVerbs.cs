@@ -37,13 +37,12 @@ public static class CompareVerb
             equivalent or inconclusive. For a scenario with a map, prints the map.
             """)
         {
-            file, which.Scenario, baseline, sets, metrics, all, until, making.Results, making.Workers, making.Fresh,
-            making.Unwatched, making.Engine, making.Figures, json.Option,
+            file, which.Scenario, which.Tag, baseline, sets, metrics, all, until, making.Results, making.Workers,
+            making.Fresh, making.Unwatched, making.Engine, making.Figures, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), null, null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             ComparisonOptions compare = new(CommandLine.Words("--sets", parsed.GetValue(sets)),
                 parsed.GetValue(baseline), CommandLine.Words("--metrics", parsed.GetValue(metrics)),
                 parsed.GetValue(all),
@@ -95,12 +94,11 @@ internal static class CheckVerb
             To check a file for errors use 'plan'; to test FlowSim itself use 'validate', 'conform' or 'audit'.
             """)
         {
-            file, which.Scenario, accept, seeds, budget, night, making.Results, making.Workers,
+            file, which.Scenario, which.Tag, accept, seeds, budget, night, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), null, null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             CheckOptions check = new(Reason(parsed.GetValue(accept)),
                 (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), 0, 999, 0),
                 parsed.GetValue(budget) is { } most ? BudgetOf(most) : null,
@@ -156,12 +154,11 @@ public static class WatchVerb
             the file contains has a control. FILE is never changed. Ctrl-C stops the server.
             """)
         {
-            file, which.Scenario, port, making.Results, making.Workers,
+            file, which.Scenario, which.Tag, port, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), null, null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             int? chosen = parsed.GetValue(port) is { } text
                 ? (int)CommandLine.Number("--port", text, 1, 65_535, 0)
                 : null;

@@ -36,15 +36,14 @@ internal static class ShardsVerb
               verify        Repeat some runs on this machine and compare the results.
             """)
         {
-            what, file, which.Scenario, which.Set, parts, runs, making.Results, making.Workers,
+            what, file, which.Scenario, which.Tag, which.Set, parts, runs, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(what);
             if (!Words.Contains(wanted, StringComparer.Ordinal))
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Nearest.Allowed(wanted, Words)}");
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
-                new Selection(parsed.GetValue(which.Scenario), parsed.GetValue(which.Set), null));
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
                 ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Most, 0)
                 : null);

@@ -25,7 +25,7 @@ internal static class ExplainVerb
             Takes the worst of the selected runs. With the optional VIEW, explains that view of one run instead.
             """)
         {
-            file, view, which.Scenario, which.Set, which.Seed, making.Results, making.Workers,
+            file, view, which.Scenario, which.Tag, which.Set, which.Seed, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -67,7 +67,7 @@ public static class DiffVerb
             identical, lists the metrics that differ.
             """)
         {
-            file, older, which.Scenario, which.Set, which.Seed,
+            file, older, which.Scenario, which.Tag, which.Set, which.Seed,
         };
         verb.SetAction(parsed =>
         {
@@ -93,7 +93,7 @@ public static class DiffVerb
         Option<string?> view = new("--view");
         Command verb = new(Trail.Verb, "Internal: print a run's trace for 'diff' in another build.")
         {
-            file, which.Scenario, which.Set, which.Seed, view,
+            file, which.Scenario, which.Tag, which.Set, which.Seed, view,
         };
         verb.Hidden = true;
         verb.SetAction(parsed =>
@@ -128,7 +128,7 @@ public static class ShrinkVerb
             expectation. Ctrl-C keeps the smallest scenario so far.
             """)
         {
-            file, which.Scenario, which.Set, which.Seed, to,
+            file, which.Scenario, which.Tag, which.Set, which.Seed, to,
         };
         verb.SetAction(parsed =>
         {

@@ -104,7 +104,7 @@ public sealed class CheckCommand(
         unsaved = Saved(() =>
         {
             tonight.Keep(options.Night);
-            if (check is not { Unjudged: null, HasChanged: false } || run.Selection.Scenario is not null) return;
+            if (check is not { Unjudged: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
             quiet?.Keep();
             before?.Keep(text);
         }) ?? unsaved;

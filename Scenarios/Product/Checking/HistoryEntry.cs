@@ -26,7 +26,7 @@ public sealed record HistoryEntry(
     /// pooled.
     /// </summary>
     private static readonly HashSet<string> Neutral =
-        new(["question", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);
+        new(["question", "tags", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);
 
     private static readonly DurationHistogram Unused = new();
 

@@ -61,9 +61,9 @@ internal sealed class Tonight(
         select $"{scenario.Name}: note: {note}";
 
     /// <summary>Whether the command line selects a scenario of the file or the baseline.</summary>
-    public bool IsMeant(string scenario) => run.Selection.Scenario is not { } only
-        || string.Equals(scenario, only, StringComparison.Ordinal)
-        || string.Equals(OtherWorlds.Parts(scenario).Scenario, only, StringComparison.Ordinal);
+    public bool IsMeant(string scenario) => run.Selection.HasAllScenarios
+        || file.Scenarios.Where(run.Selection.IsOf).Any(one => one.Name.Equals(scenario, StringComparison.Ordinal)
+            || one.Name.Equals(OtherWorlds.Parts(scenario).Scenario, StringComparison.Ordinal));
 
     public PlannedRun Planned(RunKey key) => asked.First(planned => planned.Key == key);
 
@@ -152,7 +152,7 @@ internal sealed class Tonight(
     /// </summary>
     public void Keep(DateOnly night)
     {
-        if (made.Count == asked.Count && run.Selection.Scenario is null) nights?.Keep(night, AsBaseline);
+        if (made.Count == asked.Count && run.Selection.HasAllScenarios) nights?.Keep(night, AsBaseline);
     }
 
     internal static string HashOf(PackedFiles files)

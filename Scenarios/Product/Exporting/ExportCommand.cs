@@ -27,7 +27,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     /// <summary>The cached <c>tune</c> searches of the selected scenarios; null where a scenario has none.</summary>
     private IReadOnlyList<(Scenario Scenario, SavedSearch? Search)> Searches => field ??=
     [
-        .. SavedSearch.Scenarios(file)
+        .. SavedSearch.Scenarios(file).Where(options.Selection.IsTagged)
             .Where(one => options.Selection.Scenario is not { } name
                 || OtherWorlds.Parts(name).Scenario.Equals(one.Name, StringComparison.Ordinal))
             .Select(one => (one, SavedSearch.Find(options.Out, file, one))),

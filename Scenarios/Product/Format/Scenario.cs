@@ -15,6 +15,8 @@ public sealed record Scenario
 
     public required string Question { get; init; }
 
+    internal IReadOnlyList<string> Tags { get; init; } = [];
+
     /// <summary>The name of the base profile.</summary>
     public required string Profile { get; init; }
 

@@ -79,6 +79,8 @@ public sealed record WrittenScenario(
     /// <summary>The expanded <c>upgrade-study</c> that produced this scenario; null without one.</summary>
     internal ExpandedStudy? Expanded { get; init; }
 
+    internal IReadOnlyList<string> Tags { get; init; } = [];
+
     public WrittenMap? Map { get; init; }
 
     public WrittenGrid? Grid { get; init; }
@@ -169,6 +171,10 @@ public static class ScenarioFormat
         + "run. If false, a halt gives exit code 1. After a halt, 'expect' checks event counts as they were at the "
         + "halt; censored metrics must meet their bounds for any continuation. Default false; true in format 1.");
 
+    private static readonly Field<IReadOnlyList<string>> Tags = new("tags",
+        new ListShape<string>("a list of tags", Scalars.Name, 0, 100),
+        "Names by which --tag selects the scenario: [main, nightly]. They do not affect its runs.");
+
     private static readonly Field<IReadOnlyList<YamlScalar>> Challenge = new("challenge",
         new ListShape<YamlScalar>("a list of model variants",
             Scalars.Placed(Scalars.World), 0, 10),
@@ -180,7 +186,7 @@ public static class ScenarioFormat
         "Asserts that every fault has ended by this time.");
 
     public static readonly Section<WrittenScenario> Section = new("a scenario",
-        [Name, Question, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
+        [Name, Question, Tags, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
             SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
             DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
@@ -227,6 +233,7 @@ public static class ScenarioFormat
             at.Or(Expect, []), at.Or(Faults, []), at.Or(Liars, []))
         {
             QuestionAt = at.Node(Question)!.At,
+            Tags = at.Or(Tags, []),
             Decides = at.Or(Decides, []),
             Criteria = new Criteria(
                 [.. at.Or(Decides, []).Select(metric => metric.Text).Distinct(StringComparer.Ordinal)],

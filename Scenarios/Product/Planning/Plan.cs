@@ -200,9 +200,16 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// </summary>
     public bool IsAlone { get; init; }
 
+    /// <summary>Keeps only the scenarios with this tag; null for all.</summary>
+    public string? Tag { get; init; }
+
+    internal bool HasAllScenarios => Scenario is null && Tag is null;
+
     /// <summary>Whether runs of a scenario may match.</summary>
     public bool IsOf(Scenario scenario) =>
-        Scenario is null || string.Equals(Scenario, scenario.Name, StringComparison.Ordinal);
+        IsTagged(scenario) && (Scenario is null || string.Equals(Scenario, scenario.Name, StringComparison.Ordinal));
+
+    internal bool IsTagged(Scenario scenario) => Tag is null || scenario.Tags.Contains(Tag, StringComparer.Ordinal);
 
     /// <summary>The matching runs in plan order. Variants match only if named explicitly.</summary>
     /// <exception cref="ScenarioException">Nothing matches.</exception>
@@ -211,13 +218,23 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         IReadOnlyList<PlannedRun> left = Scenario is null
             ? [.. runs.Where(run => run.Scenario.World is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
-        left = Keep(left, "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
+        left = Keep(Tagged(left), "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
             arm.Set.Equals(run.Set.Name, StringComparison.Ordinal) && !arm.Set.Equals(Set, StringComparison.Ordinal))
             ?.Label ?? run.Set.Name);
         if (FirstSeeds is { } most)
             left = [.. left.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
         string? seed = Seed?.ToString(CultureInfo.InvariantCulture);
         return Keep(left, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
+    }
+
+    private IReadOnlyList<PlannedRun> Tagged(IReadOnlyList<PlannedRun> runs)
+    {
+        if (Tag is null) return runs;
+        if (runs.Where(run => IsTagged(run.Scenario)).ToArray() is [_, ..] kept) return kept;
+        string[] known = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct(StringComparer.Ordinal)];
+        throw new ScenarioException(Scenario is not null ? $"--tag {Tag}: scenario {Scenario} does not have this tag"
+            : $"--tag {Tag} matches no scenario; " + (known.Length > 0 ? Nearest.Allowed(Tag, known)
+                : "the file has no 'tags', so add them to its scenarios or leave out --tag"));
     }
 
     private static IReadOnlyList<PlannedRun> Keep(

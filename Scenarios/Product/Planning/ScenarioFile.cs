@@ -215,6 +215,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Name = OtherWorlds.NameIn(text.NameAt.Text, otherwise),
             World = otherwise,
             Question = text.Question,
+            Tags = text.Tags,
             Profile = profile.Name,
             Nodes = nodes,
             NodesAt = world.PlaceOf(WorldFormat.Nodes),

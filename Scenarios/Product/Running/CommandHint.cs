@@ -65,7 +65,9 @@ internal static class CommandHint
         Path.GetRelativePath(".", path) is var relative && relative.Length < path.Length ? relative : path);
 
     private static string Options(Selection? selection, string results, Func<string, string> quote) =>
-        Option("--scenario", selection?.Scenario, quote) + Option("--set", selection?.Set, quote)
+        Option("--scenario", selection?.Scenario, quote)
+        + Option("--tag", selection is { Scenario: null } ? selection.Tag : null, quote)
+        + Option("--set", selection?.Set, quote)
         + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture), quote)
         + Option("--out", results is ResultsFolder.Usual ? null : results, quote);
 

@@ -10,7 +10,7 @@ public static class Beginning
 {
     /// <summary>Scenario keys that add or compare runs; removed because the shrinker needs only one run.</summary>
     private static readonly string[] OfReports =
-        ["decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep"];
+        ["tags", "decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep"];
 
     private static readonly Role[] Roles =
         [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];

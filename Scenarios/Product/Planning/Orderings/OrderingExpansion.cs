@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Expands an <c>upgrade-study</c> with <c>orderings</c> into a scenario with a grid.</summary>
 internal static class OrderingExpansion
 {
-    private static readonly string[] ScenarioKeys = ["name", "question", "profile", "seeds", "sets", "upgrade-study"];
+    private static readonly string[] ScenarioKeys =
+        ["name", "question", "tags", "profile", "seeds", "sets", "upgrade-study"];
 
     /// <summary>
     /// The grid rows simulated for every strategy: the orders of upgrade events, <c>as-planned</c> and
