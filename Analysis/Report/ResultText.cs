@@ -25,6 +25,7 @@ public static class ResultText
             Answer = WithHarms(labelled, statement, Qualified(labelled, statement.Answer, diagnostics)),
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
+            Tables = new SetDescriptions(result).Noted(statement.Tables),
             Notes = [.. statement.Notes, .. EstimateText.Notes(labelled)],
             Details = [.. statement.Details, .. EstimateText.Deciding(labelled),
                 .. JoinerText.Lines(result.Joiners ?? []),

@@ -110,6 +110,10 @@ public sealed record ScenarioResult
     /// <summary>The parameter sets, the baseline first; the cells of a map or grid.</summary>
     public required IReadOnlyList<string> Sets { get; init; }
 
+    /// <summary>The descriptions by set, arm or mechanism; null if none has one.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
+
     /// <summary>The base case (<c>calm</c>) and the conditions.</summary>
     public IReadOnlyList<string> Conditions { get; init; } = [JudgedThere.Calm];
 

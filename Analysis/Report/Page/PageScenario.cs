@@ -49,6 +49,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal DivergenceList? Divergences { get; init; }
 
+    /// <inheritdoc cref="SetDescriptions"/>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
+
     /// <summary>Each set's rank in the decision, best first.</summary>
     [JsonInclude]
     internal IReadOnlyList<SetBadge> Places { get; init; } = [];
@@ -97,6 +101,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence
                 ? DivergenceList.Of(divergence)
                 : null,
+            Descriptions = result.Descriptions is null ? null : new SetDescriptions(result).ByName,
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
         };
     }

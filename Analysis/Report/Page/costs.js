@@ -54,7 +54,7 @@ kinds.costs = (panel, scenario) => {
     };
     return element('table', { class: 'map small' },
       element('thead', {}, element('tr', {}, ...['set', ...names, ...(hasLimits ? ['limits'] : [])].map(text => element('th', { scope: 'col' }, text)))),
-      element('tbody', {}, ...by.sets.map(set => element('tr', {}, element('th', { scope: 'row' }, set.set),
+      element('tbody', {}, ...by.sets.map(set => element('tr', {}, element('th', { scope: 'row' }, described(scenario, set.set)),
         ...set.there.map((there, i) => cell(set, there, i)), ...(hasLimits ? [element('td', {}, set.limits)] : [])))));
   };
 

@@ -5,8 +5,11 @@
  *   Distribution The axis includes the latencies in `spans`.
  */
 
-/** @param {Distribution} panel */
-kinds.distribution = panel => {
+/**
+ * @param {Distribution} panel
+ * @param {Scenario} scenario
+ */
+kinds.distribution = (panel, scenario) => {
   const left = 50, right = 12;
 
   /** @param {number} colour */
@@ -16,7 +19,7 @@ kinds.distribution = panel => {
   const draw = host => {
     const { width, height } = roomIn(host), bottom = height - axisHeight;
     const legend = legendOf(panel.curves.map(({ series, seconds }) => ({
-      text: series.name + (seconds.length < panel.shares.length ? ' (censored)' : ''),
+      text: described(scenario, series.name) + (seconds.length < panel.shares.length ? ' (censored)' : ''),
       symbol: (x, y) => shape('path', { d: `M${x - 14} ${y}h28`, class: `curve ${colourClass(series.colour)}`,
         'stroke-dasharray': dash(series.colour) }),
     })), width, 28);

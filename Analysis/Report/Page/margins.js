@@ -45,7 +45,7 @@ kinds.margins = (panel, scenario) => {
    * @param {string} set
    * @param {string} scope
    */
-  const headOf = (set, scope) => element('th', { scope }, set, ...(scenario.places ?? [])
+  const headOf = (set, scope) => element('th', { scope }, described(scenario, set), ...(scenario.places ?? [])
     .filter(place => place.set === set)
     .flatMap(place => [' ', element('span', { class: `badge ${toneOf(place.tone) || 'soft'}` }, place.text)]));
 

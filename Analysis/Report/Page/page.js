@@ -16,6 +16,7 @@
  * @property {string[]} failures
  * @property {Warnings | null} [warnings] Absent in a scenario that an earlier release left in the report.
  * @property {string[]} sets
+ * @property {Record<string, string>} [descriptions] By set.
  * @property {{ file: string, options: string }} repeat
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
@@ -94,6 +95,16 @@ const commandOf = (scenario, set, verb = 'run', seed = null, view = null, node =
   'flowsim', verb, scenario.repeat.file, ...(view === null ? [] : [view]), '--scenario', quoted(scenario.name),
   '--set', quoted(set), ...(seed === null ? [] : ['--seed', seed]), ...(node === null ? [] : ['--node', quoted(node)]),
 ].join(' ') + scenario.repeat.options;
+
+/**
+ * A label with the description of the set whose name begins it.
+ * @param {Scenario} scenario
+ * @param {string} label
+ */
+const described = ({ descriptions = {} }, label) => {
+  const [name] = label.split(/ \(|, /);
+  return Object.hasOwn(descriptions, name) ? `${name}: ${descriptions[name]}${label.slice(name.length)}` : label;
+};
 
 /** @param {string} data */
 const unpack = data => {

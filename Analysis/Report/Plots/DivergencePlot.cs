@@ -141,7 +141,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
             SetStyle style = SetStyle.Of(place);
             plot.Legend.ManualItems.Add(new LegendItem
             {
-                LabelText = Labelled(arm),
+                LabelText = Described(Labelled(arm)),
                 LineColor = style.Color,
                 LineWidth = 3,
                 MarkerStyle = new MarkerStyle(style.Marker, MarkerSize, style.Color)

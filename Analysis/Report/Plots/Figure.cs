@@ -78,7 +78,7 @@ public sealed record CurvePlot(
 
         plot.Legend.ManualItems.Add(new LegendItem
         {
-            LabelText = curve.Set,
+            LabelText = Described(curve.Set),
             LineColor = style.Color,
             LineWidth = style.LineWidth,
             LinePattern = style.Pattern,

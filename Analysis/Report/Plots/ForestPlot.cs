@@ -112,7 +112,7 @@ public sealed record ForestPlot(
             SetStyle style = SetStyle.Of(set + 1);
             plot.Legend.ManualItems.Add(new LegendItem
             {
-                LabelText = Sets[set + 1],
+                LabelText = Described(Sets[set + 1]),
                 LineColor = style.Color,
                 LineWidth = style.LineWidth,
                 MarkerStyle = new MarkerStyle(style.Marker, 16, style.Color)

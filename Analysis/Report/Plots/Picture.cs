@@ -16,6 +16,8 @@ public abstract record Picture
     /// <summary>Height in pixels.</summary>
     public virtual int Height => 1000;
 
+    internal SetDescriptions? Descriptions { get; init; }
+
     public void WritePng(Stream stream)
     {
         using Plot plot = Draw(isSvg: false);
@@ -32,6 +34,9 @@ public abstract record Picture
     protected abstract Plot Draw(bool isSvg);
 
     protected virtual string Mended(string svg) => svg;
+
+    /// <inheritdoc cref="SetDescriptions.InLegend"/>
+    private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
 }
 
 /// <summary>Renumbers SVG ids, whose counter the drawing library shares across plots.</summary>

@@ -248,7 +248,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         double x = Edge, end = y;
         foreach ((int i, StudyArm arm) in Series.Index())
         {
-            string name = (arm.Series + (IsInFlowGo(arm.Series) ? "" : ArmLabels.NotInFlowGo)).Trim();
+            string name = (Described(arm.Series) + (IsInFlowGo(arm.Series) ? "" : ArmLabels.NotInFlowGo)).Trim();
             if (name.Length == 0) return y;
             double width = Symbol + PlotCanvas.WidthOf(name);
             if (x + width > Edge + Across) (x, y) = (Edge, end);

@@ -137,7 +137,8 @@ public sealed record HistoryEntry(
         {
             string text = BlockText.Of(written with
             {
-                Entries = [.. written.Entries.Where(entry => !Neutral.Contains(entry.Key.Text))],
+                Entries = [.. written.Entries.Where(entry => !Neutral.Contains(entry.Key.Text)).Select(entry =>
+                    entry.Key.Text is "sets" ? entry with { Value = Undescribed(entry.Value) } : entry)],
             });
             PackedFiles files = file.Files.Pack();
             return Tonight.HashOf(files with
@@ -147,6 +148,13 @@ public sealed record HistoryEntry(
                     .ToDictionary(StringComparer.Ordinal),
             });
         }
+
+        private static YamlNode Undescribed(YamlNode sets) => sets switch
+        {
+            YamlList list => list with { Items = [.. list.Items.Select(Undescribed)] },
+            YamlMapping set => set.With(SetFormat.Description.Key, null),
+            _ => sets,
+        };
 
         /// <summary>Sorts keys recursively, except a sweep's factors, whose order determines the set names.</summary>
         private static YamlNode Sorted(YamlNode node) => node switch

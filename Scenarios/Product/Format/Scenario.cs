@@ -48,6 +48,9 @@ public sealed record Scenario
     /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
     internal YamlMapping? WithFlagKeys { get; init; }
 
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.Descriptions"/>
+    internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
+
     /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 

@@ -96,6 +96,9 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Warnings about the set's flags.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>What the set stands for, in one line; null for none. It affects no run.</summary>
+    internal YamlScalar? Description { get; init; }
+
     /// <summary>Overrides of the scenario's <c>upgrade</c>, or null.</summary>
     internal YamlNode? Upgrade { get; init; }
 
@@ -141,6 +144,9 @@ public static class SetFormat
     private static readonly Field<string> Name = new("name", Scalars.SetName, "Unique within the scenario.",
         true);
 
+    internal static readonly Field<string> Description = new("description", Scalars.Text,
+        "A few words that tables and charts show beside the name. Changing them needs no new runs.");
+
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
         "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
 
@@ -155,7 +161,7 @@ public static class SetFormat
     { Label = "Consensus nodes" };
 
     public static readonly Section<WrittenSet> Section = new("a parameter set",
-        [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
+        [Name, Description, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
             WorldFormat.Processing, WorldFormat.Pipeline, State, Upgrade, StudyFormat.InSet, ConsensusNodes], Build)
     {
         KeyAdvice = KeyHints.InSet,
@@ -168,6 +174,12 @@ public static class SetFormat
     internal static YamlMapping Default(Place at) =>
         new(at, [new YamlEntry(new YamlScalar(at, Name.Key, false), new YamlScalar(at, DefaultName, false))]);
 
+    /// <summary>The descriptions by the names that sets have in the results; null if there are none.</summary>
+    internal static IReadOnlyDictionary<string, string>? Descriptions(IEnumerable<(string Name, WrittenSet Set)> all) =>
+        all.Where(one => one.Set.Description is not null).DistinctBy(one => one.Name, StringComparer.Ordinal)
+            .ToDictionary(one => one.Name, one => ScenarioException.OneLine(one.Set.Description!.Text),
+                StringComparer.Ordinal) is { Count: > 0 } some ? some : null;
+
     private static WrittenSet Build(Values at)
     {
         YamlMapping parameters = at.Only(ParameterFormat.Written);
@@ -178,6 +190,9 @@ public static class SetFormat
         return new WrittenSet(at.Get(Name), at.Placed(Name), at.Layer(WorldFormat.Epoch),
             at.Layer(WorldFormat.Protocol), at.Layer(WorldFormat.Processing), Flags.Expand(parameters))
         {
+            Description = at.Node(Description) is { SaysNothing: false } text
+                ? new YamlScalar(text.At, at.Get(Description), IsQuoted: true)
+                : null,
             Notes = [.. Flags.Notes(parameters)],
             RoleFlags = Flags.Remaining(parameters),
             State = at.Node(State),

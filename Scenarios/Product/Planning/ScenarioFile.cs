@@ -216,6 +216,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             World = otherwise,
             Question = text.Question,
             Tags = text.Tags,
+            Descriptions =
+                text.Expanded?.Descriptions ?? SetFormat.Descriptions(text.Sets.Select(set => (set.Name, set))),
             Profile = profile.Name,
             Nodes = nodes,
             NodesAt = world.PlaceOf(WorldFormat.Nodes),
@@ -225,6 +227,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 .. network.Notes(Regions(nodes), nodes), .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
                 .. AmbiguousNumbers.Notes(text.Source), .. commas,
+                .. text.Sets.Select(set => set.Description?.At).OfType<Place>().Distinct()
+                    .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
             ],
             CommaNotes = commas,
             StudyAssumptions = text.Expanded?.Assumptions ?? [],

@@ -170,6 +170,8 @@ public sealed class Section<T>(
                 .Select(next => next.Key)];
             if (more.Length == 0 || entry.Value is not YamlScalar first) continue;
             YamlList list = new(first.At, [first, .. more]);
+            if (ReferenceEquals(FieldOf(entry.Key)?.Shape, Scalars.Text) && !first.IsQuoted)
+                return first.At.Error("a comma ends a text inside { }; put the text in quotes");
             if (FieldOf(entry.Key)?.Shape.Takes(list) == true)
                 return first.At.Error(
                     $"a list inside {{ }} needs brackets; write '{entry.Key.Text}: {FlowText.Of(list)}'");

@@ -47,6 +47,7 @@ internal static class Evaluation
         ScenarioResult result = sets with
         {
             Question = frame.Question,
+            Descriptions = frame.Descriptions,
             Nodes = frame.Nodes,
             SeedsWithOutage = frame.SeedsWithOutage,
             PlannedRuns = frame.PlannedRuns,
@@ -150,6 +151,7 @@ internal static class Evaluation
         {
             Scenario = scenario.Name,
             Question = scenario.Question,
+            Descriptions = scenario.Descriptions,
             Kind = kind,
             Nodes = scenario.Nodes.Count,
             Seeds = on.Runs.Select(run => run.Run.Spec.Seed).Distinct().Count(),

@@ -117,6 +117,7 @@ internal static class ReportFiles
     {
         IReadOnlyList<Measurement> runs = outcome.Runs;
         if (outcome.IsOfVariants) return;
+        reports.Descriptions = new SetDescriptions(outcome.Result);
         if (outcome.On is not null && reports.Draws("run"))
         {
             if (new PlayedRuns(outcome).First is { Course: not null } played)

@@ -275,12 +275,15 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
 
     internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));
 
+    /// <summary>What the legends of plots add to the sets' names.</summary>
+    internal SetDescriptions? Descriptions { get; set; }
+
     /// <summary>Draws a plot if plots were requested or the file already exists, so that no stale plot remains.
     /// </summary>
     public void Figure(string name, Func<Picture> figure)
     {
         if (!Draws(name)) return;
-        Picture drawn = figure();
+        Picture drawn = figure() with { Descriptions = Descriptions };
         Attempt(name + ".png", drawn.WritePng);
         Attempt(name + ".svg", drawn.WriteSvg);
     }

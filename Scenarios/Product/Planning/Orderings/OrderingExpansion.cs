@@ -45,12 +45,13 @@ internal static class OrderingExpansion
     {
         YamlMapping written = text.Source!;
         RefuseOthers(written, ScenarioKeys);
-        foreach (YamlNode set in written.Find("sets")?.Each ?? []) RefuseOthers(set, ["name", StudyFormat.InSet.Key]);
-        (string Name, OrderingArm Arm)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
+        foreach (YamlNode set in written.Find("sets")?.Each ?? [])
+            RefuseOthers(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
+        (string Name, OrderingArm Arm, WrittenSet Set)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
         RunLimits.RefuseArms(arms.Length, hasOrderings: true, text.Study!.At);
         HashSet<string> taken = new(StringComparer.Ordinal);
-        YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(Free(arm.Name), arm.Arm)),
-            Cases);
+        arms = [.. arms.Select(arm => arm with { Name = Free(arm.Name) })];
+        YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
         YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null)
             .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
@@ -58,6 +59,7 @@ internal static class OrderingExpansion
         {
             Expanded = new ExpandedStudy(expanded, [.. Assumptions(arms.Select(arm => arm.Arm))], [], default)
             {
+                Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
             },
         };
@@ -68,7 +70,7 @@ internal static class OrderingExpansion
             .First(taken.Add);
     }
 
-    private static IEnumerable<(string, OrderingArm)> ArmsOf(WrittenScenario text, WrittenSet set)
+    private static IEnumerable<(string, OrderingArm, WrittenSet)> ArmsOf(WrittenScenario text, WrittenSet set)
     {
         YamlNode merged = Overrides.Study(text, set);
         RefuseOthers(merged, StudyFormat.Key);
@@ -84,7 +86,7 @@ internal static class OrderingExpansion
             text.Source!.Find("sets") is not { SaysNothing: false } ? strategy.Name
                 : study.Strategies.Count == 1 ? name
                 : $"{name}-{strategy.Name}",
-            OrderingArm.Of(study, strategy)));
+            OrderingArm.Of(study, strategy), set));
     }
 
     private static IEnumerable<string> Assumptions(IEnumerable<OrderingArm> arms)

@@ -57,6 +57,7 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                Descriptions = SetFormat.Descriptions(planned.Select(one => (one.Arm.Set, one.Variant.Set))),
                 ChangesOnlyRules = isOfRules,
                 ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 EstimatedArms = [.. Enumerable.Range(0, planned.Length).Where(arm =>
@@ -121,6 +122,7 @@ internal static class StudyExpansion
             YamlMapping own = ((YamlMapping)At(study.At, Beyond(protocol, Protocol(arm.Variant, schedule)))!)
                 .With(plan.Find("protocol") as YamlMapping ?? Mapping()).With(set.Protocol as YamlMapping ?? Mapping());
             return new YamlMapping(set.NameAt.At, []).With("name", At(set.NameAt.At, Quoted(arm.Arm.Set)))
+                .With(SetFormat.Description.Key, set.Description)
                 .With(set.Parameters).With(WorldFormat.Processing.Key, set.Processing)
                 .With(WorldFormat.Pipeline.Key, set.Pipeline)
                 .With((YamlMapping)At(study.At, Beyond(epochs, Epochs(arm.Variant, schedule)))!)

@@ -1,0 +1,42 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The sets' descriptions, by each name that tables and charts give a set.</summary>
+internal sealed class SetDescriptions(ScenarioResult result)
+{
+    /// <summary>A legend has room for this many letters of a description.</summary>
+    private const int MostInLegend = 40;
+
+    public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
+        .SelectMany(one => result.Arms.Where(arm => arm.Set.Equals(one.Key, StringComparison.Ordinal))
+            .SelectMany(arm => new[] { arm.Label, arm.Series }).Prepend(one.Key), (one, name) => (name, one.Value))
+        .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+
+    /// <summary>The description of the set whose name begins a label; null for none.</summary>
+    public string? Of(string label) => ByName.GetValueOrDefault(NameIn(label));
+
+    /// <summary>A label with the description after the set's name: <c>low: gain 0.06 (2 halts)</c>.</summary>
+    public string InLegend(string label) => Of(label) is not { } text ? label : label.Insert(NameIn(label).Length,
+        ": " + (new StringInfo(text) is { LengthInTextElements: > MostInLegend } letters
+            ? letters.SubstringByTextElements(0, MostInLegend - 1) + "…"
+            : text));
+
+    /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
+    public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables) => tables.Count == 0 ? [] :
+    [
+        tables[0] with
+        {
+            Notes =
+            [
+                .. tables.SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
+                    .SelectMany(label => label.Split(PlainTable.GroupMark)).Select(NameIn)
+                    .Intersect(ByName.Keys, StringComparer.Ordinal).Select(name => $"{name}: {ByName[name]}"),
+                .. tables[0].Notes,
+            ],
+        },
+        .. tables.Skip(1),
+    ];
+
+    private static string NameIn(string label) => label.Split([" (", ", "], StringSplitOptions.None)[0];
+}
