@@ -24,7 +24,7 @@ public sealed class ConsensusObserver : IMeter
         EpochEnds.Error, EpochEnds.WorstError, ControllerErrors.Integral, ControllerErrors.Max, ControllerErrors.Min,
         ControllerErrors.Spread, Recovery.Time, Recovery.Unrecovered, ControllerLimits.Target, ControllerLimits.AtMax,
         ControllerLimits.AtMin, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc, ScheduleDrift.OffSchedule,
-        ScheduleDrift.Drift,
+        ScheduleDrift.Drift, Recovery.Overshoot,
     ], (spec, warmupViews) => new ConsensusObserver(spec, warmupViews))
     {
         Frequent =

@@ -219,7 +219,7 @@ public sealed class PublicationDelays(ObservedCommittee committee)
 /// <summary>Settling time: how long the controllers take to get back on schedule after the last fault.</summary>
 /// <remarks>
 /// Recovery is the first observed view from which the mean error over nodes stays small for <see cref="HoldViews"/>
-/// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the value does not
+/// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the time does not
 /// depend on when the run ends. A run that ends before recovery gives a censored value: its time off schedule.
 /// Permanent faults count as part of the environment.
 /// </remarks>
@@ -240,6 +240,12 @@ public sealed class Recovery(ObservedCommittee committee)
         NoneIsBest, Unfinished.Failed, 2)
     { Needs = Faults, Headline = "share of unrecovered runs", IsOccasional = true };
 
+    internal static readonly MetricDefinition Overshoot = new("overshoot", "s",
+        "How far the epoch ran ahead of schedule after the last fault ended, by the mean controller error. Censored if "
+        + "the run ended before recovery.",
+        Absolute(Good.Lower, 0.5, Chosen), Unfinished.UpToTheEnd, 1)
+    { Needs = Faults, Label = "overshoot", IsOccasional = true, IsExtreme = true };
+
     /// <summary>Largest |mean error| that counts as on schedule, seconds.</summary>
     /// <remarks>With flow-go's gains, a fault-free network of 94 nodes oscillates by up to 1.1 s within an
     /// hour.</remarks>
@@ -250,14 +256,17 @@ public sealed class Recovery(ObservedCommittee committee)
 
     private readonly double faultEnd = committee.LastFaultEnd?.TotalSeconds ?? double.PositiveInfinity;
     private double since;
+    private double overshoot;
     private int views;
 
     /// <summary>Adds a completed view; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
-        if (slot.Observations == 0 || views == HoldViews) return;
+        if (slot.Observations == 0) return;
         double at = slot.MeanObservedAt;
         if (at < faultEnd) return;
+        overshoot = Math.Max(overshoot, 0 - slot.MeanError);
+        if (views == HoldViews) return;
         if (Math.Abs(slot.MeanError) > BandSeconds) views = 0;
         else if (views++ == 0) since = at;
     }
@@ -268,6 +277,8 @@ public sealed class Recovery(ObservedCommittee committee)
         bool isRecovered = views == HoldViews;
         sheet.Put(Unrecovered, isRecovered ? 0 : 1);
         double off = (views > 0 ? since : end.TotalSeconds) - faultEnd;
-        sheet.Put(Time, new Bounded(off, isRecovered ? Bound.None : Bound.AtLeast));
+        Bound bound = isRecovered ? Bound.None : Bound.AtLeast;
+        sheet.Put(Time, new Bounded(off, bound));
+        sheet.Put(Overshoot, new Bounded(overshoot, bound));
     }
 }

@@ -127,6 +127,19 @@ public sealed record ScenarioResult
 
     public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];
 
+    /// <summary>
+    /// The metrics that the answer shows: the primary ones, then those with limits. A cruise-control comparison begins
+    /// with the schedule, finality latency and recovery instead.
+    /// </summary>
+    public IReadOnlyList<string> KeyMetrics
+    {
+        get => [.. field.Union(PrimaryMetrics, StringComparer.Ordinal)];
+        init;
+    } = [];
+
+    /// <summary>Whether <see cref="KeyMetrics"/> are those of <see cref="CruiseMetrics"/>.</summary>
+    internal bool IsOfCruiseControl { get; init; }
+
     /// <summary>Whether the scenario names no primary metric, so that the default metric ranks its sets.</summary>
     public bool HasDefaultMetric { get; init; }
 

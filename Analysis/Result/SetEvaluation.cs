@@ -17,9 +17,13 @@ public static class SetEvaluation
         if (hasDefault) judged = judged.WithDefaultMetric();
         IReadOnlyList<JudgedThere> worlds = judged.Worlds;
         IReadOnlyList<string> sets = judged.Study.Sets;
-        HashSet<string> wanted = new(
-            (named ?? []).Concat(judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []),
-            StringComparer.Ordinal);
+        string[] primary = [.. Primary(judged).Select(metric => metric.Metric.Name)];
+        string[] limited = [.. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []];
+        bool isOfCruise = !judged.IsOfUpgrade && CruiseMetrics.AreAsked(primary, limited);
+        IEnumerable<string> cruise = CruiseMetrics.All.Where(metric =>
+            isOfCruise && worlds.Any(there => there.Judged.Runs.Any(run => run[metric] is not null)));
+        string[] key = [.. cruise.Union([.. primary, .. limited], StringComparer.Ordinal)];
+        HashSet<string> wanted = new((named ?? []).Concat(key), StringComparer.Ordinal);
         CommitteeResult[]? committees = CommitteeResult.Of(judged);
         Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
         int runs = worlds.Sum(there => there.Judged.Runs.Count);
@@ -37,7 +41,9 @@ public static class SetEvaluation
             Problems = [.. worlds.SelectMany(there => Overloads(there, there == worlds[0]))],
             Samples = [.. worlds.SelectMany((there, i) =>
                 ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
-            PrimaryMetrics = [.. judged.Metrics.Take(judged.Decisive).Select(metric => metric.Metric.Name)],
+            PrimaryMetrics = primary,
+            KeyMetrics = key,
+            IsOfCruiseControl = isOfCruise,
             HasDefaultMetric = hasDefault,
             Decision = decision,
             Committees = committees,

@@ -93,7 +93,11 @@ internal static class Evaluation
         var judged = JudgedStudy.Of(runs, criteria);
         ScenarioResult sets = SetEvaluation.Of(judged);
         if (runs.Any(run => run.Upgrade is not null))
-            sets = sets with { PrimaryMetrics = [], Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
+        {
+            sets = sets with { PrimaryMetrics = [], KeyMetrics = [], IsOfCruiseControl = false };
+            sets = sets with { Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
+        }
+
         return new ScenarioOutcome(sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] },
             ReportKind.Summary, runs)
         { Judged = judged };

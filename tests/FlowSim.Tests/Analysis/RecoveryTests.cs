@@ -38,6 +38,21 @@ public sealed class RecoveryTests
         }
     }
 
+    [TestCase(-7, 0.5, 100, 7, Bound.None)]
+    [TestCase(0.3, 0.5, 100, 0, Bound.None, Description = "never ahead")]
+    [TestCase(0.3, -4, 100, 4, Bound.None, Description = "a slow controller overshoots after 50 views on schedule")]
+    [TestCase(9, 0.5, 40, 0, Bound.AtLeast, Description = "it may still come")]
+    public void OvershootIsTheLargestLeadAfterTheFault(double first, double last, int end, double lead, Bound bound)
+    {
+        var run = new ObservedRun(cuts: Cut);
+        Observe(run, from: 3, to: 9, error: -20);
+        Observe(run, from: 11, to: 20, error: 30);
+        Observe(run, from: 21, to: 25, error: first);
+        Observe(run, from: 26, to: end - 5, error: 0.5);
+        Observe(run, from: end - 4, to: end - 1, error: last);
+        Assert.That(run.End(end).Find("overshoot"), Is.EqualTo(new Bounded(lead, bound)));
+    }
+
     [Test]
     public void WithoutAFaultThatEndsThereIsNothingToRecoverFrom()
     {
@@ -48,6 +63,7 @@ public sealed class RecoveryTests
             Measurement measured = run.End(100);
             Assert.That(measured["recovery-time"], Is.Null);
             Assert.That(measured["unrecovered"], Is.Null);
+            Assert.That(measured["overshoot"], Is.Null);
         }
     }
 

@@ -62,7 +62,9 @@ internal static class QuestionRules
     {
         Scenario scenario = runs[0].Scenario;
         foreach (YamlScalar decides in scenario.Decides)
-            RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs);
+            RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs,
+                scenario.Conditions.Count == 0 ? OtherMetric : $"{OtherMetric}, or limit it where it can: "
+                    + $"'limits: [ {{ metric: {decides.Text}, max: VALUE, in: [CONDITION] }} ]'");
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
             RefuseUnmeasured(limit.At, limit.Limit.Metric, runs, scenario.Conditions.Count == 0 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");

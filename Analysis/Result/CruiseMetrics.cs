@@ -1,0 +1,22 @@
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What every format shows of a cruise-control comparison.</summary>
+internal static class CruiseMetrics
+{
+    /// <summary>The schedule, median and p99 finality latency, and recovery with its overshoot.</summary>
+    public static readonly IReadOnlyList<string> All =
+    [
+        ScheduleDrift.Drift.Name, ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name, Recovery.Time.Name,
+        Recovery.Overshoot.Name,
+    ];
+
+    private static readonly string[] OfController =
+        [ScheduleDrift.Drift.Name, Recovery.Time.Name, Recovery.Overshoot.Name];
+
+    /// <summary>Whether a scenario asks about the schedule or recovery, and ranks by none but these metrics.</summary>
+    public static bool AreAsked(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
+        !primary.Except(All, StringComparer.Ordinal).Any()
+        && primary.Concat(limited).Intersect(OfController, StringComparer.Ordinal).Any();
+}

@@ -1,0 +1,24 @@
+# Which cruise-control settings should the network run?
+format: 2
+scenarios:
+  - name: cruise
+    question: Which cruise-control settings should the network run?
+    profile: mainnet-2026
+    nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 10000, target-view-time: 800ms }
+    seeds: 1..8
+    duration: { time: 6m }                             # flow-go's gains need most of this to recover
+    conditions:                                        # every set also runs in the base case, a healthy network
+      - name: tenth-offline
+        faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
+      - name: outage                                   # no quorum for one minute
+        faults: [ { crash: { role: consensus, share: 40% }, during: 20s..80s } ]
+    limits:                                            # rules out a set that cannot hold its target view time
+      - { metric: schedule-drift, within: 0.1% }       # 10 minutes of a one-week epoch
+    decides: [wait-to-finality-p50]                    # to rank by recovery, write [overshoot] or [recovery-time]
+    sets:                                              # the first is the baseline
+      - name: shipped
+      - name: low-gains
+        constants: { KP: 0.3, KI: 0.005, KD: 0 }
+      - name: half-second
+        epoch: { target-view-time: 500ms }
