@@ -288,10 +288,12 @@ public static class Standstill
         Math.Abs(waits.Sample?.Mean ?? 0) > waits.Margin ? Math.Sign(waits.Sample!.Mean) : 0;
 
     /// <summary>
-    /// Downgrades a verdict on a consensus metric to "differs" if it favours the set that stalled longer.
+    /// Downgrades a verdict on a consensus metric to "differs" if it favours the set that stalled longer. Recovery is
+    /// exempt, because a longer stall cannot improve it.
     /// </summary>
     public static Claim Reserved(Claim claim, MetricDefinition metric, int longer) =>
         (claim, longer) is (Claim.Better, 1) or (Claim.Worse, -1) && ConsensusObserver.Kind.Metrics.Contains(metric)
+        && metric != Recovery.Time && metric != Recovery.Overshoot
             ? Claim.Differs
             : claim;
 }

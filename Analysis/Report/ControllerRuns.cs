@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
 using FlowSim.Specs;
 using static System.FormattableString;
@@ -44,7 +45,7 @@ public sealed class ControllerRuns
 
     /// <summary>
     /// The chart's initial view range. It shows the first halt if any, else the first fault that begins during the run,
-    /// else the start.
+    /// else the start. Without a halt, it extends until every set has recovered.
     /// </summary>
     internal (ulong From, ulong Until) WindowOf(ulong seed)
     {
@@ -56,7 +57,8 @@ public sealed class ControllerRuns
             ?? runs.SelectMany(one => one.Faults).Where(fault => fault.From > first).Min(fault => (ulong?)fault.From)
                 + length * 4 / 5;
         ulong end = Math.Clamp(until ?? 0, first + length, last);
-        return (end - length, end);
+        ulong? settled = runs.Any(one => one.Halt is not null) ? null : runs.Max(one => one.Settled?.View);
+        return (end - length, Math.Max(end, settled ?? 0));
     }
 }
 
@@ -79,6 +81,18 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     public HaltMark? Halt => SinceOf(run) is var (seconds, what)
         ? new HaltMark(ViewAt(seconds), Invariant($"{what} after {seconds:0} s"))
         : null;
+
+    /// <summary>The view that completes the recovery, or the last one; null with nothing to recover from.</summary>
+    public ViewRow? Settled
+    {
+        get
+        {
+            if (spec is null || ObservedCommittee.LastEnd(spec)?.TotalSeconds + run[Recovery.Time.Name] is not { } at)
+                return null;
+            ulong view = ViewAt(at) + Recovery.HoldViews;
+            return Rows.LastOrDefault(row => row.View <= view && double.IsFinite(row.EnteredSeconds));
+        }
+    }
 
     /// <summary>The scenario's faults, and the times in which outages or an upgrade kept nodes offline.</summary>
     public IReadOnlyList<FaultSpan> Faults => field ??= [.. Injected().Distinct().Concat(Outages())];

@@ -6,7 +6,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 10000, target-view-time: 800ms }
-    seeds: 1..8
+    seeds: 1..10
     duration: { time: 6m }                             # flow-go's gains need most of this to recover
     conditions:                                        # every set also runs in the base case, a healthy network
       - name: tenth-offline
@@ -15,10 +15,11 @@ scenarios:
         faults: [ { crash: { role: consensus, share: 40% }, during: 20s..80s } ]
     limits:                                            # rules out a set that cannot hold its target view time
       - { metric: schedule-drift, within: 0.1% }       # 10 minutes of a one-week epoch
-    decides: [wait-to-finality-p50]                    # to rank by recovery, write [overshoot] or [recovery-time]
+      # - { metric: overshoot, max: 1.25s, in: [outage] }
+    decides: [wait-to-finality-p50]                    # ranks the remaining sets
     sets:                                              # the first is the baseline
-      - name: shipped
+      - name: shipped                                  # flow-go's defaults
       - name: low-gains
-        constants: { KP: 0.3, KI: 0.005, KD: 0 }
+        constants: { KP: 0.75, KI: 0 }                 # flow-go has KP 2, KI 0.6, KD 3; a change needs a release
       - name: half-second
-        epoch: { target-view-time: 500ms }
+        epoch: { target-view-time: 500ms }             # a set also takes 'flags', as on a node's command line

@@ -71,6 +71,7 @@ public static class NewVerb
             ? $"  save the results as the baseline:  flowsim check {file} --accept \"first baseline\"\n"
                 + $"  later, compare with the baseline:  flowsim check {file}\n"
             : $"  simulate and print the answer:     flowsim run {file}\n");
+        if (kind is "cruise") output.Write($"  try values, and copy their flags:  flowsim watch {file}\n");
     }
 
     private static void Create(string kind, string path, byte[] bytes)

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Commands;
 
-/// <summary>The <c>rule</c> template: a program that hosts FlowSim with a custom timeout rule, and its scenario.
+/// <summary>The <c>rule</c> template: a program that hosts FlowSim with a custom controller, and its scenario.
 /// </summary>
 internal static class RuleTemplate
 {

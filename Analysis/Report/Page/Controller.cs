@@ -32,7 +32,12 @@ public sealed record Controller : Panel
         }
 
         (Seeds, AllSeeds, Leaders, Stories) = (seeds, runs.Seeds.Count, leaders.All, stories.All);
+        Scenario = runs.With(runs.Seeds[0])[0].Run.Key.Scenario;
     }
+
+    /// <summary>The runs' scenario, with the condition after an <c>@</c>.</summary>
+    [JsonInclude]
+    internal string Scenario { get; }
 
     /// <summary>The seeds that fit in the report; the first is shown initially.</summary>
     [JsonInclude]

@@ -19,9 +19,12 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     /// </summary>
     private const int MostColumns = 6_000;
 
+    /// <summary>Drawn by its mean, which the target refers to. The median is longer in a punctual network.</summary>
+    internal static readonly Func<ViewRow, double> ViewTime = row => row.ViewTimeSeconds;
+
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
     [
-        (new Course("View time", "s"), row => row.ViewTimeSeconds),
+        (new Course("View time", "s") { IsMean = true }, ViewTime),
         (new Course("Block finality", "s"), row => row.FinalitySeconds),
         (new Course("Controller error", "s"), row => row.ErrorSeconds),
     ];
@@ -83,7 +86,12 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
 }
 
 /// <summary>A per-view quantity that lanes can plot.</summary>
-public sealed record Course(string Name, string Unit);
+public sealed record Course(string Name, string Unit)
+{
+    /// <summary>Whether the line is the mean instead of the median.</summary>
+    [JsonInclude]
+    internal bool IsMean { get; init; }
+}
 
 /// <summary>One set's time series in the chart.</summary>
 /// <param name="Lost">The share of the set's views that failed.</param>
@@ -123,7 +131,7 @@ internal sealed record LaneHalt(double From, string Text)
 
 /// <summary>A set's views, binned into columns of equal duration.</summary>
 /// <param name="Bands">Per quantity, each column's 5th, 50th and 95th percentile in thousandths, flattened; null where
-/// no view began.</param>
+/// no view began. View times have their mean in the middle.</param>
 /// <param name="Lost">Per column, the share of failed views in thousandths.</param>
 /// <param name="Views">Per column, the longest view; null where none began.</param>
 /// <param name="Seeds">The longest view's seed.</param>
@@ -201,7 +209,8 @@ public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Los
         Array.Sort(values, 0, known);
         for (int i = 0; i < Shares.Length; i++)
         {
-            double value = Share(values.AsSpan(0, known), Shares[i]);
+            double value = i == 1 && quantity == Lanes.ViewTime ? values.Take(known).Average()
+                : Share(values.AsSpan(0, known), Shares[i]);
             band[column * Shares.Length + i] = (int)Math.Round(value * Thousand);
         }
     }

@@ -49,7 +49,7 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
 /// The key numbers and charts that accompany the report's conclusion, selected from the result without further
 /// analysis.
 /// </summary>
-/// <param name="Numbers">At most three.</param>
+/// <param name="Numbers">At most three, or the four of cruise control.</param>
 /// <param name="Charts">At most two, which support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
 {
@@ -91,6 +91,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
                 More = [.. ((Panel?[])[Scores(result)]).OfType<Panel>()],
             },
             { Estimates.Count: 0 } => From(ScoreNumbers(result), Scores(result)),
+            { IsOfCruiseControl: true } => Cruise(sets, pictures),
             _ => sets.Whole(pictures.OfType<Lanes>().FirstOrDefault()),
         };
         Panel?[] more =
@@ -104,6 +105,14 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         {
             More = [.. charts.OfType<Panel>().Skip(MostCharts)],
         };
+
+    private static Overview Cruise(SetOverview sets, IReadOnlyList<Panel> pictures)
+    {
+        Overview usual = sets.Whole(pictures.OfType<Lanes>().FirstOrDefault());
+        return pictures.OfType<Overlay>().FirstOrDefault() is { } overlay
+            ? new Overview(sets.Cards(sets.Subject), [overlay]) { More = [.. usual.Charts, .. usual.More] }
+            : usual with { Numbers = sets.Cards(sets.Subject) };
+    }
 
     private static Overview Search(ScenarioResult result, TuneResult tune, SetOverview sets, Trades? trades)
     {

@@ -70,11 +70,9 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             && judged is not null)
             overview = new ArmOverview(result).About(own, overview, judged);
         else if (Subject is { } set && result is { Sets.Count: > 2, Estimates.Count: > 0 }
-            && !ResultText.AsksForDivergence(result) && !set.Equals(result.Decision?.Leader, StringComparison.Ordinal))
-            overview = overview with
-            {
-                Numbers = Overview.From(new SetOverview(result, judged).Numbers(set, [])).Numbers,
-            };
+            && !ResultText.AsksForDivergence(result) && new SetOverview(result, judged) is var sets
+            && !set.Equals(sets.Subject, StringComparison.Ordinal))
+            overview = overview with { Numbers = sets.Cards(set) };
         return this with
         {
             Failures = statement.Failures,
@@ -92,7 +90,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Overview = overview with { More = [] },
             Pictures =
             [
-                .. Pictures.Where(one => one is not (Map or Trades or Lanes or Journey)
+                .. Pictures.Where(one => one is not (Map or Trades or Lanes or Journey or Overlay)
                     || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType()))
                     .Select(one => one is Sliders sweep && judged is not null ? sweep.With(result, judged) : one),
                 .. ChanceSliders.Of(result) is { } chances ? [chances] : (Panel[])[],

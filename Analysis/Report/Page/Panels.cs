@@ -21,6 +21,7 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(Map))]
 [JsonDerivedType(typeof(Margins))]
 [JsonDerivedType(typeof(Mechanisms))]
+[JsonDerivedType(typeof(Overlay))]
 [JsonDerivedType(typeof(SeedPools))]
 [JsonDerivedType(typeof(Settings))]
 [JsonDerivedType(typeof(Sliders))]

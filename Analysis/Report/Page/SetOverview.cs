@@ -99,6 +99,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             : Overview.From(numbers, Values(), Differences(), limited, latency);
     }
 
+    /// <summary>The key numbers of any set.</summary>
+    public IReadOnlyList<KeyNumber> Cards(string set) =>
+        result.IsOfCruiseControl ? new CruiseCards(result, set).All : [.. Numbers(set, []).Take(Overview.MostNumbers)];
+
     /// <summary>One key number per metric.</summary>
     /// <param name="basis">Contrasts to show rather than those of the base case.</param>
     /// <remarks>All numbers are compared with the baseline. The baseline itself is compared with

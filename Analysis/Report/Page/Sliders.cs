@@ -53,10 +53,11 @@ public sealed record Sliders : Panel
                 {
                     [] => null,
                     var arms when result.Arms.Count > 0 => new ArmOverview(result).At(arms),
-                    var own => Overview.From(sets.Numbers(own[0], []).Select(number => number with
+                    var own => Overview.From([], sets.Latency(own[0])) with
                     {
-                        Label = Digits.Capitalized(number.Parts![0]),
-                    }), sets.Latency(own[0])),
+                        Numbers = [.. sets.Cards(own[0])
+                            .Select(number => number with { Label = Digits.Capitalized(number.Parts![0]) })],
+                    },
                 },
                 Halts = string.Join("; ",
                     from world in judged.Worlds

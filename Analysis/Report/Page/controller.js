@@ -10,6 +10,7 @@ const controllerTab = (panel, scenario, only) => {
   const left = 48, right = 6, gap = 16, head = 19, rowTitle = 20, axis = 19, strip = 20;
   /** @type {{ seed: number | null, zoom: number[] | null, cursor: number | null, current: number }} */
   const state = scenario.state.controller ??= { seed: null, zoom: null, cursor: null, current: 0 };
+  const origin = { ...scenario, name: panel.scenario ?? scenario.name }, [, condition] = origin.name.split('@');
   const seedNow = () => panel.seeds.find(one => one.seed === state.seed) ?? panel.seeds[0];
 
   /**
@@ -135,7 +136,7 @@ const controllerTab = (panel, scenario, only) => {
         Math.round(((state.cursor ?? from) - trace.first) / trace.stride)));
       point(state.cursor = trace.first + i * trace.stride);
       tell(`${trace.set}, seed ${seed}, ${viewStory(panel, trace, i)}`,
-        commandOf(scenario, trace.set, 'explain', seed, state.cursor));
+        commandOf(origin, trace.set, 'explain', seed, state.cursor));
     };
     /**
      * @param {PointerEvent} event
@@ -240,7 +241,8 @@ const controllerTab = (panel, scenario, only) => {
 
   const more = panel.seeds.length < panel.allSeeds
     ? ` The report has ${panel.seeds.length} of ${panel.allSeeds} seeds; run with --seed for another.` : '';
-  return { title: 'Controller', heading: 'Cruise control in one run of the base case', draw,
+  return { title: 'Controller', draw,
+    heading: `Cruise control in one run ${condition ? `under ${condition}` : 'of the base case'}`,
     hint: `Drag to zoom; click the strip below to move; click a view for its leader.${more}` };
 };
 

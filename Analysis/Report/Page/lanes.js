@@ -163,7 +163,7 @@ kinds.lanes = (panel, scenario) => {
   };
 
   return [{
-    title: 'Timeline', heading: 'Base case: median, p5 to p95',
+    title: 'Timeline', heading: 'Base case: ' + (panel.quantities[0].isMean ? 'median (view time: mean)' : 'median') + ', p5 to p95',
     hint: 'Drag to zoom; click to explain the longest view. Red bars: the share of views that failed.', draw: host => draw(host, state.quantity),
   }];
 };

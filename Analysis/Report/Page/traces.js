@@ -8,7 +8,8 @@
  *   leaders: number[], stories: number[], isCut: boolean, gains: string, settings: Setting[],
  *   faults: { from: number, until: number, text: string }[], halt: { view: number, text: string } | null }} Trace
  * @typedef {{ seed: number, from: number, until: number, sets: Trace[] }} ControllerSeed
- * @typedef {{ seeds: ControllerSeed[], allSeeds: number, leaders: string[], stories: string[] }} Controller
+ * @typedef {{ seeds: ControllerSeed[], allSeeds: number, leaders: string[], stories: string[],
+ *   scenario?: string }} Controller
  * @typedef {{ low: number, high: number, isLog: boolean }} Extent
  */
 

@@ -101,7 +101,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             [
                 outcome.Result.Tune is { } tune ? Trades.Of(study, tune) : null,
                 Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness), Lanes.Of(runs), Journey.Of(study.Study),
-                outcome.Controller is { } single ? new Controller(single) : null,
+                outcome.Controller is { } single ? new Controller(single) : null, outcome.Cruise?.Overlaid(Subject),
             ],
         };
         return new PageScenario(on.Scenario.Name, on.Scenario.Question, [], null, study?.Study.Sets ?? [], repeat,

@@ -58,10 +58,14 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
         get
         {
             var specs = (On?.Runs ?? []).ToDictionary(one => one.Run.Key, one => one.Run.Spec);
-            return ControllerRuns.Of(Runs.Select(run => (run, specs.GetValueOrDefault(run.Key))),
+            return ControllerRuns.Of(Cruise?.Recovering ?? Runs.Select(run => (run, specs.GetValueOrDefault(run.Key))),
                 On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
         }
     }
+
+    /// <summary>Null unless this is a cruise-control comparison with per-view data.</summary>
+    public CruiseCharts? Cruise =>
+        Result.IsOfCruiseControl && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
 
     public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
 

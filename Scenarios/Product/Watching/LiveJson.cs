@@ -47,6 +47,7 @@ internal static class LiveJson
         ["confirmations"] = state.Confirmations,
         ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
         ["flags"] = ParameterControls.FlagsOf(draft.Scenario, draft.Now.Set),
+        ["flagsOf"] = draft.Now.Own.Name,
         ["fileName"] = scenario.FileName,
         ["command"] = $"{CommandHint.Program} run {Quote.Argument(scenario.FileName)}"
             + (draft.Scenario.World is not null || draft.File.Scenarios.Count(one => one.World is null) > 1

@@ -21,6 +21,7 @@
  * @property {number} confirmations
  * @property {string | null} freshSeeds
  * @property {string} flags
+ * @property {string} flagsOf The set that the controls show.
  * @property {string} fileName
  * @property {string} command
  * @property {string[]} needs
@@ -259,7 +260,7 @@ onClick('download', panel => {
 });
 onClick('flags', async panel => {
   const isCopied = await navigator.clipboard.writeText(panel.flags).then(() => true, () => false);
-  write(byId('dialog-title'), isCopied ? 'Flags copied to the clipboard' : 'Copy these flags');
+  write(byId('dialog-title'), isCopied ? `Copied the flags of ${panel.flagsOf}` : `Copy the flags of ${panel.flagsOf}`);
   write(byId('dialog-text'), panel.flags.replaceAll(' --', ' \\\n--'));
   /** @type {HTMLDialogElement} */ (byId('dialog')).showModal();
   if (!isCopied) getSelection()?.selectAllChildren(byId('dialog-text'));

@@ -108,6 +108,15 @@ public sealed class ControllerChartTests
         Assert.That(ScenarioPlots.ControllerError(runs).Curves[0].Points[^1].X, Is.InRange(98, 104));
     }
 
+    [Test]
+    public void The_timeline_draws_the_mean_view_time()
+    {
+        Measurement run = Noisy("a", 1, 400);
+        ViewRow[] rows = [.. run.Views.Rows.Select(row => row with { DurationSeconds = row.View % 5 == 0 ? 0 : 1 })];
+        int?[] band = Lanes.Of([run with { Views = new ViewSeries(1, rows) }])!.Sets[0].Levels[0].Bands[0];
+        Assert.That(band.Chunk(3).Select(column => column[1]), Is.All.EqualTo(800));
+    }
+
     [TestCase("10 20 50", "0 0.5 2", "")]
     [TestCase("1 10 1000", "0 0.667 2", "log scale")]
     [TestCase("0 1 1000", "0 1 2", "not to scale")]

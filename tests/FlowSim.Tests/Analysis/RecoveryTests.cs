@@ -53,6 +53,12 @@ public sealed class RecoveryTests
         Assert.That(run.End(end).Find("overshoot"), Is.EqualTo(new Bounded(lead, bound)));
     }
 
+    [TestCase("recovery-time", Claim.Better)]
+    [TestCase("overshoot", Claim.Better)]
+    [TestCase("view-time-p50", Claim.Differs)]
+    public void ASetThatStalledLongerCanStillRecoverBetter(string metric, Claim verdict) =>
+        Assert.That(Standstill.Reserved(Claim.Better, MetricCatalogue.Named(metric), longer: 1), Is.EqualTo(verdict));
+
     [Test]
     public void WithoutAFaultThatEndsThereIsNothingToRecoverFrom()
     {

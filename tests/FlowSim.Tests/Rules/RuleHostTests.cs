@@ -18,7 +18,7 @@ public sealed class RuleHostTests
         string[] program = File.ReadAllLines(files.PathOf("s.cs"));
         Assert.That(program, Has.Length.AtMost(30));
         Assert.That(program[0]["#:project ".Length..], Does.Exist);
-        Assert.That(files.Mistake(), Does.Contain("unknown timeout rule 'adaptive'"));
+        Assert.That(files.Mistake(), Does.Contain("unknown controller rule 'clamped'"));
 
         File.Delete(files.PathOf("s.cs"));
         Assert.That(New(files), Is.EqualTo(ExitCode.BadInput));
@@ -31,7 +31,7 @@ public sealed class RuleHostTests
         using Written files = new();
         New(files);
         File.WriteAllText(files.PathOf("s.yaml"),
-            SomeRules.Scenario("sets: [ { name: base }, { name: new, rules: { timeouts: adaptive } } ]"));
+            SomeRules.Scenario("sets: [ { name: base }, { name: new, rules: { controller: clamped } } ]"));
         Install(files, "host");
         string source = File.ReadAllText(files.PathOf("s.cs"));
         string[] run = ["host.dll", "run", "s.yaml", "--workers", "2"];
@@ -41,7 +41,7 @@ public sealed class RuleHostTests
             .And.Contain("dotnet host.dll explain s.yaml"));
         Compile(files, source.Replace("// Each node", "\n\n// Every node", StringComparison.Ordinal));
         Assert.That(Dotnet(files, run), Does.Contain("0 runs simulated, 4 cached"));
-        Compile(files, source.Replace("return 2", "Console.Write(1); return 3", StringComparison.Ordinal));
+        Compile(files, source.Replace("/ 4;", "/ 3; Console.Write(1);", StringComparison.Ordinal));
         Assert.That(Dotnet(files, run), Does.Contain("2 runs simulated, 2 cached"));
         Assert.That(Dotnet(files, "host.dll", "shards", "slurm", "s.yaml"),
             Does.Match(@"exec dotnet \S*host\.dll'? run s\.yaml"));

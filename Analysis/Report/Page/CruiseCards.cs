@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>One set's key numbers in a cruise-control comparison. Their order never depends on the results.</summary>
+internal sealed class CruiseCards(ScenarioResult result, string set)
+{
+    public IReadOnlyList<KeyNumber> All =>
+    [
+        .. result.KeyMetrics.Intersect(CruiseMetrics.All, StringComparer.Ordinal).Select(metric =>
+            Is(metric, ScheduleDrift.Drift) ? Schedule()
+            : Is(metric, Recovery.Time) ? Recovering()
+            : Is(metric, Recovery.Overshoot) ? null
+            : Latency(metric)).OfType<KeyNumber>(),
+    ];
+
+    /// <summary>The schedule under the worst condition.</summary>
+    private KeyNumber? Schedule()
+    {
+        MetricEstimate? worst = Measured(ScheduleDrift.Drift.Name).MaxBy(one => (
+            RunsOf(one).Count(Harm.EndsHalted), Math.Abs(one.Estimate!.Value),
+            Harm.OffSchedule.In(RunsOf(one)).Count()));
+        if (worst is null) return null;
+        string text = KeyMetricText.Schedule(result, set, worst.Condition);
+        bool isOnTime = text is KeyMetricText.OnTime;
+        string? where = isOnTime && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
+        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = isOnTime ? Tone.Good : Tone.Bad };
+    }
+
+    /// <summary>The latency in the base case, and in the note under each condition.</summary>
+    private KeyNumber? Latency(string metric) => Measured(metric) is not [var first, .. var others] ? null
+        : Compared(first, [Versus(first), .. others.Select(one => $"{one.Condition} {Judged(one)}"), Limit(metric)]);
+
+    /// <summary>The slowest recovery, and the largest overshoot.</summary>
+    private KeyNumber? Recovering()
+    {
+        if (Largest(Recovery.Time) is not { } time) return null;
+        Measurement[] runs = RunsOf(time);
+        int open = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
+        string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
+            + (lead.Condition.Equals(time.Condition, StringComparison.Ordinal) ? "" : $" {Where(lead)}");
+        return Compared(time, overshoot, Where(time), Versus(time),
+            open == 0 ? null : Invariant($"{open} of {runs.Length} runs did not recover"),
+            Limit(time.Metric) ?? Limit(Recovery.Overshoot.Name));
+
+        MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(one => one.Estimate!.Value);
+    }
+
+    private KeyNumber Compared(MetricEstimate one, params string?[] notes)
+    {
+        KeyNumber card = Card(one, Text(one), notes);
+        return one.VersusBaseline is not { } contrast ? card : card with
+        {
+            Change = contrast.Verdict is Claim.Identical ? "="
+                : DigitsOf(one).Gap(contrast.Compared.Set, contrast.Compared.Reference),
+            Tone = ContrastText.ToneOf(contrast.Verdict),
+        };
+    }
+
+    private KeyNumber Card(MetricEstimate one, string value, params string?[] notes) => new(
+        KeyMetricText.Heading(one.Metric)!,
+        result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
+        string.Join(" · ", notes.OfType<string>()));
+
+    private static string? Versus(MetricEstimate one) => one.VersusBaseline is not { } contrast ? null
+        : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";
+
+    private static string Judged(MetricEstimate one) =>
+        Text(one) + (one.VersusBaseline is { IsCost: true } ? " (worse)" : "");
+
+    private static string Text(MetricEstimate one) => DigitsOf(one).Cell(one.Estimate);
+
+    private static Digits DigitsOf(MetricEstimate one) => new(one.Metric, [one.Estimate?.Value]);
+
+    private string? Where(MetricEstimate one) =>
+        result.Conditions.Count == 1 ? null
+        : one.Condition is JudgedThere.Calm ? "in the base case"
+        : $"under {one.Condition}";
+
+    private string? Limit(string metric) =>
+        result.Limits.Where(one => (one.Set, one.Metric) == (set, metric)).Max(one => (LimitState?)one.State) switch
+        {
+            LimitState.Broken => "breaks limit",
+            LimitState.Unconfirmed => "may break limit",
+            LimitState.Met => "some runs break limit",
+            _ => null,
+        };
+
+    private MetricEstimate[] Measured(string metric) =>
+        [.. result.Estimates.Where(one => (one.Metric, one.Set) == (metric, set) && one.Estimate is not null)];
+
+    private Measurement[] RunsOf(MetricEstimate one) => KeyMetricText.RunsOf(result, set, one.Condition);
+
+    private static bool Is(string name, MetricDefinition metric) => name.Equals(metric.Name, StringComparison.Ordinal);
+}

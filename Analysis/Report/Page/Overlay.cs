@@ -1,0 +1,85 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The chart data of all sets' schedule error and view time over time, as means over runs.</summary>
+/// <param name="Conditions">The first is shown initially.</param>
+/// <param name="Subject">A set that must be drawn, however many there are; null for none.</param>
+internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel;
+
+/// <summary>The sets under one condition, from <c>From</c> to <c>Until</c> in simulated seconds.</summary>
+/// <param name="Faults">The start and end of each temporary fault.</param>
+internal sealed record OverlaidCondition(
+    string Name, double From, double Until, IReadOnlyList<double[]> Faults, IReadOnlyList<OverlaidSet> Sets)
+{
+    /// <summary>Draws until every run has recovered, or else to the end; null without per-view data.</summary>
+    public static OverlaidCondition? Of(string name, IReadOnlyList<(Measurement Run, RunSpec? Spec)> runs)
+    {
+        (Measurement Run, RunSpec? Spec)[] known = [.. runs.Where(one => one.Run.Views.Rows.Count > 0)];
+        if (known.Length == 0) return null;
+        double until = known.Max(one => new ControllerRun(one.Run, one.Spec).Settled?.EnteredSeconds
+            ?? one.Run.Views.Rows.Select(row => row.EnteredSeconds).LastOrDefault(double.IsFinite));
+        if (until <= 0) return null;
+        double[][] faults =
+        [
+            .. known.Select(one => one.Spec).OfType<RunSpec>()
+                .SelectMany(spec => spec.NodeFaults.Select(fault => fault.During)
+                    .Concat(spec.LinkFaults.Select(fault => fault.During)))
+                .Where(during => during.Until != SimTime.Never && during.From.TotalSeconds < until).Distinct()
+                .Select(during => (double[])[during.From.TotalSeconds, during.Until.TotalSeconds]),
+        ];
+        double first = faults.Select(fault => fault[0]).DefaultIfEmpty().Min();
+        double from = Math.Max(0, first - (until - first) / 10);
+        return new OverlaidCondition(name, from, until, faults,
+            [.. SetOfRuns.Group([.. known.Select(one => one.Run)]).Select(set => OverlaidSet.Of(set, from, until))]);
+    }
+}
+
+/// <summary>One set's means at evenly spaced times; null where one of its runs has no block yet, or no more.</summary>
+/// <param name="Errors">The controllers' error in seconds.</param>
+/// <param name="ViewTimes">Elapsed time per view around each time. Unlike a median, it is comparable with the target.
+/// </param>
+/// <param name="Halts">How many of the runs halted; empty for none.</param>
+internal sealed record OverlaidSet(
+    string Set, int Runs, double? Target, IReadOnlyList<double?> Errors, IReadOnlyList<double?> ViewTimes, string Halts)
+{
+    private const int Steps = 160;
+
+    public static OverlaidSet Of(SetOfRuns set, double from, double until)
+    {
+        double step = (until - from) / Steps;
+        double[] errors = Means(row => row.ErrorSeconds), views = Means(row => row.View);
+        return new OverlaidSet(set.Name, set.Runs.Count, set.Runs[0].Views.Settings.FirstOrDefault()?.TargetSeconds,
+            [.. errors.Select(Rounded)],
+            [.. views.Select((_, i) => i is 0 or Steps ? null : Rounded(2 * step / (views[i + 1] - views[i - 1])))],
+            LaneHalt.Of(set)?.Text ?? "");
+
+        double[] Means(Func<ViewRow, double> quantity)
+        {
+            double[][] runs = [.. set.Runs.Select(run => Interpolated(run, quantity, from, step).ToArray())];
+            return [.. Enumerable.Range(0, Steps + 1).Select(i => runs.Average(run => run[i]))];
+        }
+
+        static double? Rounded(double value) => double.IsFinite(value) ? Math.Round(value, 3) : null;
+    }
+
+    /// <summary>Interpolates between finalized blocks. In a stall, the error does grow linearly.</summary>
+    private static IEnumerable<double> Interpolated(
+        Measurement run, Func<ViewRow, double> quantity, double from, double step)
+    {
+        (double At, double Value)[] points = [.. run.Views.Rows.Where(row => row.Finalized)
+            .Select(row => (At: row.PublishedSeconds, Value: quantity(row)))
+            .Where(point => double.IsFinite(point.At + point.Value))];
+        int next = 0;
+        for (int i = 0; i <= Steps; i++)
+        {
+            double at = from + i * step;
+            while (next < points.Length && points[next].At < at) next++;
+            yield return next == 0 || next == points.Length ? double.NaN : points[next - 1].Value
+                + (points[next].Value - points[next - 1].Value) * (at - points[next - 1].At)
+                / (points[next].At - points[next - 1].At);
+        }
+    }
+}

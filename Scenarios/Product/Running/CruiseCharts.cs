@@ -1,0 +1,41 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Chooses the runs that the charts of a cruise-control comparison show.</summary>
+internal sealed class CruiseCharts(OnRecord on, IReadOnlyList<string> sets)
+{
+    /// <summary>Limits the runs per condition whose views are read again.</summary>
+    private const int MostRuns = 100;
+
+    /// <summary>The base case and the conditions; first those with a fault to recover from.</summary>
+    private IEnumerable<OnRecord> Conditions => on.In(on.Scenario.Conditions).Prepend(on)
+        .OrderByDescending(there => there.Measured.Any(run => run[Recovery.Time.Name] is not null));
+
+    /// <summary>The runs of the condition that shows a recovery; null for the base case.</summary>
+    public (Measurement Run, RunSpec? Spec)[]? Recovering =>
+        Conditions.First() is var first && !ReferenceEquals(first, on) ? WithViews(first) : null;
+
+    public Overlay? Overlaid(string? subject) => Conditions
+        .Select(there => OverlaidCondition.Of(Digits.Heading(there.Scenario.Condition), WithViews(there)))
+        .OfType<OverlaidCondition>().ToArray() is [_, ..] all ? new Overlay(all, subject) : null;
+
+    private (Measurement Run, RunSpec? Spec)[] WithViews(OnRecord there)
+    {
+        HashSet<ulong> seeds = [.. there.Measured.OrderByDescending(run => on.Asked?.Contains(run.Key))
+            .Select(run => run.Key.Seed).Distinct().Take(Math.Max(1, MostRuns / sets.Count))];
+        return
+        [
+            .. from set in sets
+               from one in there.Runs
+               where one.Run.Set.Name.Equals(set, StringComparison.Ordinal) && seeds.Contains(one.Run.Spec.Seed)
+               let run = one.Record.Measurement
+               let whole = run.Views.Rows.Count > 0 ? null : there.Find?.Invoke(one.Run)
+               select (run with { Views = whole?.Measurement.Views ?? run.Views }, (RunSpec?)one.Run.Spec),
+        ];
+    }
+}
