@@ -71,7 +71,7 @@ scenarios:
     expect:
       - { metric: epoch-end-error, min: -1, max: 1 }
 
-  # Every ordering of one node's events under five upgrade mechanisms; see docs/orderings.md.
+  # Every ordering of one node's events under five upgrade mechanisms; see docs/rare-causes.md.
   - name: limitations
     question: Which limitations does the height-coordinated upgrade still have, and what is the smallest repair?
     profile: mainnet-2026

@@ -32,7 +32,8 @@ internal static class FilesPage
             [.. ArmsCsv.Columns, .. ArmsCsv.Last]);
         Write(HaltRiskSweep.File, "The estimates from critical chunks, by share of changed chunks.",
             HaltRiskSweep.Columns);
-        Write(OrderingsCsv.File, "One row per mechanism and [ordering](../orderings.md).", OrderingsCsv.Columns);
+        Write(OrderingsCsv.File, "One row per mechanism and [ordering](../rare-causes.md#orderings).",
+            OrderingsCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
         Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "
             + "has the columns of `divergence-rates.csv`, and then these.", DivergenceRatesCsv.GroupColumns);

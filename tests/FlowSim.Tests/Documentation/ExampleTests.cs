@@ -117,7 +117,7 @@ public sealed class ExampleTests
     {
         string[] commands =
         [
-            .. Example.All.Where(example => example.Kind is "sh" && Regex.IsMatch(example.Page, "^README|/tutorial-"))
+            .. Example.All.Where(example => example.Kind is "sh" && Regex.IsMatch(example.Page, "^README|/upgrading"))
                 .SelectMany(example => example.Text.TrimEnd().Split('\n'))
                 .Select(line => Regex.Replace(line, " +(#|-o|--global) .*", "")),
         ];
