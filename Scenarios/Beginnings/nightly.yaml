@@ -23,3 +23,17 @@ scenarios:
     sets: [ { name: shipped } ]
     expect:                                            # must hold in every run
       - { metric: epoch-end-error, min: -2.5, max: 2.5 }   # seconds
+  - name: upgrade                                      # a height-coordinated upgrade
+    question: Does an upgrade end without a halt or a diverged node?
+    profile: mainnet-2026
+    nodes: { consensus: 4, collection: 2, execution: 3, verification: 5, access: 1 }
+    seeds: 1..3
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 100% }                # so that any use of the wrong version shows
+      rollout: { roles: execution-and-verification, over: 1m }
+      verifiers: by-operator                           # as in flow-go, they do not stop at the height
+      drain: { window: 10s }                           # they restart once the last old block is sealed
+    expect:
+      - { metric: halted, max: 0 }
+      - { metric: diverged-nodes, max: 0 }
