@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The verb <c>new</c>, and the files that it writes.</summary>
@@ -21,6 +23,25 @@ public sealed class BeginningTests
         string[] part = kind is "limitations" ? ["--set", "hcu-today+as-planned+1"] : [];
         (code, _, error) = Call(["run", path, "--seed", "1", "--out", files.PathOf("results"), .. part]);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
+    }
+
+    [Test, Long]
+    public void The_nightly_upgrade_has_no_warning_and_fails_without_its_drain()
+    {
+        string text = InputFile.BuiltIn("Beginnings", "nightly.yaml").Text;
+        using Written files = new Written().With("drained.yaml", text).With("early.yaml", text.Replace(
+            "drain: { window: 10s }", "verifier-restarts: { before: 30s, after: 0s }", StringComparison.Ordinal));
+        Assert.That(Run("drained.yaml", ExitCode.Ok), Is.Empty);
+        Assert.That(Run("early.yaml", ExitCode.ExpectationMissed), Does.Contain("halt"));
+
+        string?[] Run(string file, int expectedCode)
+        {
+            (int code, string json, _) = Call("run", files.PathOf(file), "--scenario", "upgrade", "--seed", "1",
+                "--json", "--out", files.PathOf("results"));
+            Assert.That(code, Is.EqualTo(expectedCode), file);
+            return [.. JsonNode.Parse(json)!["scenarios"]![0]!["findings"]!.AsArray()
+                .Select(finding => (string?)finding!["code"]).Where(name => name is not "missing-runs")];
+        }
     }
 
     [Test]
