@@ -11,23 +11,35 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record ChangedChunks(long Changed, long Total, long Low, long High)
 {
     private const long All = StudyFormat.Everything;
+    private const int Batches = 20;
+
+    /// <summary>Independent blocks exceed this ratio of variances in 1% of logs (chi-squared, 19 degrees of freedom).
+    /// </summary>
+    private const double Overdispersion = 36.2 / Batches;
 
     /// <summary>The share to simulate, rounded up: the measured one, or its upper bound if no chunk changed.</summary>
     public long Share => Changed == 0 ? High : ((Changed * All) + Total - 1) / Total;
 
-    /// <summary>The sampling unit is the block, as its chunks often change together.</summary>
+    /// <summary>The sampling unit is the block, as its chunks often change together. If mismatches come in bursts,
+    /// it is a batch of consecutive blocks.</summary>
     /// <remarks>The bound enters run IDs, so it is the rule of three, which needs only integers.</remarks>
     public static ChangedChunks Of(IEnumerable<(int Changed, int Total)> blocks)
     {
         (int Changed, int Total)[] some = [.. blocks.Where(block => block.Total > 0)];
         (long changed, long total) = (some.Sum(block => (long)block.Changed), some.Sum(block => (long)block.Total));
         if (changed == 0) return new(0, total, 0, some.Length < 3 ? All : ((3 * All) + some.Length - 1) / some.Length);
-        Estimate rate = ClusteredRate.Of(some)!;
+        (int Changed, int Total)[] batches = [.. some.Chunk((some.Length + Batches - 1) / Batches)
+            .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
+        Estimate rate = ClusteredRate.Of(Scatter(batches) > Overdispersion * Scatter(some) ? batches : some)!;
         return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
+
+        double Scatter((int Changed, int Total)[] units) =>
+            units.Select(one => one.Changed - ((double)one.Total * changed / total)).Sum(off => off * off);
     }
 
-    public string Text(string kind) => Invariant($"{Changed:N0} of {Total:N0} {kind} chunks ") + (Changed == 0
-        ? $"(at most {Percent(High)}; 95 % bound)"
+    public string Text(string kind) => Invariant($"{Changed:N0} of {Total:N0} {kind} chunks ") + (Total == 0
+        ? "(none was replayed, so all may change)"
+        : Changed == 0 ? $"(at most {Percent(High)}; 95 % bound for independent blocks)"
         : $"({Percent(Share)}; 95 % CI: {Percent(Low)} to {Percent(High)})");
 
     private static string Percent(long share) => share is >= All / 100 and <= All / 100 * 99

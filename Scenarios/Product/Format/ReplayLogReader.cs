@@ -93,6 +93,9 @@ internal sealed class ReplayLogReader
         else if (Has(message, "could not verify system chunk (")) Chunk(message, isChanged: true, isSystem: true);
         else if (Has(text, "could not verify chunk (")) throw Error("the replay stopped at its first mismatch, so it "
             + "measures no share; repeat it without --stop_on_mismatch");
+        else if (Has(message, "error encountered while verifying") || Has(message, "panic: ")
+            || Has(message, "fatal error: ")) throw Error("the replay failed here, so the release may be unable to "
+                + "execute a sealed block; find the cause, and if it is not the release, cut the log before this line");
         else if (After(message, "verifying height height=") is { } begun) Begin(begun);
         else if (After(message, "verified height successfully height=") is { } ended) End(ended);
         else if (Has(message, "execution result not found") && After(text, " height=") is { } skipped) Drop(skipped);

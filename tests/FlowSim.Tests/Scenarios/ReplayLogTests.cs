@@ -38,6 +38,18 @@ public sealed class ReplayLogTests
         Assert.That(High("xxxxo ooooo ooooo ooooo"), Is.GreaterThan(High("xoooo xoooo xoooo xoooo")));
     }
 
+    /// <summary>One event in a Poisson process is compatible with 0.025 to 5.6 expected ones.</summary>
+    [Test]
+    public void A_burst_of_mismatches_counts_as_one_event()
+    {
+        static ChangedChunks Of(Func<int, bool> changes) =>
+            ChangedChunks.Of(Enumerable.Range(0, 10_000).Select(block => (changes(block) ? 1 : 0, 1)));
+        (ChangedChunks burst, ChangedChunks even) = (Of(block => block < 100), Of(block => block % 100 == 0));
+        Assert.That(burst.Share, Is.EqualTo(even.Share));
+        Assert.That(burst.High, Is.GreaterThan(5 * burst.Share));
+        Assert.That(even.High, Is.LessThan(1.25 * even.Share));
+    }
+
     [Test]
     public void The_way_a_log_was_saved_does_not_matter()
     {
@@ -79,6 +91,8 @@ public sealed class ReplayLogTests
             (Without("9001"), "counts 4 mismatched chunks, but only 3"),
             (Sample.Replace("00) at", "00)\nat", StringComparison.Ordinal), "r.log:3:1: this line is incomplete"),
             ("ERR error encountered error=\"could not verify chunk (index: 0) at block 1 (\"", "--stop_on_mismatch"),
+            (Sample + "panic: runtime error\n", "r.log:15:1: the replay failed here"),
+            (Sample + "ERR error encountered while verifying height error=\"no\" height=9004", "the replay failed"),
             ("flowsim-replay/2 1 1 1 1 1 1 1 1", "newer FlowSim"),
         ];
         foreach ((string text, string message) in cases)
