@@ -125,10 +125,19 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
                 foreach (int node in members) sides[node] = Math.Min(side, MostSides - 1);
             }
 
+            // Unless every side is cut from every other, a label lists the sides that are out of reach.
+            int[][] lost = [.. groups.Take(MostSides).Select(own => groups.Where(other => active.Any(cut =>
+                    cut.Senders.Contains(own[0]) && cut.Receivers.Contains(other[0])))
+                .Select(other => sides[other[0]]).Distinct().ToArray())];
+            bool isPlain = groups.Length <= 2 || lost.All(one => one.Length >= lost.Length - 1);
             yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MostSides).Select(
-                (same, i) => i == MostSides - 1 && groups.Length > MostSides ? "others" : Name(active, same[0], i))]);
+                (same, i) => i == MostSides - 1 && groups.Length > MostSides ? $"{Letter(i)}: others"
+                    : isPlain ? Name(active, same[0], i)
+                    : $"{Letter(i)}{(lost[i].Length == 0 ? "" : $" × {string.Concat(lost[i].Select(Letter))}")}")]);
         }
     }
+
+    private static char Letter(int side) => (char)('A' + side);
 
     private static string Name(LinkFault[] cuts, int node, int side) =>
         (cuts.Any(cut => cut.Senders.Contains(node)), cuts.Any(cut => cut.Receivers.Contains(node))) switch
@@ -136,6 +145,6 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             (false, false) => "not cut off",
             (true, false) => "outbound cut",
             (false, true) => "inbound cut",
-            _ => $"side {(char)('A' + side)}",
+            _ => $"side {Letter(side)}",
         };
 }

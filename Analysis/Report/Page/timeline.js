@@ -131,12 +131,16 @@ const layerRow = (run, layer, isWithheld) => {
        */
       const bars = (spans, name) => spans.map(([from, until]) => shape('rect', { x: x.at(from), y: y + 2,
         width: Math.max(1, x.at(until ?? run.seconds) - x.at(from)), height: tall - 4, class: name }));
-      // Put the label in the widest gap between outages.
+      // Put the label in the wider gap beside the outage that it describes.
+      const among = stalls > 0 ? layer.still : out, all = lengths(among);
+      const [start] = among.at(isOpen ? -1 : all.indexOf(Math.max(...all))) ?? [0];
+      const own = out.findLastIndex(([from]) => from <= start);
       const gap = [...out, [run.seconds]].map(([until], i) =>
-        ({ from: x.at(i === 0 ? 0 : out[i - 1][1] ?? run.seconds), to: x.at(until), isFirst: i === 0 }))
+        ({ from: x.at(i === 0 ? 0 : out[i - 1][1] ?? run.seconds), to: x.at(until), isBefore: i === own }))
+        .slice(Math.max(0, own), own + 2)
         .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
       const text = [long, short].find(one => widthOf(one, 13) + 12 < gap.to - gap.from) ?? (isNarrow() ? '' : short);
-      const isBefore = gap.isFirst && out.length > 0 && widthOf(text, 13) + 12 < gap.to - gap.from;
+      const isBefore = gap.isBefore && widthOf(text, 13) + 12 < gap.to - x.from;
       return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
         ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
         shape('text', { x: isBefore ? gap.to - 6 : Math.min(gap.from + 6, x.to - widthOf(text, 13)),

@@ -89,6 +89,16 @@ public sealed class RunTabTests
     }
 
     [Test]
+    public void A_partial_partition_names_the_sides_that_cannot_communicate()
+    {
+        RunSpec spec = Plan.Of(ScenarioFile.Of("s.yaml", Tiny.Text.Replace("seeds: 1..2", "seeds: 1..2\n    faults: "
+            + "[ { partition: [ { nodes: [consensus-001] }, { nodes: [consensus-002] } ], during: 5s..9s } ]",
+            StringComparison.Ordinal)))[0].Spec;
+        Assert.That(PartitionPeriod.Of(spec, SimTime.FromSeconds(20)).Single().Names,
+            Is.EqualTo(["A", "B × C", "C × B"]));
+    }
+
+    [Test]
     public async Task All_nodes_of_both_sets_are_as_in_the_trace_at_ten_moments_forwards_and_backwards()
     {
         await using OpenReport report = await Open(eventful);
