@@ -96,8 +96,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             result.Arms.Count > 1 ? Qualified(arm) : "", "rate (%)", [.. Rows(arm, i)]))]
             :
             [
-                ByArm($"{nodes} that diverged", (arm, i) =>
-                    Row(i, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole)),
+                ByArm($"{nodes} that diverged", Nodes),
                 ByArm("Runs with a divergence", (arm, i) => Row(i, arm.Name, arm.RunsWithDivergence, "runs")),
                 ByArm("Runs that halted", (arm, i) => Halts(arm, i, arm.Name)),
             ];
@@ -107,12 +106,23 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 + (isCensored ? "; ≥: lower bound, some cases are censored" : ""),
             [.. result.Arms.Select(arm => new Series(arm.Name, 2))], facets)
         { IsRates = true };
-
-        Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
-            new(title, "rate (%)", [.. result.Arms.Index()
-                .OrderByDescending(one => (one.Item.Of(result.MainRole)?.Nodes.Rate?.Value, one.Item.Halts.Count))
-                .Select(one => row(one.Item, one.Index))]);
     }
+
+    /// <summary>A compact chart: each arm's diverged nodes, with its halts as the badge.</summary>
+    public Intervals Summary() => new("Divergence",
+        $"Diverged {NodesOf(result.MainRole)}{(HasRates ? ", 95% CI" : "")}",
+        [.. result.Arms.Select(arm => new Series(arm.Name, 2))],
+        [ByArm("", (arm, i) => arm.RunsHalted.Events == 0 ? Nodes(arm, i)
+            : Nodes(arm, i) with { Badge = $"{DivergenceTable.Counts(arm.RunsHalted)} runs halted", Tone = Tone.Bad })])
+    { IsRates = true };
+
+    private ChartRow Nodes(DivergenceArm arm, int index) => Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes,
+        NodesOf(result.MainRole), result.MainRole, zero: arm.Of(result.MainRole)?.ByConstruction);
+
+    private Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
+        new(title, "rate (%)", [.. result.Arms.Index()
+            .OrderByDescending(one => (one.Item.Of(result.MainRole)?.Nodes.Rate?.Value, one.Item.Halts.Count))
+            .Select(one => row(one.Item, one.Index))]);
 
     /// <summary>
     /// The chart of performance changes after the rollout; null unless the release has its own processing times.

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
@@ -63,6 +64,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>The key numbers for the list of scenarios; null to use <see cref="Numbers"/>.</summary>
     public IReadOnlyList<KeyNumber>? Listed { get; init; }
 
+    /// <summary>The chart for the file's overview; null to use the first of <see cref="Charts"/>.</summary>
+    public Panel? Card { get; init; }
+
     /// <summary>The overview of any kind of result.</summary>
     /// <param name="judged">The compared runs; null without parameter sets.</param>
     /// <param name="pictures">The charts that the report already has.</param>
@@ -96,7 +100,18 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         };
         Panel?[] more =
             [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), isImpact ? null : rates?.Impact()];
-        return (own with { More = [.. own.More, .. more.OfType<Panel>()] }).WithHaltRisk(result);
+        Intervals? card = result switch
+        {
+            { RareCause: not null } or { Limitations: not null } or { Map: not null } => null,
+            { Sensitivity: not null } or { Robustness: not null } => null,
+            _ when isImpact || result.Arms is [{ Factors: [_, ..] }, ..] => null,
+            { Arms.Count: > 0, Decision: not null } when rates is not null
+                && !ArmText.MainMetric(result).Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal) =>
+                new ArmOverview(result).At(result.Sets).Charts[0] as Intervals,
+            _ when ResultText.AsksForDivergence(result) => rates!.Summary(),
+            _ => sets.Summary(),
+        };
+        return (own with { Card = card, More = [.. own.More, .. more.OfType<Panel>()] }).WithHaltRisk(result);
     }
 
     /// <summary>An overview of the first numbers and charts; null charts are skipped.</summary>

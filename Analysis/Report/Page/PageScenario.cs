@@ -37,6 +37,9 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
+    [JsonInclude]
+    internal bool IsOneRun { get; init; }
+
     /// <summary>The full summary, shown below the report's conclusion.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
@@ -75,6 +78,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             overview = overview with { Numbers = sets.Cards(set) };
         return this with
         {
+            IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
             Warnings = PageWarnings.Of(FirstScreen.Of(statement.Diagnostics)),
             Triage = Triage.Of(result, statement.Diagnostics),

@@ -152,6 +152,14 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 ? $"; paired {median}"
                 : "");
 
+    /// <summary>A compact chart: the leading metric, without single runs.</summary>
+    public Intervals? Summary() => Values() is not { Facets: [var first, ..] } values ? null : values with
+    {
+        Title = $"Median{Level}",
+        Facets = [first with { Rows = [.. first.Rows.Select(row =>
+            row with { Marks = [.. row.Marks.Select(mark => mark with { Runs = [] })] })] }],
+    };
+
     /// <summary>The chart of the leading metrics' estimates.</summary>
     public Intervals? Values()
     {

@@ -85,7 +85,7 @@ kinds.intervals = (panel, scenario) => {
    *   isAbove: boolean }} box
    */
   const drawFacet = (facet, { left, right, top, each, labels, texts, width, isAbove }) => {
-    const x = scaleFor(facet, left + labels, right - (isAbove ? 14 : texts));
+    const x = scaleFor(facet, left + (isAbove ? 6 : labels), right - (isAbove ? 14 : texts));
     const first = top + (facet.title ? titleHeight : 0), bottom = first + each * facet.rows.length;
     const group = shape('g', {}, xAxis(x, first, bottom, facet.axis, width));
     if (facet.title) {

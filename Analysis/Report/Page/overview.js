@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
- * @typedef {{ numbers: KeyNumber[], listed?: KeyNumber[] | null, charts: Panel[], more?: Panel[] }} Overview
+ * @typedef {{ numbers: KeyNumber[], card?: Panel | null, charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ size: string, failures: string[], sentences: string[], drawbacks: string[], notes: string[],
  *   tables: Table[] }} Details
  * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[],
@@ -93,6 +93,9 @@ const findingLeads = ['A check failed in', 'The chain halted or had an outage, a
   'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
 const failure = 0, exposure = 3;
 
+/** The cards on the first screen. Their labels need no summary. */
+const firstCards = 3;
+
 /**
  * A scenario that an earlier release left in the report has no triage.
  * @param {Scenario} scenario
@@ -122,33 +125,57 @@ const findingsOf = (scenarios, count) => {
       : [`${lead} ${names.length} of ${count}${names.length > 3 ? '' : `: ${names.join(', ')}`}.`];
   });
   const unexpected = scenarios.filter(isUnexpected), all = sentencesOf(scenarios);
-  if (unexpected.length === 0) return [`Answers to ${scenarios.length} questions`, 'No check failed.', ...all];
+  if (unexpected.length === 0) return [`Answers to ${scenarios.length} questions`, 'No check failed.',
+    ...(scenarios.length > firstCards ? all : [])];
   const [lead = `${unexpected.length} of ${count} with a warning.`] = sentencesOf(unexpected);
   return [lead, ...all.filter(sentence => sentence !== lead)];
 };
 
-/** How many of a file's first scenarios get cards. */
-const mainScenarios = 3;
+/**
+ * A scenario's one chart. A single run with a harm is drawn as its nodes, at its last trouble.
+ * @param {Scenario} scenario
+ * @param {Run[]} runs
+ * @returns {Pick<Tab, 'heading' | 'draw' | 'drawFitted'> | undefined}
+ */
+const cardChartOf = (scenario, runs) => {
+  const panel = scenario.overview?.card ?? scenario.overview?.charts[0], [run] = runs;
+  if (runs.length !== 1 || !run.played || !run.harm || !scenario.isOneRun)
+    return panel && kinds[panel.kind](panel, scenario)[0];
+  const { at, time } = run.played.chapters.findLast(one => one.isTrouble) ?? run.played.chapters[run.played.opens];
+  return { heading: `At ${time}`, draw: host => {
+    const nodes = element('div', { class: 'nodes' }), still = { ...run, played: undefined };
+    const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
+    host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
+    drawStage(nodes, still, () => {})(at, [], undefined);
+  } };
+};
 
 /**
+ * A scenario's answer above its chart. `draw` needs the finished layout.
  * @param {Scenario} scenario
- * @param {boolean} isMain Whether it is a card at the top instead of a row.
  */
-const summaryOf = (scenario, isMain) => {
-  const tags = triageOf(scenario).labels.flatMap(({ text, severity }) =>
-    [element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text), ' ']);
-  const answer = unbroken(scenario.answer[0] ?? '');
-  return element('li', isMain ? { class: 'main card' } : {},
+const cardOf = scenario => {
+  const runs = scenario.pictures.flatMap(one =>
+    one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
+  const chart = cardChartOf(scenario, runs), plot = element('div', { class: 'plot', inert: '' });
+  const figure = element('div', { class: 'figure' }, element('p', { class: 'soft' }, chart?.heading ?? ''), plot);
+  figure.addEventListener('click', () => goTo(scenario.name));
+  const tags = triageOf(scenario).labels.map(({ text, severity }) =>
+    element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text));
+  const more = [...tags.slice(1), ...scenario.remarks ?? []];
+  const hidden = [tags.length > 1 && `+${tags.length - 1}`, scenario.against && 'drawbacks'].filter(Boolean).join(', ')
+    || 'notes';
+  const card = element('li', { class: 'card' },
     element('div', {},
-      element('p', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name), ' ',
-        element('span', { class: 'soft' }, scenario.question)),
-      element('p', { class: 'said' }, ...(isMain ? answer : [...tags, ...answer])),
-      ...(scenario.remarks ?? []).map(remark => element('p', { class: 'soft' }, remark)),
-      ...(isMain ? [element('p', {}, ...tags)] : [])),
-    ...(scenario.overview?.listed ?? scenario.overview?.numbers ?? []).map(key =>
-      element('div', {}, element('p', { class: 'soft' }, key.label),
-        element('b', { class: key.change ? '' : toneOf(key.tone) }, key.value), ' ',
-        element('span', { class: `whole ${toneOf(key.tone)}` }, key.change))));
+      element('p', { class: 'card-head' }, button(() => goTo(scenario.name), { class: 'link name' }, scenario.name),
+        ...runs.slice(0, 1).map(run => button(() => { addressWindow().location.hash = addressOf(scenario, run); },
+          { class: 'to-run', 'aria-label': `Run tab of ${scenario.name}` }, '▶ Run'))),
+      element('p', { class: 'soft' }, scenario.question),
+      element('p', { class: 'said' }, ...unbroken(scenario.answer[0] ?? ''))),
+    figure,
+    more.length === 0 ? element('p', { class: 'card-foot' }, ...tags) : element('details', { class: 'card-foot' },
+      element('summary', {}, ...tags.slice(0, 1), ` ${hidden}`), ...more.map(one => element('p', {}, one))));
+  return { card, draw: () => (chart?.drawFitted ?? chart?.draw)?.(plot) };
 };
 
 /**
@@ -165,13 +192,14 @@ const showFile = (scenarios, check) => {
   showHeader(byId('file').textContent ?? '', news ? count : '', { errors: [], first: [], more: 0 },
     news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
   if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
-  const hasCards = !news && unexpected.length === 0 && scenarios.length >= mainScenarios;
   const none = { ...scenarios[0], details: null, against: null };
   const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
   showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
-    title: 'Scenarios', hint: 'Click a scenario for its report.',
-    draw: host => host.append(element('ul', { class: 'scenarios' },
-      ...[...new Set([...changed, ...unexpected, ...scenarios])]
-        .map((scenario, i) => summaryOf(scenario, hasCards && i < mainScenarios)))),
+    title: 'Scenarios', hint: '', isBare: true,
+    draw: host => {
+      const cards = [...new Set([...changed, ...unexpected, ...scenarios])].map(cardOf);
+      host.append(element('ul', { class: 'scenarios plot' }, ...cards.map(one => one.card)));
+      for (const one of cards) one.draw();
+    },
   }]);
 };

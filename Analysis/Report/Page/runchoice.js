@@ -84,16 +84,24 @@ const besideSelector = (panel, state) => {
 const addressWindow = () => frameElement ? parent : window;
 
 /**
- * Makes the address link to a moment of a run, or without a run to the scenario.
+ * The address of a moment of a run, or without a run of the scenario.
+ * @param {Scenario} scenario
+ * @param {Run} [run]
+ * @param {Partial<TimelineState>} state
+ */
+const addressOf = (scenario, run, { at, beside, node } = {}) => {
+  const parts = Object.entries({ set: run?.set, seed: run?.seed, in: run?.scenario ?? undefined, beside, node, t: at })
+    .flatMap(([name, value]) => value === undefined ? [] : [[name, String(value)]]);
+  return `#${encodeURIComponent(scenario.name)}${run ? `?${new URLSearchParams(parts)}` : ''}`;
+};
+
+/**
  * @param {Scenario} scenario
  * @param {Run} [run]
  */
 const writeAddress = (scenario, run) => {
-  const { at, beside, node } = timelineState(scenario), { history, location } = addressWindow();
-  const parts = Object.entries({ set: run?.set, seed: run?.seed, in: run?.scenario ?? undefined, beside, node, t: at })
-    .flatMap(([name, value]) => value === undefined ? [] : [[name, String(value)]]);
-  const hash = `#${encodeURIComponent(scenario.name)}${run ? `?${new URLSearchParams(parts)}` : ''}`;
-  history.replaceState(null, '', new URL(hash, location.href));
+  const { history, location } = addressWindow();
+  history.replaceState(null, '', new URL(addressOf(scenario, run, timelineState(scenario)), location.href));
 };
 
 /**

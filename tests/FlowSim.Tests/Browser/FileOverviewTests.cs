@@ -16,14 +16,14 @@ public sealed class FileOverviewTests
             + RestoreStudy.Scenario("many-diverge", "4m", "[1]") + Halting("counted", "true");
         using Tiny tiny = new(text);
         await using IBrowser browser = await Chromium.Start();
-        await Shows(ExitCode.Ok, "Answers to 3 questions", 3, "none-diverge", "many-diverge", "counted");
+        await Shows(ExitCode.Ok, "Answers to 3 questions", "none-diverge", "many-diverge", "counted");
         File.WriteAllText(tiny.Scenario, text + Halting("failed", "false"));
-        await Shows(ExitCode.ExpectationMissed, "A check failed in 1 of 4 scenarios: failed.", 0,
+        await Shows(ExitCode.ExpectationMissed, "A check failed in 1 of 4 scenarios: failed.",
             "failed", "none-diverge", "many-diverge", "counted");
         Assert.That(tiny.Run().Output, Does.Match(@"\nmany-diverge: .*\n  2 of 6 execution nodes diverged")
             .And.Match(@"^none-diverge: .*\n(  .*\n)*  .*\[wrong-rules\]"));
 
-        async Task Shows(int exit, string answer, int cards, params string[] order)
+        async Task Shows(int exit, string answer, params string[] order)
         {
             (int code, string output, _) = tiny.Run("--details");
             Assert.That(code, Is.EqualTo(exit));
@@ -34,12 +34,15 @@ public sealed class FileOverviewTests
                 Does.Contain("  divergence in 1 of 1 run; verifiers stop; 2 of 6 execution nodes diverged"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
-            Assert.That(await report.Text("#more-answers"), Does.Contain("scenarios: counted.")
-                .And.Contain("Nodes diverged in 1 of"));
-            Assert.That(await report.Texts(".scenarios button"), Is.EqualTo(order));
-            Assert.That(await report.Texts(".scenarios .main"), Has.Length.EqualTo(cards));
+            Assert.That(await report.Text("#more-answers"), order.Length == 3 ? Is.EqualTo("No check failed.")
+                : Does.Contain("scenarios: counted.").And.Contain("Nodes diverged in 1 of"));
+            Assert.That(await report.Texts(".scenarios .name"), Is.EqualTo(order));
+            Assert.That(await report.Texts(".figure:has(svg)"), Has.Length.EqualTo(order.Length));
             Assert.That(await report.Texts(".scenarios .tag.minor"),
                 Is.EquivalentTo((string[])["wrong rules", "verifiers stop", "verifiers stop"]));
+            await report.Page.ClickAsync(".scenarios > :last-child .to-run");
+            await report.Until("document.querySelector('.player .node')");
+            Assert.That(await report.Text(".stage h2"), Does.Contain("Finalization stopped"));
         }
     }
 

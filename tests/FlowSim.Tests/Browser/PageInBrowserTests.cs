@@ -69,9 +69,9 @@ public sealed class PageInBrowserTests
         await using OpenReport report = await Open("all");
         Assert.That(await report.Text("#answer"), Does.StartWith("Night of 2026-12-24"));
         await report.ChooseTab("Scenarios");
-        Assert.That(await report.Texts(".scenarios button"),
+        Assert.That(await report.Texts(".scenarios .name"),
             Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("tables"));
-        await report.Page.ClickAsync(".scenarios button");
+        await report.Page.ClickAsync(".scenarios .name");
         await report.Until("document.querySelector('#picture table')");
         await report.Page.EvaluateExpressionAsync("history.back()");
         await report.Until("document.getElementById('answer').textContent.startsWith('Night')");
