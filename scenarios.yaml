@@ -1,10 +1,52 @@
-# Example scenarios, the main decisions first. `flowsim run scenarios.yaml --scenario NAME` prints one in full,
+# Example scenarios. `flowsim run scenarios.yaml --tag main` runs the first three, `--scenario NAME` runs one,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
 # Not in flow-go: except in the sets spread, at-height, hcu-today and hcu-2024, verification nodes stop at the height of
 # a height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
 # hypothetical too.
 format: 2
 scenarios:
+  # `flowsim new cruise` also compares sets on a healthy network and after an outage.
+  - name: cruise-control
+    tags: [main]
+    question: Which set is fastest with 10% offline?
+    profile: mainnet-2026
+    nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 10000, target-view-time: 800ms }
+    faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
+    seeds: 1..9
+    duration: { views: 300 }
+    decides: [wait-to-finality-p50]
+    limits: [ { metric: schedule-drift, within: 0.1% } ]   # 10 minutes of a one-week epoch
+    sets:
+      - { name: shipped, description: 800 ms views }
+      - { name: views-600ms, epoch: { target-view-time: 600ms } }
+      - { name: views-300ms, epoch: { target-view-time: 300ms } }
+
+  # A stress test: restarts and restores are far more frequent than on mainnet, so that few seeds show their effect.
+  - name: divergence
+    tags: [main]
+    question: How often do nodes diverge under stress?
+    profile: mainnet-2026
+    nodes: { consensus: 8, collection: 2, access: 2 }
+    seeds: 1..15
+    upgrade-study:
+      strategies: [hcu, protocol-version, rolling]
+      change: { chunks-affected: 1% }
+      rollout: &waves { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
+      restarts: { every: 30m }
+      restores: { every: 15m, backup-age: 1m..4m }
+      joiners: { share: 10%, on-old-image: 50% }
+      verifiers: by-operator
+      verifier-restarts: { before: 0s, after: 10s }
+
+  # One run of mainnet's 409 nodes of 2025. The release changes results, and applies as soon as a node runs it.
+  - name: whole-network
+    tags: [main]
+    question: What if 409 nodes upgrade uncoordinated?
+    profile: mainnet-2025
+    seeds: [1]
+    upgrade-study: { strategies: [rolling], change: { chunks-affected: 1% }, rollout: *waves }
+
   # How to run an upgrade today, and the change to flow-go that helps most. The release changes many chunks, so that few
   # seeds see outages; mainnet's usual upgrade loses far less time. The README's figures differ: they come from
   # Scenarios/Library/Studies/downtime.yaml, where a diagnosis takes 40 min and nodes sometimes upgrade early.
@@ -28,7 +70,7 @@ scenarios:
   - name: early-finality
     question: How much does finalizing on a broadcast QC shorten finality?
     profile: mainnet-2026
-    nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
+    nodes: *consensus-only
     seeds: 1..10
     duration: { views: 400 }
     decides: [wait-to-finality-p50]

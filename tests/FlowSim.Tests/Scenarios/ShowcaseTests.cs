@@ -11,10 +11,11 @@ public sealed class ShowcaseTests
     public void It_opens_with_the_main_questions_and_keeps_the_released_names()
     {
         string[] names = [.. Written.Load(Text).Scenarios.Select(scenario => scenario.Name)];
-        Assert.That(names[..5],
-            Is.EqualTo((string[])["procedures", "early-finality", "staged-upgrade", "integral-gain", "limitations"]));
+        Assert.That(Written.Load(Text).Scenarios.Where(one => one.Tags is ["main"]).Select(one => one.Name),
+            Is.EqualTo(names[..3]));
         Assert.That(names, Is.SupersetOf((string[])
         [
+            "procedures", "early-finality", "staged-upgrade", "integral-gain", "limitations",
             "staged-upgrade-mainnet", "view-time", "tenth-offline", "tenth-late", "partition", "seven-nodes",
             "all-roles", "epoch-turnover", "joiner-memory-only", "joiner-snapshot", "joiner-protocol-version",
             "restored-before-height", "rolling-with-laggards",
