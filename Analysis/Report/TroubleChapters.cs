@@ -34,6 +34,12 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
     private Disruption? Main => isHalted ? Disruption.BehindHalt(run)
         : disruptions.MaxBy(one => (one.Of is Progression.Collection && Harm.CollectionOutage.IsIn(run), one.Held));
 
+    /// <summary>The first stall from the cause of a final halt, if a few blocks followed it; else null.</summary>
+    private Disruption? Onset => Main is { During.Until: null, Obstacle.Cause: StallCause.ExecutionFork } main
+        ? disruptions.Where(one => one.During.From < main.During.From && (one.Of, one.Obstacle.Cause,
+            one.Obstacle.Height) == (main.Of, main.Obstacle.Cause, main.Obstacle.Height)).MinBy(one => one.During.From)
+        : null;
+
     private (SimTime At, ulong Block)? FirstIncorrectSeal =>
         log.Events.FindAll(one => one.Kind is LandmarkKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
         : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
@@ -95,6 +101,8 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
     private string Outcome(Disruption one) => (one.Of is Progression.Epochs ? "The network entered epoch fallback mode"
         : one.During.Until is { } until
             ? $"{Subject(one)} {(isHalted ? "stopped" : "stalled")} for {Length(until - one.During.From)}"
+        : ReferenceEquals(one, Main) && Onset is { During.From: var first }
+            ? $"{Subject(one)} stalled at {words.Time(first)} and stopped at {words.Time(one.During.From)}"
         : $"{Subject(one)} stopped from {words.Time(one.During.From)} to the end of the run")
         + $"{CauseText.Because(one.Obstacle)}.{(IsStillBehind(one) ? " It had not caught up by the end." : "")}";
 
@@ -112,7 +120,14 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
 
     private IEnumerable<Chapter> Of(Disruption one)
     {
-        bool isMain = ReferenceEquals(one, Main);
+        bool isMain = ReferenceEquals(one, Onset ?? Main);
+        if (Onset is not null && ReferenceEquals(one, Main))
+        {
+            yield return new Chapter(one.During.From, ChapterKind.Trouble,
+                Invariant($"{Subject(one)} stops again before block {NextAt(one)}, until the end."));
+            yield break;
+        }
+
         string effect = one.Of is Progression.Epochs
             ? Invariant($"Epoch fallback mode begins with block {one.Obstacle.Height}")
             : $"{Subject(one)} stops"
@@ -212,6 +227,9 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
             return new Chapter(log.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
         string text = Invariant($"The run ends with block {log.Finalized.Last} finalized")
             + (run.FinalizedBlocks is null ? Invariant($" and block {log.Sealed.Last} sealed.") : ".");
+        if (Main is { Of: Progression.Finalization, During.Until: null, Obstacle.Cause: StallCause.ExecutionFork }
+            && log.Events.Exists(one => one.Kind is LandmarkKind.ExecutionFork))
+            text += " Consensus nodes have exited on the conflicting seals.";
         return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = (ulong)log.Finalized.Last };
     }
 }

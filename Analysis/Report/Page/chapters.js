@@ -34,8 +34,8 @@ const runCommand = ({ name, repeat }, run, node = null) =>
 const drawLists = (host, scenario, runs, seek) => {
   const state = timelineState(scenario), [run] = runs, { played } = run, owner = runs[state.side ?? 0] ?? run;
   const node = owner.all.find(one => one.name === state.node && one.states), cases = caseList(scenario, run.set);
-  const titles = Object.entries({ story: played && 'Story', cases: cases.length > 0 && 'Divergences',
-    node: node?.name }).filter(([, title]) => title);
+  const titles = Object.entries({ story: played && (runs.length > 1 ? 'Story (left)' : 'Story'),
+    cases: cases.length > 0 && 'Divergences', node: node?.name }).filter(([, title]) => title);
   const shown = (titles.find(([name]) => name === state.aside) ?? titles[0])?.[0];
   host.replaceChildren(element('div', { class: 'keys' }, ...titles.map(([name, title]) => button(() => {
     state.aside = name;

@@ -110,8 +110,8 @@ kinds.intervals = (panel, scenario) => {
       if (i > 0 && (row.isTotal || mostMarks > 1))
         group.append(shape('path', { d: `M${left} ${y}H${right}`, class: row.isTotal ? 'zero' : 'grid' }));
       if (labels > 0 || isAbove) {
-        const room = isAbove ? right - left - textWidth(row) : labels - 10;
-        group.append(clipped({ x: isAbove ? left + 4 : left + labels - 10, y: line,
+        const room = isAbove ? right - left - 6 - textWidth(row) : labels - 10;
+        group.append(clipped({ x: isAbove ? left + 10 : left + labels - 10, y: line,
           'text-anchor': isAbove ? 'start' : 'end',
           class: row.isTotal ? 'strong' : 'label' }, described(scenario, row.label), room, 14, row.isTotal));
       }

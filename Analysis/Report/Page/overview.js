@@ -23,7 +23,8 @@ const statOf = key => element('div', { class: 'stat card' }, element('p', { clas
  */
 const calloutOf = ({ details, against }) => {
   const drawbacks = details?.drawbacks ?? (against ? [against] : []);
-  const all = drawbacks.length > 0 ? drawbacks : details?.notes ?? [], told = fitting(all, 300);
+  const notes = (details?.notes ?? []).filter(note => !note.startsWith('Story of a run'));
+  const all = drawbacks.length > 0 ? drawbacks : notes, told = fitting(all, 300);
   if (all.length === 0) return [];
   const sentences = told.flatMap(sentence => {
     const [, lead = '', rest] = /^([^:.]{1,60}:)?(.*)$/s.exec(sentence) ?? [];
@@ -132,7 +133,7 @@ const findingsOf = (scenarios, count) => {
 };
 
 /**
- * A scenario's one chart. A single run with a harm is drawn as its nodes, at its last trouble.
+ * A scenario's one chart. A single run with a harm is drawn as its nodes, at the key chapter.
  * @param {Scenario} scenario
  * @param {Run[]} runs
  * @returns {Pick<Tab, 'heading' | 'draw' | 'drawFitted'> | undefined}
@@ -141,7 +142,7 @@ const cardChartOf = (scenario, runs) => {
   const panel = scenario.overview?.card ?? scenario.overview?.charts[0], [run] = runs;
   if (runs.length !== 1 || !run.played || !run.harm || !scenario.isOneRun)
     return panel && kinds[panel.kind](panel, scenario)[0];
-  const { at, time } = run.played.chapters.findLast(one => one.isTrouble) ?? run.played.chapters[run.played.opens];
+  const { at, time } = run.played.chapters[run.played.opens];
   return { heading: `At ${time}`, draw: host => {
     const nodes = element('div', { class: 'nodes' }), still = { ...run, played: undefined };
     const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));

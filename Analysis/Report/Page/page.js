@@ -167,6 +167,8 @@ const showTabs = tabs => {
   if (titles.join() !== page.tabs.map(tab => tab.title).join()) {
     bar.replaceChildren(...titles.map((title, i) => {
       const made = button(() => chooseTab(title), { role: 'tab', 'aria-controls': 'picture' }, title);
+      // After a mouse click, the arrow keys belong to the Run tab's time slider.
+      made.addEventListener('click', event => event.detail > 0 && document.getElementById('time')?.focus());
       made.addEventListener('keydown', event => {
         const next = { ArrowRight: i + 1, ArrowLeft: i - 1, Home: 0, End: -1 }[event.key];
         if (next === undefined) return;

@@ -160,7 +160,8 @@ const stageLegend = (runs, width) => {
       .map(look => key(look.name, ...glyphOf(runs[0], look.flags, 0))),
     ...(runs.some(run => run.played) ? [key('leader', shape('circle', { r: 9, class: 'leader' }))] : []),
     ...(runs.some(run => run.played?.chapters.some(one => one.nodes.length > 0))
-      ? [key('involved', shape('rect', { x: -9, y: -9, width: 18, height: 18, class: 'involved' }))] : []),
+      ? [key('involved', shape('rect', { x: -9, y: -9, width: 18, height: 18, class: 'involved' }),
+        shape('rect', { x: -5, y: -5, width: 10, height: 10, class: 'involved' }))] : []),
   ], width);
   return shape('svg', { width, height, role: 'group', 'aria-label': 'Legend' }, group);
 };

@@ -141,11 +141,12 @@ const layerRow = (run, layer, isWithheld) => {
         .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
       const text = [long, short].find(one => widthOf(one, 13) + 12 < gap.to - gap.from) ?? (isNarrow() ? '' : short);
       const isBefore = gap.isBefore && widthOf(text, 13) + 12 < gap.to - x.from;
+      const isInside = isOpen && widthOf(text, 13) + 12 < x.to - x.at(start);
       return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
         ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
-        shape('text', { x: isBefore ? gap.to - 6 : Math.min(gap.from + 6, x.to - widthOf(text, 13)),
-          y: y + tall / 2 + 4,
-          class: 'halo', 'text-anchor': isBefore ? 'end' : 'start' }, text)];
+        shape('text', { y: y + tall / 2 + 4,
+          x: isInside ? x.to - 6 : isBefore ? gap.to - 6 : Math.min(gap.from + 6, x.to - widthOf(text, 13)),
+          class: isInside ? 'on-dark' : 'halo', 'text-anchor': isInside || isBefore ? 'end' : 'start' }, text)];
     },
   };
 };
@@ -234,7 +235,8 @@ const bandRow = (run, nodes, label) => {
       const columns = Math.ceil((x.to - x.from) / 2), each = run.seconds / columns, floor = y + tall - 1;
       const up = Array.from({ length: columns }, (_, i) =>
         nodes.map(node => processAt(node, (i + 0.5) * each)?.image ?? -1));
-      return [...running.map((_, image) => shaded(run, image, shape('path', { d: `M${x.from} ${floor}`
+      return [shape('rect', { x: x.from, y: y + 1, width: x.to - x.from, height: tall - 2, class: 'none' }),
+        ...running.map((_, image) => shaded(run, image, shape('path', { d: `M${x.from} ${floor}`
         + up.map((images, i) =>
           `V${(floor - (tall - 2) * images.filter(one => one >= image).length / nodes.length).toFixed(1)}`
           + `H${x.at((i + 1) * each).toFixed(1)}`).join('') + `V${floor}z` }))),
