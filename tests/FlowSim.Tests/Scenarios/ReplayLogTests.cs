@@ -33,9 +33,9 @@ public sealed class ReplayLogTests
     [Test]
     public void Chunks_that_change_together_widen_the_interval()
     {
-        static long High(string first) =>
-            Read(Log(string.Join(' ', Enumerable.Repeat("ooooo", 99).Prepend(first)))).User.High;
-        Assert.That(High("xxxxo ooooo ooooo ooooo"), Is.GreaterThan(High("xoooo xoooo xoooo xoooo")));
+        static long High(string changed, int every) => Read(Log(string.Join(' ',
+            Enumerable.Range(0, 100).Select(block => block % every == 0 ? changed : "ooooo")))).User.High;
+        Assert.That(High("xxxxo", 50), Is.GreaterThan(High("xoooo", 13)), "8 of 400 chunks each");
     }
 
     /// <summary>One event in a Poisson process is compatible with 0.025 to 5.6 expected ones.</summary>
