@@ -14,7 +14,7 @@ public static class PipelineMetrics
 {
     private const string Probe = "monthly medians of one mainnet probe vary by about 0.2 s";
 
-    private const string Polls = "The client polls its access node one second after each response";
+    private const string Polls = "The client polls its access node one second after each response, at a random phase";
 
     private const string Counted = "Covers transactions submitted after the warm-up and at least 30 s before the end "
         + "of the run. Includes time that the client waits for an offline access node.";

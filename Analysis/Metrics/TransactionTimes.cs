@@ -122,7 +122,7 @@ public sealed class TransactionTimes(StageLoads loads)
 
     private static SimDuration? Told(Life life, SimDuration? status) =>
         life is { Submission: { } accepted, Finality: { } final, SoftFinality: { } executed } && status is { } since
-            ? PollingClient.Told(accepted, final, executed, since)
+            ? PollingClient.Told(accepted + PollingClient.Phase(life.Id), final, executed, since)
             : null;
 
     private static void Count(Waits waits, SimDuration? took, SimDuration age)
@@ -175,8 +175,18 @@ public static class PollingClient
     private static readonly SimDuration[] Looks =
         [SimDuration.Zero, .. new[] { 100, 300, 700 }.Select(ms => SimDuration.FromMilliseconds(ms))];
 
+    private static readonly Luck.Purpose Phases = new Luck(0).For("polling phase");
+
+    /// <summary>The delay of a client's first request, uniform over one polling period.</summary>
+    /// <remarks>
+    /// With one phase for all, quantiles would move in steps of a period, and so hide or inflate a smaller change.
+    /// The ID already depends on the seed, and is the same in all parameter sets.
+    /// </remarks>
+    internal static SimDuration Phase(TransactionId transaction) =>
+        new(Luck.Below(Phases.Draw(transaction.Value), (Pause + Trip).Nanoseconds));
+
     /// <summary>When the client learns of a status; all times share one origin.</summary>
-    /// <param name="accepted">When the client learns that its transaction was accepted, and begins polling.</param>
+    /// <param name="accepted">When the client begins polling.</param>
     /// <param name="final">When the access node learns that the transaction is finalized.</param>
     /// <param name="executed">When the access node learns that the block is executed.</param>
     /// <param name="status">When the access node has the requested status: executed, or later.</param>

@@ -1,4 +1,4 @@
-# Flow mainnet in April and May 2023, before faster signatures and the smaller committee.
+# Kept for scenarios that name it. For Flow mainnet in April and May 2023, use mainnet-2023-april.
 # Every value is tagged with its origin:
 #   [code]       a default in flow-go at dd885b28462c, or at the date given
 #   [source]     published, with its source
@@ -6,10 +6,10 @@
 # One constant is fitted; see 'calibration'.
 format: 2
 profile: mainnet-2023
-description: 202 consensus nodes on a network between AWS regions, with the flags of mid 2023.
+description: Superseded by mainnet-2023-april. Its 202 consensus nodes include 81 that were no longer approved.
 
 nodes:
-  consensus: 202        # [source] onflow/flow nodelist.json, 2022-11-07; [assumption] that early 2023 was the same
+  consensus: 202        # [source] onflow/flow nodelist.json, 2022-11-07, which kept retired nodes
   collection: 108       # [source] the same
   execution: 7          # [source] the same
   verification: 84      # [source] the same
@@ -53,8 +53,7 @@ calibration:
   constant: check-signature
   cost: 6.6ms
   fitted-on: mainnet-2024 (1.5 ms), times 4.4 for the signature library of 2023; no data of this network
-  predicts: protocol runtime 1,051 ms (n=10), 27 % more than the 827 ms published for April and May 2023. The
-    committee size at that time is not published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
+  predicts: no published value, as mainnet had about 122 consensus nodes; use profile mainnet-2023-april
 
 epoch:
   views: 483000         # [source] cruisectl/README.md: views per week, which makes 1.25217 s per view

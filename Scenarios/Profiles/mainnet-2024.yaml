@@ -74,7 +74,7 @@ calibration:
     530 ms before. The model gives 207 ms (-5 %) and 541 ms (+2 %; n=10)
   # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2024.yaml in FlowSim's source code.
   predicts: protocol runtime 104 ms at 7 nodes and 347 ms at 202, with no published value to compare (n=10); see
-    mainnet-2023 for one   # Scenarios/Evidence/Validation/protocol-runtime.yaml
+    mainnet-2023-april for one   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:
   views: 756000         # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04: 0.8 s a view
@@ -107,8 +107,8 @@ parameters:
 # Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: placement
-    because: node regions are not public. No operator has more than a third of the nodes, and the Foundation's are in
-      one region
+    because: node regions are not public. No operator has more than a third of the consensus nodes, and the
+      Foundation's are in one region
     instead:
       - name: north-america
         network: { placement: { us-east-1: 40, us-east-2: 18, us-west-1: 7, us-west-2: 28, ca-central-1: 7 } }

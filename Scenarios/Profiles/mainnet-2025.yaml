@@ -70,8 +70,7 @@ calibration:
     fitted-on: submission p50 0.586 s (p10 0.369, p90 0.810), default provider's hourly probe, Apr-Aug 2025, n=3051.
       The model gives 0.586 ± 0.005 s (p10 0.407, p90 0.828; n=6)
     # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2025.yaml in FlowSim's source code.
-    predicts: the probe's latency, p10, p50 and p90 (n=6). Executed after 5.75, 7.86 and 11.07 s, measured 5.54, 7.32
-      and 10.10. Sealed after 10.16, 11.32 and 13.23 s, measured 9.33, 11.02 and 13.21. See 'flowsim validate'
+    predicts: the probe's times to execution and to seal; see 'transactions' in 'flowsim validate'
 
 pipeline:
   clusters: 3           # [source] FlowEpoch's configuration until 2026-03-31 (onflow/service-account)
@@ -114,8 +113,8 @@ parameters:
 # Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: placement
-    because: node regions are not public. No operator has more than a third of the nodes, and the Foundation's are in
-      one region
+    because: node regions are not public. No operator has more than a third of the consensus nodes, and the
+      Foundation's are in one region
     instead:
       - name: north-america
         network: { placement: { us-east-1: 40, us-east-2: 18, us-west-1: 7, us-west-2: 28, ca-central-1: 7 } }
@@ -208,3 +207,11 @@ assumed:
     because: the cost per hop is not measured on Flow's network
     instead:
       - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }
+  - name: role-placement
+    because: in 2022 one operator ran 96 of 108 collection, 50 of 84 verification and 4 of 7 execution nodes, which
+      may share a region
+    instead:
+      - name: by-operator
+        network:
+          role-placement:
+            { collection: { us-east-2: 89% }, verification: { us-east-2: 60% }, execution: { us-east-2: 57% } }

@@ -123,8 +123,8 @@ parameters:
 # Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: placement
-    because: node regions are not public. No operator has more than a third of the nodes, and the Foundation's are in
-      one region
+    because: node regions are not public. No operator has more than a third of the consensus nodes, and the
+      Foundation's are in one region
     instead:
       - name: north-america
         network: { placement: { us-east-1: 40, us-east-2: 18, us-west-1: 7, us-west-2: 28, ca-central-1: 7 } }
@@ -216,3 +216,11 @@ assumed:
     instead:
       - { name: "on", pipeline: { switches: { emergency-sealing: true } } }
       - { name: fifth, pipeline: { switches: { emergency-sealing: { role: consensus, share: 20% } } } }
+  - name: role-placement
+    because: in 2022 one operator ran 96 of 108 collection, 50 of 84 verification and 4 of 7 execution nodes, which
+      may share a region
+    instead:
+      - name: by-operator
+        network:
+          role-placement:
+            { collection: { us-east-2: 89% }, verification: { us-east-2: 60% }, execution: { us-east-2: 57% } }

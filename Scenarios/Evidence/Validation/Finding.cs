@@ -147,6 +147,7 @@ public static class PublishedFigures
         new PacemakerTable(), new OfflineLeaders(), new QuorumDelays(), new CruiseDisturbance(), new CruisePartition(),
         new GossipHops(), new JolteonLatency(), new MainnetFigures(), new BlockIntervals(), new EpochLosses(),
         new SevenNodes(), new DeadlineClaim(),
-        new TransactionLatency(), new CoordinatedPause(), new PauseBacktest(), new RecordBacktest(),
+        new TransactionLatency(), new TestnetLatency(),
+        new CoordinatedPause(), new PauseBacktest(), new RecordBacktest(),
     ];
 }

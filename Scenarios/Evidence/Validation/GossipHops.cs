@@ -32,7 +32,7 @@ internal sealed class GossipHops : IPublishedFigures
 
     public string Setup =>
         "The simulator's mesh with the measured clients' parameters (D 6, bounds 4 and 12), 20 seeds; nothing is "
-        + "fitted. These rows test the mesh, not the processing time per hop; no measurement of Flow's own gossip "
+        + "fitted. Neither testbed builds its mesh as Flow does, and no measurement of Flow's own gossip "
         + "was found. Whiteblock (whiteblock/gossipsub-testing, README, series 2b to 2d) ran 95 go-libp2p-pubsub "
         + "nodes and reports a last delivery hop of 4 for almost all messages. The margins are half a hop, and 90 to "
         + "100 % for \"almost all\". Waku (waku-org/research, `rln-delay-simulations/raw/paper_latency_2kb_v2.txt`) "
@@ -49,16 +49,16 @@ internal sealed class GossipHops : IPublishedFigures
         return new FamilyResult(
         [
             Finding.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
-                4, 0.5, 2), [.. last.Select(senders => senders.Average())]),
+                4, 0.5, 2), [.. last.Select(senders => senders.Average())]).AsUnlike(Sparse),
             Finding.Of(new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
-                0.95, 0.05), [.. last.Select(senders => Share(senders, 4))], Denser),
+                0.95, 0.05), [.. last.Select(senders => Share(senders, 4))]).AsUnlike(Sparse),
             Finding.Of(new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
-                [.. large.Select(mesh => mesh.Degree)], Denser),
+                [.. large.Select(mesh => mesh.Degree)]).AsUnlike(Outbound),
             .. WakuShares.Select(step => Finding.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),
                     FormattableString.Invariant($"share of 999 receivers reached in exactly {step.Hops} hops"), Waku,
                     step.Share, Math.Round(1.96 * Math.Sqrt(step.Share * (1 - step.Share) / (WakuNodes - 1)), 3)),
-                [.. large.Select(mesh => Share(mesh.Flooded, step.Hops))], Denser)),
+                [.. large.Select(mesh => Share(mesh.Flooded, step.Hops))]).AsUnlike(Outbound)),
         ], []);
     };
 
@@ -74,10 +74,13 @@ internal sealed class GossipHops : IPublishedFigures
         return [.. receivers.Select(node => 1 + direct.Min(relay => hops[relay][node]))];
     }
 
-    private const string Denser =
-        "the simulated mesh is denser than Waku's, so its paths are up to 0.2 hops shorter on average. The "
-        + "cause is not established; both testbeds connected each node to only some peers, while the model, like "
-        + "flow-go, connects all";
+    private const string Sparse =
+        "Whiteblock connected each node to only some peers, in Barabási–Albert graphs. The model, like flow-go, "
+        + "connects all";
+
+    private const string Outbound =
+        "nwaku keeps at least three outbound peers in its mesh (`dOut`), and its testbed connected each node to only "
+        + "some peers. The model has no outbound quota, and connects all";
 
     private static IEnumerable<int[][]> Meshes(int nodes) =>
         Enumerable.Range(1, Seeds).Select(seed => GossipMesh.HopCounts(nodes, Measured, (ulong)seed));

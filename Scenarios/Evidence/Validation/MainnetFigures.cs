@@ -22,8 +22,8 @@ internal sealed class MainnetFigures : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profiles mainnet-2024 and mainnet-2023 with gossip, consensus nodes only, and the flags of the time: 10 "
-        + "seeds of 1,000 views for up to 94 nodes, 6 seeds of 300 views for more; 100 views are warm-up. The "
+        "Profiles mainnet-2024 and mainnet-2023-april with gossip, consensus nodes only, and the flags of the time: "
+        + "10 seeds of 1,000 views for up to 94 nodes, 6 seeds of 300 views for more; 100 views are warm-up. The "
         + "working group measured 827 ms in 2023 and 218 ms after February 2024. The 530 ms before February 2024 are "
         + "derived, not measured: the Flow Foundation's analysis \"Cruise-Control headroom for speedups\" reports 35 "
         + "% (300 ms) less from April 2023 to January 2024, and another 60 % (300 ms) within a week of the February "
@@ -38,20 +38,19 @@ internal sealed class MainnetFigures : IPublishedFigures
         Func<RunFigures[]> before = Runs(bench, "mainnet-2024", 94, 1250, Before);
         Func<RunFigures[]> testBefore = Runs(bench, "mainnet-2024", 94, 1250, $"{Before}, {TestGain}");
         Func<RunFigures[]> testNow = Runs(bench, "mainnet-2024", 94, 800, TestGain);
-        Func<RunFigures[]> large = Runs(bench, "mainnet-2023", 202, 1250, "");
+        Func<RunFigures[]> large = Runs(bench, "mainnet-2023-april", 122, 1250, "");
         (string Variant, Func<RunFigures[]> Runs)[] predicted =
         [
             ("94 nodes, signature checks take no time",
                 Runs(bench, "mainnet-2024", 94, 800, "", "processing: { check-signature: 0ms }")),
             ("7 nodes", Runs(bench, "mainnet-2024", 7, 800, "")),
             ("202 nodes", Runs(bench, "mainnet-2024", 202, 800, "")),
-            ("150 nodes in 2023", Runs(bench, "mainnet-2023", 150, 1250, "")),
         ];
-        return () => Compare(now(), slowSignatures(), Gain(before(), now()), Gain(testBefore(), testNow()), large(),
+        return () => Compare(now(), slowSignatures(), before(), Gain(testBefore(), testNow()), large(),
             [.. predicted.Select(each => (each.Variant, each.Runs()))]);
     }
 
-    private static FamilyResult Compare(RunFigures[] now, RunFigures[] slowSignatures, double[] gain,
+    private static FamilyResult Compare(RunFigures[] now, RunFigures[] slowSignatures, RunFigures[] before,
         double[] testGain, RunFigures[] large, (string Variant, RunFigures[] Runs)[] predicted)
     {
         Finding[] findings =
@@ -61,13 +60,16 @@ internal sealed class MainnetFigures : IPublishedFigures
             Finding.Of(new Target("runtime-before-february-2024",
                 "the same with the former signature library, s", "derived", 0.53, 0.027),
                 Of(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted),
-            Finding.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 202 nodes, s", Source,
+            Finding.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
                 0.827, 0.041), Of(large, PublicationDelays.ProtocolRuntime), Why2023),
             Finding.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
-                0.36, 0.03), gain, WhyGain) with { Against = HeldAgainst.Authors },
+                0.36, 0.03), Gain(before, now), WhyGain) with { Against = HeldAgainst.Authors },
             Finding.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source, 0.36, 0.03),
                 testGain) with { Against = HeldAgainst.Authors },
+            Finding.Of(new Target("finality-gain-mean",
+                "reduction of mean time to first finalization, with the default KI, share", Source, 0.36, 0.03),
+                Gain(before, now, FinalityTimes.FirstMean)) with { Against = HeldAgainst.Authors },
         ];
         return new FamilyResult(findings, Predictions(predicted, now));
     }
@@ -76,18 +78,19 @@ internal sealed class MainnetFigures : IPublishedFigures
         "`check-signature` (1.5 ms) was fitted on these two values with direct delivery, and not refitted for gossip";
 
     private const string Why2023 =
-        "no committee size was found for April 2023. 202 is from November 2022 and 94 from June 2024; about 150 "
-        + "nodes would reproduce the value";
+        "the committee is the 117 staking slots of February 2023 and five nodes approved by 12 April "
+        + "(onflow/service-account). The model has only that year's slower signature checks; other optimizations "
+        + "since then may explain the gap";
 
     private const string WhyGain =
         "the published share is (1250 - 800) / 1250, which assumes that finalization takes exactly two views. With the "
         + "default KI of 0.6 the controller oscillates between publishing immediately and its upper limit, so the "
-        + "median finalization time at 800 ms exceeds two views. With the KI of 0.06 from flow-go's regression test it "
-        + "agrees";
+        + "median finalization time at 800 ms exceeds two views. The next rows use the KI of 0.06 from flow-go's "
+        + "regression test, and the mean";
 
-    private static double[] Gain(RunFigures[] before, RunFigures[] after) =>
+    private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
     [
-        .. Of(before, FinalityTimes.P50).Zip(Of(after, FinalityTimes.P50),
+        .. Of(before, metric ?? FinalityTimes.P50).Zip(Of(after, metric ?? FinalityTimes.P50),
             (slow, fast) => 1 - fast / slow),
     ];
 

@@ -14,7 +14,12 @@ internal sealed class TransactionLatency : IPublishedFigures
     /// The equivalence margin, s. Like every latency margin here, it is roughly the spread of the mainnet probe's
     /// monthly medians.
     /// </summary>
-    private const double LargeMargin = 0.3;
+    internal const double LargeMargin = 0.3;
+
+    /// <summary>The equivalence margin of the time to submission, s.</summary>
+    internal const double SmallMargin = 0.06;
+
+    private const string ByOperator = "role-placement=by-operator";
 
     /// <summary>
     /// Transactions per second, fitted so that the median <c>told-executed</c> latency matches mainnet's
@@ -30,7 +35,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     /// late.</summary>
     private static readonly Quantity[] Measured =
     [
-        new("submission", PipelineMetrics.TimeToSubmission, [0.369, 0.586, 0.810], 0.06),
+        new("submission", PipelineMetrics.TimeToSubmission, [0.369, 0.586, 0.810], SmallMargin),
         new("told-executed", PipelineMetrics.ToldExecuted, [5.536, 7.320, 10.095], LargeMargin),
         new("told-sealed", PipelineMetrics.ToldSealed, [9.332, 11.019, 13.207], LargeMargin),
     ];
@@ -45,8 +50,8 @@ internal sealed class TransactionLatency : IPublishedFigures
         "Profile mainnet-2025 with gossip: 409 nodes, 6 seeds of 300 views, 30 of them warm-up. The reference is the "
         + "default provider's hourly probe from April to August 2025 (n=3051, means of monthly quantiles). Like the "
         + "simulated clients, it polls its access node one second after each response; `told-executed` and "
-        + "`told-sealed` are the latencies that it observes. Its 99th percentiles (32 s for both) look like an "
-        + "artefact and are excluded. No load was found for that period, and access nodes then fetched collections "
+        + "`told-sealed` are the latencies that it observes. The simulated clients poll at a random phase. "
+        + "No load was found for that period, and access nodes then fetched collections "
         + "from one guarantor per second, so latency grows with the load. The latency rows use a fitted load "
         + "(`Validation/fit-load-2025.yaml` in FlowSim's source code). The two `gain` rows use the profile's 5 "
         + "transactions per second and the consensus flags of each period, paired by seed.";
@@ -55,21 +60,21 @@ internal sealed class TransactionLatency : IPublishedFigures
     {
         Func<RunFigures[]> now = Runs(bench, 800, "");
         Func<RunFigures[]> before = Runs(bench, 1250, Before);
-        Func<RunFigures[]> fitted = Runs(bench, 800, "", $"pipeline: {{ workload: {{ rate: {FittedLoad} }} }}");
-        return () => Compare(before(), now(), fitted());
+        const string Load = $"pipeline: {{ workload: {{ rate: {FittedLoad} }} }}";
+        Func<RunFigures[]> fitted = Runs(bench, 800, "", Load);
+        Func<RunFigures[]> together = Runs(bench, 800, "", Load, ByOperator);
+        return () => Compare(before(), now(), fitted(), together());
     }
 
-    private static FamilyResult Compare(RunFigures[] before, RunFigures[] now, RunFigures[] fitted)
+    private static FamilyResult Compare(
+        RunFigures[] before, RunFigures[] now, RunFigures[] fitted, RunFigures[] together)
     {
         List<Finding> findings = [];
-        foreach ((string name, IReadOnlyList<MetricDefinition> metrics, double[] measured, double margin) in Measured)
+        foreach (Quantity quantity in Measured)
         {
-            for (int i = 0; i < measured.Length; i++)
+            foreach ((int i, Finding finding) in quantity.Compare(Probe, fitted, WhyOf(quantity.Name)).Index())
             {
-                var figure = new Target($"{name}-{Percentile(i)}", $"time to {name}, {Percentile(i)}, s", Probe,
-                    measured[i], margin);
-                Finding finding = Finding.Of(figure, Of(fitted, metrics[i]), WhyOf(name));
-                findings.Add(FitOf(name) is not { } fit ? finding
+                findings.Add(FitOf(quantity.Name) is not { } fit ? finding
                     : i == 1 ? finding.AsFit(fit)
                     : finding.NotIndependent(fit));
             }
@@ -89,7 +94,7 @@ internal sealed class TransactionLatency : IPublishedFigures
             Gain(before, now, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
         { Against = HeldAgainst.Authors });
-        return new FamilyResult(findings, [.. AtProfileLoad(now), .. Predictions(before, now)]);
+        return new FamilyResult(findings, [.. Variants(fitted, together, now), .. Predictions(before, now)]);
     }
 
     /// <summary>Describes the model constant that was fitted on this latency's median; null if none was.</summary>
@@ -102,17 +107,27 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static string WhyOf(string name) => name switch
     {
-        "told-executed" => "the load is constant in the model, and polling makes quantiles jump by up to a second",
-        "told-sealed" => "the model seals later and more uniformly than mainnet. The cause is open: execution and "
-            + "verification times are assumed constants, and no block-to-seal distances of mainnet were found",
+        "told-executed" => "the load is constant in the model",
+        "told-sealed" => "the model seals later and more uniformly than mainnet. Node placement may explain the "
+            + "median (see below). Execution and verification times are assumed constants",
         _ => "",
     };
 
-    private static string[] AtProfileLoad(RunFigures[] now) =>
+    private static string[] Variants(RunFigures[] fitted, RunFigures[] together, RunFigures[] now) =>
     [
-        "At the profile's 5 transactions per second:", "", "| latency, s | p10 | p50 | p90 |", "|---|---|---|---|",
-        .. Measured.Skip(1).Select(quantity => $"| {quantity.Name} | "
-            + $"{string.Join(" | ", quantity.Metrics.Take(3).Select(metric => Mean(Of(now, metric))))} |"),
+        "**The simulated tail is too short.** 95 of the 3,051 probes took over 30 s, for an unknown reason, so both "
+            + "measured 99th percentiles are 31.9 s. Without them, the time to seal has a p90 of 12.9 s and a p99 of "
+            + "16.0 s. A match at p90 is therefore partly chance.",
+        "",
+        $"The variant `{ByOperator}` puts the largest operator's collection, verification and execution nodes in one "
+            + "region, at its shares of 2022. It is an assumption, chosen after the miss was known, so it has no "
+            + "verdict.",
+        "", "| latency, s | model | p10 | p50 | p90 | p99 |", "|---|---|---|---|---|---|",
+        .. from quantity in Measured.Skip(1)
+           from model in ((string Name, RunFigures[] Runs)[])
+               [("as above", fitted), ("by operator", together), ("5 transactions per second", now)]
+           select $"| {quantity.Name} | {model.Name} | "
+               + $"{string.Join(" | ", quantity.Metrics.Select(metric => Mean(Of(model.Runs, metric))))} |",
         "",
     ];
 
@@ -144,7 +159,8 @@ internal sealed class TransactionLatency : IPublishedFigures
     private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
         [.. Of(before, metric).Zip(Of(after, metric), (slow, fast) => 1 - fast / slow)];
 
-    private static Func<RunFigures[]> Runs(Workbench bench, int tau, string parameters, string load = "") =>
+    private static Func<RunFigures[]> Runs(
+        Workbench bench, int tau, string parameters, string load = "", string? variant = null) =>
         bench.Each(WrittenRuns.Of($$"""
             profile: mainnet-2025
             {{WrittenRuns.Gossip}}
@@ -153,7 +169,7 @@ internal sealed class TransactionLatency : IPublishedFigures
             epoch: { views: 1000, target-view-time: {{tau.ToString(CultureInfo.InvariantCulture)}}ms }
             seeds: 1..6
             duration: { views: 300 }
-            """), RunFigures.Of, warmupViews: 30);
+            """, variant), RunFigures.Of, warmupViews: 30);
 
     private static double[] Of(RunFigures[] runs, MetricDefinition metric) =>
         [.. runs.Select(run => run[metric])];
@@ -161,6 +177,16 @@ internal sealed class TransactionLatency : IPublishedFigures
     private static string Mean(double[] runs) => Estimate.OfMean(runs, "")!.ToText(3);
 
     /// <summary>A latency and its measured quantiles, s.</summary>
-    private sealed record Quantity(
-        string Name, IReadOnlyList<MetricDefinition> Metrics, double[] Measured, double Margin);
+    internal sealed record Quantity(
+        string Name, IReadOnlyList<MetricDefinition> Metrics, double[] Measured, double Margin)
+    {
+        /// <summary>One finding per measured quantile.</summary>
+        public IEnumerable<Finding> Compare(string source, RunFigures[] runs, string explanation, string prefix = "") =>
+            Measured.Select((value, i) => Finding.Of(
+                new Target($"{prefix}{Name}-{Percentile(i)}", $"time to {Name}, {Percentile(i)}, s", source, value,
+                    Margin), Of(runs, Metrics[i]), explanation));
+
+        /// <summary>The simulated 99th percentile, with its CI.</summary>
+        public string P99(RunFigures[] runs) => Mean(Of(runs, Metrics[^1]));
+    }
 }

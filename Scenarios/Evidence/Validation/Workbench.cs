@@ -113,7 +113,8 @@ internal static class WrittenRuns
 
     /// <summary>One run per seed of the scenario's only set.</summary>
     /// <param name="scenario">Its keys except name, question and sets: unindented, one per line.</param>
-    public static RunSpec[] Of(string scenario)
+    /// <param name="variant">The model variant to run; null for the base case.</param>
+    public static RunSpec[] Of(string scenario, string? variant = null)
     {
         string[] lines = [.. scenario.Split('\n').Where(line => line.Length > 0).Select(line => $"    {line}")];
         string text = $"""
@@ -124,7 +125,10 @@ internal static class WrittenRuns
             {string.Join('\n', lines)}
                 sets: [ {"{ name: shipped }"} ]
             """;
-        return [.. Plan.Of(ScenarioFile.Of("validation", text)).Select(run => run.Spec)];
+        ScenarioFile file = ScenarioFile.Of("validation", text);
+        if (variant is not null) file = file.With(file.Scenarios[0], [variant]);
+        return [.. Plan.Of(file).Where(run => string.Equals(run.Scenario.World, variant, StringComparison.Ordinal))
+            .Select(run => run.Spec)];
     }
 }
 

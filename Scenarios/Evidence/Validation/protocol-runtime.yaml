@@ -54,8 +54,8 @@ scenarios:
         constants: { KI: 0.06 }
   - name: mainnet-2023
     question: What is the protocol runtime of the committee of 2023?
-    profile: mainnet-2023
-    nodes: { consensus: 202, collection: 0, execution: 0, verification: 0, access: 0 }
+    profile: mainnet-2023-april
+    nodes: { consensus: 122, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 600, target-view-time: 1250ms }
     seeds: 1..10
     duration: { epochs: 1 }

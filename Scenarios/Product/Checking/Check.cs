@@ -226,8 +226,17 @@ public sealed record ComparedRun(
     [
         .. before.Figures.Keys.Union(now.Figures.Keys.Where(known.Contains), StringComparer.Ordinal)
             .Where(metric => before.Figures.TryGetValue(metric, out Bounded was)
-                != now.Figures.TryGetValue(metric, out Bounded value) || was != value),
+                != now.Figures.TryGetValue(metric, out Bounded value) || was != value)
+            .Where(metric => !IsRedefined(metric, known)),
     ];
+
+    /// <summary>Whether the baseline's build measured a metric differently, so that a difference is no regression.
+    /// </summary>
+    /// <remarks>Clients polled at a fixed phase before 0.5.0, the first release with <c>collection-outage</c>.
+    /// </remarks>
+    private static bool IsRedefined(string metric, HashSet<string> known) =>
+        !known.Contains(CollectionWatch.Longest.Name)
+        && PipelineMetrics.ToldExecuted.Concat(PipelineMetrics.ToldSealed).Any(told => Same(told.Name, metric));
 
     private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }

@@ -13,6 +13,9 @@ public sealed record WrittenNetwork(
     /// <summary>Extra round-trip time between a region and all others.</summary>
     public IReadOnlyList<(YamlScalar Region, SimDuration Extra)> ExtraRtt { get; init; } = [];
 
+    /// <summary>Shares of a role's nodes per region, in millionths. The rest follow the placement.</summary>
+    internal IReadOnlyList<(Role Role, YamlScalar Region, long Share)> RolePlacement { get; init; } = [];
+
     /// <summary>Whether broadcasts are relayed through GossipSub meshes.</summary>
     internal bool HasGossip { get; init; }
 
@@ -56,6 +59,14 @@ public static class NetworkFormat
             new TableShape<long>("a mapping of regions to shares", Scalars.Millionths(1_000_000)), RefuseMixed),
         "Share of nodes per region, applied to each role. With a node list, used only for nodes without a "
         + "region.", true);
+
+    internal static readonly Field<IReadOnlyList<(YamlScalar Role, IReadOnlyList<(YamlScalar, long)> Shares)>>
+        RolePlacement = new("role-placement",
+            new TableShape<IReadOnlyList<(YamlScalar, long)>>("a mapping of roles to their regions",
+                new TableShape<long>("a mapping of regions to percentages", Scalars.Percent),
+                Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)])),
+            "Share of a role's nodes per region, as in { collection: { us-east-2: 89% } }. The rest follow "
+            + "'placement'. With a node list, used only for nodes without a region.", "none");
 
     private static readonly Field<IReadOnlyList<(YamlScalar Region, SimDuration Extra)>> ExtraRtt = new("extra-rtt",
         new TableShape<SimDuration>("a mapping of regions to durations",
@@ -113,12 +124,28 @@ public static class NetworkFormat
                 $"{bare.Text} is a plain number among percentages; write all shares as percentages, or none");
     }
 
+    private static List<(Role, YamlScalar, long)> ByRole(Values at)
+    {
+        List<(Role Role, YamlScalar Region, long Share)> all = [];
+        foreach ((YamlScalar name, IReadOnlyList<(YamlScalar Region, long Share)> shares) in at.Or(RolePlacement, []))
+        {
+            Role role = Choices.Of("a role", NodesFormat.Roles).Read(name);
+            all.AddRange(shares.Select(one => (role, one.Region, one.Share)));
+            if (all.Where(one => one.Role == role).Sum(one => one.Share) is > StudyFormat.Everything and var sum)
+                throw name.At.Error(
+                    $"the shares of {name.Text} nodes add up to {Scalars.Percent.TextOf(sum)}; write at most 100%");
+        }
+
+        return all;
+    }
+
     public static readonly Section<WrittenNetwork> Section = new(
-        "network", [Rtt, ExtraRtt, Placement, Jitter, Spike, Uplink, Sizes, Broadcast, GossipHop],
+        "network", [Rtt, ExtraRtt, Placement, RolePlacement, Jitter, Spike, Uplink, Sizes, Broadcast, GossipHop],
         at => new WrittenNetwork(at.Get(Rtt), at.Get(Placement), at.Get(Jitter),
             at.Get(Spike).Chance, at.Get(Spike).Extra, at.Get(Uplink), at.Get(Sizes))
         {
             ExtraRtt = at.Or(ExtraRtt, []),
+            RolePlacement = ByRole(at),
             HasGossip = at.Or(Broadcast, false),
             GossipHop = at.Has(GossipHop) ? at.Get(GossipHop) : null,
         });

@@ -45,8 +45,21 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     public (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) LayersOf(string? world)
     {
         OtherWorld[] all = [.. (world?.Split(',') ?? []).Select(part => Variant(part, world))];
-        return ([.. all.Where(IsBelow)], [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)]);
+        OtherWorld[] above = [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)];
+        bool isPlaced = above.Select(one => one.World).Append(scenario.World)
+            .Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
+        return ([.. all.Where(IsBelow).Select(one => isPlaced ? WithoutRolePlacement(one) : one)], above);
     }
+
+    /// <summary>A scenario's placement covers every role, so it also overrides what a profile assumes of one.</summary>
+    private static OtherWorld WithoutRolePlacement(OtherWorld variant)
+    {
+        if (NetworkOf(variant.World) is not { } network) return variant;
+        YamlMapping rest = network.With(NetworkFormat.RolePlacement.Key, null);
+        return variant with { World = variant.World.With(WorldFormat.Network.Key, rest) };
+    }
+
+    private static YamlMapping? NetworkOf(YamlMapping keys) => keys.Find(WorldFormat.Network.Key) as YamlMapping;
 
     /// <summary>The sets that the parts of a model variant do not reach.</summary>
     internal IEnumerable<CancelledOverride> CancelledIn(string? world, IReadOnlyList<WrittenSet> sets) =>

@@ -16,10 +16,10 @@ public static class Population
         WrittenNodes nodes, NodeList? list, WrittenNetwork network, RttMatrix matrix, Closure files)
     {
         // Validate the placement only if it is used, since it may name regions of another matrix.
-        long[] shares = list is null || list.Nodes.Any(node => node.Region is null)
-            ? Shares(network, matrix, files)
+        Dictionary<Role, Func<int>> next = list is null || list.Nodes.Any(node => node.Region is null)
+            ? NodesFormat.Roles.ToDictionary(one => one.Role, one => Placer(one.Role, network, matrix, files))
             : [];
-        List<NodeSpec> all = list is null ? Counted(nodes, shares) : Listed(list, matrix, shares);
+        List<NodeSpec> all = list is null ? Counted(nodes, next) : Listed(list, matrix, next);
         all.Sort((a, b) => string.CompareOrdinal(a.Name, b.Name));
         return all;
     }
@@ -31,15 +31,12 @@ public static class Population
     /// <summary>
     /// Builds the nodes of a node list. Those without a region follow the placement, whatever the list's order.
     /// </summary>
-    private static List<NodeSpec> Listed(NodeList list, RttMatrix matrix, long[] shares)
+    private static List<NodeSpec> Listed(NodeList list, RttMatrix matrix, Dictionary<Role, Func<int>> next)
     {
-        Dictionary<Role, Placement> placements = [];
         List<NodeSpec> all = [];
         foreach (ListedNode node in list.Nodes.OrderBy(node => node.Id.Text, StringComparer.Ordinal))
         {
-            if (!placements.TryGetValue(node.Role, out Placement? placement))
-                placements.Add(node.Role, placement = new Placement(shares));
-            int region = node.Region is null ? placement.Next() : matrix.IndexOf(node.Region);
+            int region = node.Region is null ? next[node.Role]() : matrix.IndexOf(node.Region);
             // A node without an operator is its own failure domain.
             string owner = node.Operator.Text.Length > 0 ? node.Operator.Text : node.Id.Text;
             all.Add(new NodeSpec(node.Id.Text, node.Role, node.Weight, region, owner));
@@ -49,21 +46,30 @@ public static class Population
     }
 
     /// <summary>Generates nodes from counts per role, with names such as consensus-001.</summary>
-    private static List<NodeSpec> Counted(WrittenNodes nodes, long[] shares)
+    private static List<NodeSpec> Counted(WrittenNodes nodes, Dictionary<Role, Func<int>> next)
     {
         List<NodeSpec> all = [];
         foreach ((Role role, int count) in nodes.Counts)
         {
-            Placement placement = new(shares);
             for (int i = 1; i <= count; i++)
             {
                 string name = $"{NodesFormat.NameOf(role)}-{i.ToString("D3", CultureInfo.InvariantCulture)}";
                 // Each generated node is its own operator and failure domain.
-                all.Add(new NodeSpec(name, role, nodes.Weight, placement.Next(), name));
+                all.Add(new NodeSpec(name, role, nodes.Weight, next[role](), name));
             }
         }
 
         return all;
+    }
+
+    /// <summary>Returns a function that gives the region of a role's next node.</summary>
+    private static Func<int> Placer(Role role, WrittenNetwork network, RttMatrix matrix, Closure files)
+    {
+        Placement common = new(Shares(network, matrix, files));
+        (int Region, long Share)[] own = [.. network.RolePlacement.Where(one => one.Role == role)
+            .Select(one => (matrix.IndexOf(one.Region), one.Share)).Order()];
+        Placement first = new([.. own.Select(one => one.Share), StudyFormat.Everything - own.Sum(one => one.Share)]);
+        return () => first.Next() is var index && index < own.Length ? own[index].Region : common.Next();
     }
 
     private static long[] Shares(WrittenNetwork network, RttMatrix matrix, Closure files)

@@ -59,6 +59,23 @@ public sealed class TransactionTimesTests
         Assert.That(Report(times, 140)["tx-unfinished"], Is.EqualTo(unfinished));
     }
 
+    /// <summary>The wait for the next poll is uniform over 1.04 s, and the response takes 0.04 s.</summary>
+    [Test]
+    public void Polling_adds_the_same_to_every_latency([Values(6.0, 6.3, 6.62)] double sealedAfter)
+    {
+        var times = new TransactionTimes(new StageLoads());
+        for (ulong i = 1; i <= 4000; i++)
+        {
+            Live(times, i, 1, sealedAfter);
+            Change(times, i, TransactionStatus.Pending, 1.5, 1.5);
+        }
+
+        IReadOnlyDictionary<string, double> figures = Report(times, 100);
+        Assert.That(figures["client-told-executed-p50"], Is.EqualTo(sealedAfter / 2 + 0.56).Within(0.03));
+        Assert.That(figures["client-told-sealed-p50"], Is.EqualTo(sealedAfter + 0.56).Within(0.03));
+        Assert.That(figures["client-told-sealed-p90"], Is.EqualTo(sealedAfter + 0.976).Within(0.03));
+    }
+
     private static void Live(TransactionTimes times, ulong id, double at, double? sealedAfter)
     {
         times.Submitted(new TransactionId(id), At(at));

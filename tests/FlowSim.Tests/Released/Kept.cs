@@ -9,7 +9,8 @@ internal static class Kept
 {
     /// <summary>The released cells that today's CSV text lacks, or has at another position.</summary>
     /// <remarks>A table with a row per metric gains rows with each new metric. The build may differ.</remarks>
-    public static IEnumerable<string> CsvChanges(string released, string today)
+    /// <param name="corrected">The prefix of metrics whose numbers may differ.</param>
+    public static IEnumerable<string> CsvChanges(string released, string today, string? corrected = null)
     {
         (string[][] then, string[][] now) = (Rows(released), Rows(today));
         int metric = Array.IndexOf(then[0], "metric");
@@ -26,6 +27,9 @@ internal static class Kept
             {
                 (string was, string? cell) = (then[line][column], now[line].ElementAtOrDefault(column));
                 if (line > 0 && then[0][column] is "program") was = Build.Name;
+                if (corrected is not null && IsNumber(was) && IsNumber(cell)
+                    && (metric >= 0 ? then[line][metric] : then[0][column])
+                    .StartsWith(corrected, StringComparison.Ordinal)) continue;
                 if (!was.Equals(cell, StringComparison.Ordinal))
                     yield return $"row {line + 1}, {then[0][column]}: '{cell}' instead of '{was}'";
             }
@@ -59,6 +63,8 @@ internal static class Kept
         int[] places = [.. columns.Select(column => Array.IndexOf(rows[0], column))];
         return [.. rows.Skip(1).Select(row => string.Join(',', places.Select(place => row[place])))];
     }
+
+    private static bool IsNumber(string? cell) => double.TryParse(cell, CultureInfo.InvariantCulture, out _);
 
     private static string[][] Rows(string text)
     {

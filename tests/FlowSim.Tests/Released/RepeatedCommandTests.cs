@@ -31,6 +31,10 @@ public sealed class RepeatedCommandTests(string commit)
         "upgrade/upgrade/divergence-rates.csv", "upgrade/upgrade/result.json",
     ];
 
+    /// <summary>A correction: clients poll at a random phase. A check against an earlier baseline still passes.
+    /// </summary>
+    private const string Polled = "client-told-";
+
     /// <summary>Members of a scenario that are prose, or hashes of the build and the inputs.</summary>
     private static readonly string[] Free = ["].answer: ", "].simulator: ", "].inputs: "];
 
@@ -73,7 +77,7 @@ public sealed class RepeatedCommandTests(string commit)
 
     [Test]
     public void Csv_cells_keep_their_positions_and_values() =>
-        AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name)));
+        AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name), Polled));
 
     [Test]
     public void Runs_keep_their_names() => AssertUnchanged("runs.csv", name =>

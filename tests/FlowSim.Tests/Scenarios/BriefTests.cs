@@ -106,11 +106,14 @@ public sealed class BriefTests
     }
 
     /// <summary>The mainnet of the documentation, by a strategy, in half an hour from two in the afternoon.</summary>
-    private static IReadOnlyList<(string Name, string Text)> ChecksOf(string strategy, int epochEndsAt)
+    private static IReadOnlyList<(string Name, string Text)> ChecksOf(
+        string strategy, int epochEndsAt, string takenOver = "foundation")
     {
         string list = Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv");
+        using Written files = new Written()
+            .With("nodes.csv", File.ReadAllText(list).Replace(takenOver, "foundation", StringComparison.Ordinal));
         DateTime day = new(2027, 1, 13);
-        BriefOrder order = new(Inventory.Read(list, "0.50.0"), Named(strategy),
+        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named(strategy),
             SimDuration.FromSeconds(1800), day.AddHours(14), null, "mainnet-2025", 1);
         order = order with { Epoch = EpochAhead.Ending(day.AddHours(epochEndsAt), order.Lengths) };
         return new Preparations(order, order.Clusters).All;
@@ -122,9 +125,11 @@ public sealed class BriefTests
         string text = string.Join('\n', ChecksOf("rolling", 22).Select(check => check.Text));
         Assert.That(text, Does.Contain("collection-022 (foundation) and consensus-050 (foundation) run a version older")
             .And.Contain("foundation runs 4 of 7.")
-            .And.Contain("at most 31 consensus nodes, or finalization stalls; at most 11 collection nodes")
+            .And.Contain("foundation may have offline at a time: at most 11 collection nodes")
             .And.Contain("from 2027-01-13 14:00 to 16:00, and the epoch ends on 2027-01-13 22:00. About 94 of 94 ")
             .And.Contain("Start the upgrade after 16:00."));
+        Assert.That(ChecksOf("rolling", 22, "operator-01").Select(check => check.Text),
+            Has.One.Contain("at most 31 consensus nodes, or finalization stalls; at most 11 collection nodes"));
         Assert.That(string.Join('\n', ChecksOf("rolling", 24).Select(check => check.Text)), Does.Contain(
             "from 2027-01-13 16:00 to 18:00, and the epoch ends on 2027-01-14 00:00. No consensus node restarts"));
     }

@@ -214,8 +214,8 @@ public sealed class MistakeTests
     [TestCase("    profile: mainnet-2024", "    {<<: rofile: mainnet-2024",
         "s.yaml:4:19: invalid YAML from this point on")]
     [TestCase("profile: mainnet-2024", "profile: mainnet",
-        "s.yaml:5:14: 'mainnet' is not a profile; allowed: hundreds-each, "
-        + "jolteon-aws, mainnet-2023, mainnet-2024, mainnet-2025, mainnet-2026, testnet-2024, testnet-2026")]
+        "s.yaml:5:14: 'mainnet' is not a profile; allowed: hundreds-each, jolteon-aws, mainnet-2023, "
+        + "mainnet-2023-april, mainnet-2024, mainnet-2025, mainnet-2026, testnet-2024, testnet-2026")]
     public void Is_one_line_with_its_place(string from, string to, string message)
     {
         using Written files = new Written().With("s.yaml", Written.Edited(from, to));

@@ -36,8 +36,8 @@ public sealed class ProfileTests
     public void Profiles_are_the_files_of_the_folder() => Assert.That(Profile.BuiltIn,
         Is.EqualTo(
         [
-            "hundreds-each", "jolteon-aws", "mainnet-2023", "mainnet-2024", "mainnet-2025", "mainnet-2026",
-            "testnet-2024", "testnet-2026",
+            "hundreds-each", "jolteon-aws", "mainnet-2023", "mainnet-2023-april", "mainnet-2024", "mainnet-2025",
+            "mainnet-2026", "testnet-2024", "testnet-2026",
         ]));
 
     [TestCaseSource(typeof(Profile), nameof(Profile.BuiltIn))]
@@ -48,11 +48,16 @@ public sealed class ProfileTests
     public void Worlds_of_flow_go_share_the_constant_fitted_on_one_of_them()
     {
         IEnumerable<string> worlds =
-            Profile.BuiltIn.Where(name => name is not "jolteon-aws" and not "mainnet-2023");
+            Profile.BuiltIn.Where(name => name is not ("jolteon-aws" or "mainnet-2023" or "mainnet-2023-april"));
         Assert.That(worlds.Select(name => Load(name).Scenarios[0].Calibrations[0].Calibration.Written)
             .Distinct(StringComparer.Ordinal),
             Has.Exactly(1).Items);
     }
+
+    [TestCase("mainnet-2023", 202)]
+    [TestCase("mainnet-2023-april", 117 + 2 + 3)]
+    public void The_corrected_committee_of_2023_leaves_the_released_profile_its_nodes(string profile, int nodes) =>
+        Assert.That(Load(profile).Scenarios[0].Nodes.Count(node => node.Role is Role.Consensus), Is.EqualTo(nodes));
 
     [Test]
     public void A_scenario_with_its_own_cost_is_not_called_calibrated()

@@ -48,7 +48,22 @@ public sealed class ValidateTests
     {
         Dictionary<string, Finding> rows = Rows("gossip");
         foreach (string id in (string[])["hops-95-last", "hops-1000-2", "hops-1000-3"])
-            Assert.That(rows[id].Verdict, Is.EqualTo(FigureVerdict.Agrees), id);
+            Assert.That(rows[id].Simulated.Value, Is.EqualTo(rows[id].Target.Expected).Within(rows[id].Target.Margin));
+        Assert.That(rows.Values.Select(row => row.Verdict), Has.All.EqualTo(FigureVerdict.Unlike), "matches too");
+    }
+
+    [Test]
+    public void The_committed_report_has_every_setup_and_its_tally_counts_its_rows()
+    {
+        string[] lines = File.ReadAllLines(
+            Path.Combine(SchemaTests.Repository(), "Scenarios", "Evidence", "Validation", "VALIDATION.md"));
+        Assert.That(PublishedFigures.All.Where(family => !lines.Contains(family.Setup, StringComparer.Ordinal))
+            .Select(family => family.Id), Is.Empty);
+        string[][] rows = [.. lines.Where(line => line.StartsWith('|')).Skip(2)
+            .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries))];
+        foreach (FigureVerdict verdict in Enum.GetValues<FigureVerdict>())
+            Assert.That(rows[..3].Sum(row => int.Parse(row[2 + (int)verdict], CultureInfo.InvariantCulture)),
+                Is.EqualTo(rows.Count(row => row[^1].Equals(verdict.ToString(), StringComparison.OrdinalIgnoreCase))));
     }
 
     [Test]
