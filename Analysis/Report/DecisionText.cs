@@ -84,7 +84,7 @@ internal static class DecisionText
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
             ? result.Contrasts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
-                .MaxBy(one => one.Size)
+                .MaxBy(one => (result.IsOfCruiseControl && CruiseMetrics.Leads(one), one.Size))
             : null;
 
     /// <summary>The best-ranked eligible sets that beat the baseline.</summary>

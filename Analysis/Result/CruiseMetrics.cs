@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
@@ -19,4 +20,7 @@ internal static class CruiseMetrics
     public static bool AreAsked(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
         !primary.Except(All, StringComparer.Ordinal).Any()
         && primary.Concat(limited).Intersect(OfController, StringComparer.Ordinal).Any();
+
+    /// <summary>Whether to cite a gain before larger ones. A gain under an outage depends on the run length.</summary>
+    public static bool Leads(Contrast gain) => gain.Condition is JudgedThere.Calm;
 }

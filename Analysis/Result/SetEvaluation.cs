@@ -26,6 +26,8 @@ public static class SetEvaluation
         HashSet<string> wanted = new((named ?? []).Concat(key), StringComparer.Ordinal);
         CommitteeResult[]? committees = CommitteeResult.Of(judged);
         Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
+        if (isOfCruise && decision is not null)
+            decision = decision with { Gains = [.. decision.Gains.OrderByDescending(CruiseMetrics.Leads)] };
         int runs = worlds.Sum(there => there.Judged.Runs.Count);
         return new ScenarioResult
         {

@@ -29,12 +29,14 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         string text = KeyMetricText.Schedule(result, set, worst.Condition);
         bool isOnTime = text is KeyMetricText.OnTime;
         string? where = isOnTime && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
-        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = isOnTime ? Tone.Good : Tone.Bad };
+        KeyNumber card =
+            Card(worst, text, where, worst.Estimate!.Value == 0 ? null : "median of runs", Limit(worst.Metric));
+        return card with { Tone = isOnTime ? Tone.Good : Tone.Bad };
     }
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
     private KeyNumber? Latency(string metric) => Measured(metric) is not [var first, .. var others] ? null
-        : Compared(first, [Versus(first), .. others.Select(one => $"{one.Condition} {Judged(one)}"), Limit(metric)]);
+        : Compared(first, [Versus(first), .. others.Select(one => $"{one.Condition}: {Judged(one)}"), Limit(metric)]);
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
     private KeyNumber? Recovering()
@@ -44,7 +46,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         int open = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
         string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
             + (lead.Condition.Equals(time.Condition, StringComparison.Ordinal) ? "" : $" {Where(lead)}");
-        return Compared(time, overshoot, Where(time), Versus(time),
+        return Compared(time, Versus(time), overshoot, Where(time),
             open == 0 ? null : Invariant($"{open} of {runs.Length} runs did not recover"),
             Limit(time.Metric) ?? Limit(Recovery.Overshoot.Name));
 
@@ -65,7 +67,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber Card(MetricEstimate one, string value, params string?[] notes) => new(
         KeyMetricText.Heading(one.Metric)!,
         result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
-        string.Join(" · ", notes.OfType<string>()));
+        string.Join('\n', notes.OfType<string>()));
 
     private static string? Versus(MetricEstimate one) => one.VersusBaseline is not { } contrast ? null
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";

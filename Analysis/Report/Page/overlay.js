@@ -20,7 +20,7 @@ kinds.overlay = (panel, scenario) => {
     const { name, from, until, faults, sets: all } = panel.conditions[chosen];
     const sets = all.filter(one => !isCrowded || one.set === panel.subject || scenario.shown.includes(one.set));
     const runs = Math.min(...all.map(one => one.runs)), title = host.parentElement?.querySelector('h2');
-    title?.append(runs === 1 ? ' (one run)' : ` (mean of ${runs} runs)`);
+    title?.append(runs === 1 ? ' (one run)' : ` (averaged over ${runs} runs)`);
     title?.after(selector('Condition', names, chosen, at => { scenario.state.overlay = names[at]; }));
     const room = roomIn(host, ...isCrowded ? setToggles(scenario) : []);
     /**
@@ -31,7 +31,8 @@ kinds.overlay = (panel, scenario) => {
     const key = (text, style) => ({ text, symbol: (x, y) => shape('path',
       { d: style === 'fault' ? `M${x - 9} ${y - 6}h18v12h-18z` : `M${x - 9} ${y}h18`, class: style }) });
     const legend = legendOf([
-      ...sets.map(one => key(one.set + (one.halts && ` (${one.halts})`), `curve ${colourOf(scenario, one.set)}`)),
+      ...sets.map(one => key(described(scenario, one.set) + (one.halts && ` (${one.halts})`),
+        `curve ${colourOf(scenario, one.set)}`)),
       key('target', 'target'), ...faults.length > 0 ? [key('fault', 'fault')] : []], room.width);
     const width = isNarrow() ? room.width : room.width / 2;
     const height = isNarrow() ? 220 : Math.max(130, room.height - legend.height);
@@ -43,9 +44,9 @@ kinds.overlay = (panel, scenario) => {
       const times = Float64Array.from(one.viewTimes.flatMap(time => time ?? [])).sort();
       return [...times.filter(time => time <= 1.5 * Math.max(...targets, times[times.length >> 2]))];
     });
-    [{ label: 'behind schedule (s)', lines: sets.map(one => one.errors), levels: [0],
+    [{ label: 'late by (s)', lines: sets.map(one => one.errors), levels: [0],
       span: [-1, 1, ...sets.flatMap(one => one.errors.flatMap(error => error ?? []))] },
-    { label: 'mean view time (s)', lines: sets.map(one => one.viewTimes), levels: targets,
+    { label: 'view time (s)', lines: sets.map(one => one.viewTimes), levels: targets,
       span: [0, ...targets, ...usual] }].forEach(({ label, lines, levels, span }, place) => {
       const x = scaleOf([from, until], left, width - right, 0), y = scaleOf(span, height - axisHeight, 6);
       const [across, down] = isNarrow() ? [0, place * height] : [place * width, 0];
@@ -65,6 +66,6 @@ kinds.overlay = (panel, scenario) => {
     host.append(chart);
   };
 
-  return [{ title: 'Schedule', heading: 'Schedule error and view time', draw,
+  return [{ title: 'Schedule', heading: 'Schedule error and mean view time', draw,
     hint: 'Below 0 the epoch is ahead of schedule: overshoot. The Controller tab shows single runs.' }];
 };

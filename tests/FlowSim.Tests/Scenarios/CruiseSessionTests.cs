@@ -33,7 +33,8 @@ public sealed class CruiseSessionTests
             Value("wait-to-finality-p50", "calm"), Value("wait-to-finality-p99", "calm"),
             Value("recovery-time", "outage"),
         ]).Within(0.5).Percent);
-        Assert.That(Number((string)cards[3]!["note"]!), Is.EqualTo(Value("overshoot", "outage")).Within(0.051));
+        Assert.That(Number(((string)cards[3]!["note"]!).Split("overshoot")[1]),
+            Is.EqualTo(Value("overshoot", "outage")).Within(0.051));
 
         double Value(string metric, string condition) =>
             screen.Result.Find(metric, "candidate", condition)!.Estimate!.Value;
