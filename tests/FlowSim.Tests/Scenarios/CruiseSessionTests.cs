@@ -33,7 +33,7 @@ public sealed class CruiseSessionTests
             Value("wait-to-finality-p50", "calm"), Value("wait-to-finality-p99", "calm"),
             Value("recovery-time", "outage"),
         ]).Within(0.5).Percent);
-        Assert.That(Number(((string)cards[3]!["note"]!).Split("overshoot")[1]),
+        Assert.That(Number(((string)cards[3]!["note"]!).Split("overshoot ")[1]),
             Is.EqualTo(Value("overshoot", "outage")).Within(0.051));
 
         double Value(string metric, string condition) =>
@@ -75,10 +75,10 @@ public sealed class CruiseSessionTests
             [.. values.Where(one => one.ValueKind is JsonValueKind.Number).Select(one => one.GetDouble())];
     }
 
-    /// <summary>Without faults, the view time moves both latencies, and loses no view.</summary>
-    [TestCase("lost-views, wait-to-finality-p99", "p99 finality latency")]
-    [TestCase("lost-views, wait-to-finality-p50", "Median finality latency")]
-    public void In_other_comparisons_the_metric_of_the_conclusion_leads(string decides, string label)
+    /// <summary>Without faults, the view time moves both latencies, and none exceeds 10 s.</summary>
+    [TestCase("finality-p99")]
+    [TestCase("finality-p50")]
+    public void In_other_comparisons_the_metric_of_the_conclusion_leads(string metric)
     {
         using Tiny tiny = new();
         using LiveSession session = Open($$"""
@@ -91,12 +91,13 @@ public sealed class CruiseSessionTests
                 epoch: { views: 60, target-view-time: 800ms }
                 seeds: 1..12
                 duration: { epochs: 1 }
-                decides: [{{decides}}]
+                decides: [wait-over-10s, {{metric}}]
             """);
         session.Set("target-view-time", "400ms");
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        Assert.That(screen.Result.PrimaryMetrics[0], Is.EqualTo("lost-views"));
+        Assert.That(screen.Result.PrimaryMetrics[0], Is.EqualTo("wait-over-10s"));
         Assert.That(screen.Result.Decision!.Winners, Is.EqualTo((string[])["candidate"]));
-        Assert.That((string?)KeyNumbers(screen)[0]!["label"], Is.EqualTo($"{label}: candidate"));
+        Assert.That((string?)KeyNumbers(screen)[0]!["label"],
+            Is.EqualTo($"{MetricCatalogue.Named(metric).Called}: candidate").IgnoreCase);
     }
 }
