@@ -35,6 +35,7 @@ internal sealed class Alarms(Agenda agenda, int nodes)
         {
             TimerKind.View => InputKind.TimerFired,
             TimerKind.Sync => InputKind.SyncTimerFired,
+            TimerKind.Build => InputKind.BuildDue,
             TimerKind.Engine or TimerKind.EvenClusterView or TimerKind.EvenClusterSync or TimerKind.OddClusterView
                 or TimerKind.OddClusterSync or TimerKind.Epoch => InputKind.EngineTimerFired,
             _ => throw new UnreachableException(),

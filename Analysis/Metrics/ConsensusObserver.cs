@@ -24,7 +24,7 @@ public sealed class ConsensusObserver : IMeter
         EpochEnds.Error, EpochEnds.WorstError, ControllerErrors.Integral, ControllerErrors.Max, ControllerErrors.Min,
         ControllerErrors.Spread, Recovery.Time, Recovery.Unrecovered, ControllerLimits.Target, ControllerLimits.AtMax,
         ControllerLimits.AtMin, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc, ScheduleDrift.OffSchedule,
-        ScheduleDrift.Drift, Recovery.Overshoot,
+        ScheduleDrift.Drift, Recovery.Overshoot, BlockShares.Min,
     ], (spec, warmupViews) => new ConsensusObserver(spec, warmupViews))
     {
         Frequent =
@@ -45,6 +45,7 @@ public sealed class ConsensusObserver : IMeter
     private readonly ViewTimes viewTimes;
     private readonly BlockRate blockRate;
     private readonly FinalizedChain chain;
+    private readonly BlockShares shares;
     private readonly FinalityTimes finality;
     private readonly PublicationDelays delays;
     private readonly EpochEnds epochEnds;
@@ -64,7 +65,8 @@ public sealed class ConsensusObserver : IMeter
         window = new ViewWindow(committee.FirstView, Retire);
         viewTimes = new ViewTimes(committee);
         blockRate = new BlockRate(committee);
-        chain = new FinalizedChain(committee);
+        shares = new BlockShares(directory, committee);
+        chain = new FinalizedChain(committee) { Shares = shares };
         finality = new FinalityTimes(committee);
         delays = new PublicationDelays(committee);
         epochEnds = new EpochEnds(committee);
@@ -143,6 +145,7 @@ public sealed class ConsensusObserver : IMeter
                 halt.Heard(node, entry.Notice, entry.At);
                 finality.Heard(node, entry.Notice, entry.At);
                 drift.Heard(node, entry.Notice, entry.At);
+                shares.Heard(node, entry.Notice);
                 fork.Heard(node, entry.Notice, entry.At);
                 controller.Heard(node, entry.Notice);
                 break;
@@ -164,6 +167,7 @@ public sealed class ConsensusObserver : IMeter
         viewTimes.Report(sheet, end);
         blockRate.Report(sheet, end);
         chain.Report(sheet, viewTimes.Newest, end);
+        shares.Report(sheet);
         finality.Report(sheet);
         delays.Report(sheet, viewTimes.MeanUntil(end));
         epochEnds.Report(sheet, end);
@@ -272,12 +276,15 @@ public sealed class FinalizedChain(ObservedCommittee committee)
     private long newestAt;
     private long longestGap;
 
+    internal BlockShares? Shares { get; init; }
+
     public void Finalized(Block block, SimTime at)
     {
         ulong view = block.View.Value;
         if (view <= newest) return;
         (newest, newestAt) = (view, at.Nanoseconds);
         if (view >= committee.FirstCounted) counted++;
+        Shares?.Finalized(block);
         if (lastAt == NodeTimes.None) return;
         longestGap = Math.Max(longestGap, at.Nanoseconds - lastAt);
         lastAt = at.Nanoseconds;

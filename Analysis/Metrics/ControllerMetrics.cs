@@ -165,7 +165,7 @@ public sealed class PublicationDelays(ObservedCommittee committee)
 
     public static readonly MetricDefinition Mean = new("publication-delay", "s",
         "Mean time by which the cruise controller delays the publication of a proposal that is ready: the slack in a "
-        + "view. Covers all blocks published after the warm-up.",
+        + "view. Covers all blocks published after the warm-up, and includes the wait of `build-late`.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
     { FlowGo = FlowGoName, Headline = "mean publication delay" };
 
@@ -198,7 +198,7 @@ public sealed class PublicationDelays(ObservedCommittee committee)
     public void Published(Notice.Published notice, SimTime at)
     {
         if (notice.Block.View.Value < committee.FirstCounted) return;
-        SimDuration delay = at - notice.Ready;
+        SimDuration delay = notice.DelayUntil(at);
         delays.Add(delay);
         sum += delay.Nanoseconds;
         if (delay == SimDuration.Zero) undelayed++;

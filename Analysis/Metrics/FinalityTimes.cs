@@ -69,7 +69,7 @@ public sealed class FinalityTimes(ObservedCommittee committee)
         {
             slot.Block = block;
             slot.PublishedAt = at.Nanoseconds;
-            slot.Delay = at.Nanoseconds - notice.Ready.Nanoseconds;
+            slot.Delay = notice.DelayUntil(at).Nanoseconds;
             slot.Publications = 1;
         }
         else if (slot.Publications == 1 && slot.Block != block)

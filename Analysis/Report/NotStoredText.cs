@@ -14,7 +14,7 @@ public static class NotStoredText
             NotStored.ControllerTerms => file is "views.csv",
             // Without stored views, views.csv has no rows.
             NotStored.Views => file is "views.csv" or "summary.md" or "result.json",
-            NotStored.DivergenceCases or NotStored.CaseStates => file is not "views.csv",
+            NotStored.DivergenceCases or NotStored.CaseStates or NotStored.BlockShares => file is not "views.csv",
             _ => true,
         }),
     ];
@@ -38,6 +38,7 @@ public static class NotStoredText
             + "internal errors of that build.",
         NotStored.Views => "the views of runs that were simulated in shards.",
         NotStored.ControllerTerms => "the terms of cruise control, the timeouts and the offline nodes of each view.",
+        NotStored.BlockShares => "block-share-min, so a rule that excludes honest leaders shows no such drawback.",
         _ => throw new ArgumentOutOfRangeException(nameof(gaps)),
     })];
 

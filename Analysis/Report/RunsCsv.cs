@@ -28,7 +28,7 @@ public static class RunsCsv
         LeaderDispute.Kind.Metric,
         ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
         ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
-        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot,
+        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =

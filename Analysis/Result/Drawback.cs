@@ -40,6 +40,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     [
         .. Contrast.Between(worlds, set, reference, judged =>
                 judged.Metrics.Where((metric, i) => i < judged.Decisive
+                    || (metric.Metric == BlockShares.Min && !judged.IsOfUpgrade)
                     // Interventions are only a part of the operators' actions.
                     || (judged.IsShown(metric.Metric) && metric.Metric != WindowMetrics.Operators)))
             .Select(contrast => KindOf(contrast) is { } kind ? new Drawback(kind, contrast) : null).OfType<Drawback>()
@@ -56,9 +57,11 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     internal bool IsOffSchedule => Contrast.Metric is "epoch-end-error";
 
     /// <summary>
-    /// Whether a metric measures failures or a missed schedule. Such drawbacks come first within their kind.
+    /// Whether a metric measures failures, a missed schedule or excluded leaders. Such drawbacks come first within
+    /// their kind.
     /// </summary>
-    private static bool IsGrave(MetricDefinition metric) => metric.IsTrouble || metric.Criterion.Good is Good.Zero;
+    private static bool IsGrave(MetricDefinition metric) =>
+        metric.IsTrouble || metric.Criterion.Good is Good.Zero || metric == BlockShares.Min;
 
     private static DrawbackKind? KindOf(Contrast contrast)
     {

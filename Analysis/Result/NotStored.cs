@@ -44,4 +44,7 @@ public enum NotStored
     /// Each view's cruise control terms, timeouts and offline nodes. Releases before 0.3.0 store none.
     /// </summary>
     ControllerTerms,
+
+    /// <summary>The nodes' shares of blocks, in a comparison of rules. Releases before 0.5.0 store none.</summary>
+    BlockShares,
 }

@@ -352,10 +352,10 @@ public static class BudgetText
     {
         if (facts.Qc is not { } qc || facts.Published is not { } published || facts.Leader < 0) return null;
         if (facts[facts.Leader].Entered is not { } entered) return null;
-        SimDuration waiting = published.At - published.Ready;
+        SimDuration waiting = published.At - published.Ready + facts.BuildWait;
         SimDuration whole = qc.At - entered;
         return $"Time from the leader entering the view to the QC is {TimeText.Length(whole)}: "
-            + $"{TimeText.Length(published.Ready - entered)} block construction, "
+            + $"{TimeText.Length(published.Ready - entered - facts.BuildWait)} block construction, "
             + $"{TimeText.Length(waiting)} publication delay, "
             + $"{TimeText.Length(qc.At - published.At)} proposal propagation and vote collection "
             + $"(protocol runtime {TimeText.Length(whole - waiting)}).";

@@ -362,6 +362,7 @@ public static class DeedText
         InputKind.SyncTimerFired => "handles its sync timer",
         InputKind.EngineTimerFired => $"handles its {Timer(input.Payload)} timer",
         InputKind.PublicationDue => "may publish its proposal",
+        InputKind.BuildDue => "may build its block",
         InputKind.JobDone => $"finishes a job: {Work(input.Payload)}",
         InputKind.Called => "handles a client request",
         _ => throw new ArgumentOutOfRangeException(nameof(input)),

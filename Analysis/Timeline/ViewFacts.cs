@@ -60,6 +60,9 @@ public sealed class ViewFacts
 
     public (SimTime At, SimTime Ready)? Published { get; set; }
 
+    /// <summary>How long the leader chose to wait before building.</summary>
+    internal SimDuration BuildWait { get; set; }
+
     /// <summary>When the view's first QC was assembled, by which node and from how many votes.</summary>
     public (SimTime At, int By, int Votes)? Qc { get; set; }
 

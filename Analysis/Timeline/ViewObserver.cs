@@ -108,6 +108,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
                 Facts.Built ??= (entry.At, built.Block, built.Target);
                 break;
             case Notice.Published published:
+                if (Facts.Published is null) Facts.BuildWait = published.Wait;
                 Facts.Published ??= (entry.At, published.Ready);
                 break;
             case Notice.DoubleProposal:

@@ -29,6 +29,9 @@ public abstract partial record Notice
     /// <param name="Target">The controller's target publication time; may be in the past.</param>
     public sealed record Built(Block Block, SimTime Target) : Notice
     {
+        /// <summary>How long the leader chose to wait before building; zero in flow-go.</summary>
+        internal SimDuration Wait { get; init; }
+
         public override void Into(TraceDigest digest) =>
             digest.Add(2, Block.View.Value, Block.Id.Value, unchecked((ulong)Target.Nanoseconds));
     }
@@ -39,6 +42,12 @@ public abstract partial record Notice
     public sealed record Published(Message.Proposal Proposal, SimTime Ready) : Notice
     {
         public Block Block => Proposal.Block;
+
+        /// <inheritdoc cref="Built.Wait"/>
+        internal SimDuration Wait { get; init; }
+
+        /// <summary>The publication delay: the leader's idle time before and after building.</summary>
+        internal SimDuration DelayUntil(SimTime published) => published - Ready + Wait;
 
         public override void Into(TraceDigest digest) =>
             digest.Add(3, Block.View.Value, Proposal.Key, unchecked((ulong)Ready.Nanoseconds));

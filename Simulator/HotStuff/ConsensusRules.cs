@@ -19,6 +19,14 @@ public sealed record ConsensusRules
     /// <summary>Leader reputation: the number of views for which a failed leader is skipped; 0 for none.</summary>
     public ulong LeaderPenalty { get; init; }
 
+    /// <summary>Whether a failed leader is still skipped after it has signed a QC.</summary>
+    public bool PenaltyOutlastsVotes { get; init; }
+
+    /// <summary>
+    /// How long before its publication time a leader starts to build its block. With zero, it builds as soon as it can.
+    /// </summary>
+    public SimDuration BuildLead { get; init; }
+
     /// <summary>A user's <see cref="ILeaderRule"/> for leader selection; it takes precedence over reputation.</summary>
     public UserRule? Leaders { get; init; }
 

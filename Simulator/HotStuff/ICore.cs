@@ -80,6 +80,9 @@ public enum InputKind : byte
 
     /// <summary>A client request.</summary>
     Called,
+
+    /// <summary>The time has come to build a deferred block.</summary>
+    BuildDue,
 }
 
 /// <summary>The timers of a node.</summary>
@@ -108,6 +111,9 @@ public enum TimerKind : byte
 
     /// <summary>The timer for preparing the next epoch, or for joining the network.</summary>
     Epoch,
+
+    /// <summary>The timer of a leader that builds its block late.</summary>
+    Build,
 }
 
 /// <summary>One input to a node's state machine.</summary>
@@ -237,7 +243,7 @@ public sealed class Effects
 /// <summary>Timer kinds, boxed once so that setting a timer allocates nothing.</summary>
 public static class TimerNames
 {
-    public const int Count = (int)TimerKind.Epoch + 1;
+    public const int Count = (int)TimerKind.Build + 1;
 
     private static readonly object[] Names = Make();
 

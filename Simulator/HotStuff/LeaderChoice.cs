@@ -24,7 +24,7 @@ internal sealed class LeaderChoice
         (this.rules, this.epochs, this.constants) = (rules, epochs, constants ?? SafetyConstants.FlowGo);
         if (rules.Activation is { Before: var before }) beforeActivation = new(before, epochs, node, constants);
         if (rules.Leaders is { } rule) own = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
-        else if (rules.LeaderPenalty > 0) reputation = new LeaderReputation(rules.LeaderPenalty);
+        else if (rules.LeaderPenalty > 0) reputation = new(rules.LeaderPenalty, rules.PenaltyOutlastsVotes);
     }
 
     /// <summary>The node that may extend a given parent in a view; null if the epoch is unknown.</summary>

@@ -1,13 +1,11 @@
 namespace FlowSim.HotStuff;
 
-/// <summary>Skips a leader whose view failed, until it signs a QC or its penalty is over.</summary>
+/// <summary>Skips a leader whose view failed, until its penalty is over.</summary>
 /// <param name="penalty">Views from the failure until it is drawn again.</param>
-internal sealed class LeaderReputation(ulong penalty) : ILeaderRule
+/// <param name="outlastsVotes">Whether the penalty continues after the node has signed a QC.</param>
+internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILeaderRule
 {
-    /// <summary>
-    /// The limit on draws per view. Few are needed, as a recent QC's signers are eligible and hold two thirds of the
-    /// weight.
-    /// </summary>
+    /// <summary>The limit on draws per view. Few are needed, as two thirds of the weight stay eligible.</summary>
     private const int MostDraws = 32;
 
     public int Leader(LeaderInput input)
@@ -15,10 +13,33 @@ internal sealed class LeaderReputation(ulong penalty) : ILeaderRule
         for (int attempt = 0; attempt < MostDraws; attempt++)
         {
             int member = input.Draw(attempt);
-            if (input.FailuresOf(member) is not { Count: > 0, HasVotedSince: false, LastView: var failed }
-                || input.View > failed + penalty) return member;
+            LeaderFailures own = input.FailuresOf(member);
+            if (!IsRecent(own, input) || (own.HasVotedSince && !(outlastsVotes && FitsInThird(own, input))))
+                return member;
         }
 
         return input.Draw(0);
+    }
+
+    private bool IsRecent(LeaderFailures failures, LeaderInput input) =>
+        failures.Count > 0 && input.View <= failures.LastView + penalty;
+
+    /// <summary>
+    /// Whether a voting node, those that failed later and the silent ones hold less than a third of the weight.
+    /// </summary>
+    /// <remarks>Without this cap, a period of asynchrony could leave only faulty nodes eligible. Their failures would
+    /// never be finalized, so the chain would stall until the penalties expire.</remarks>
+    private bool FitsInThird(LeaderFailures own, LeaderInput input)
+    {
+        (ulong skipped, ulong total) = (0, 0);
+        for (int member = 0; member < input.Weights.Count; member++)
+        {
+            LeaderFailures other = input.FailuresOf(member);
+            total += input.Weights[member];
+            if (IsRecent(other, input) && (!other.HasVotedSince || other.LastView >= own.LastView))
+                skipped += input.Weights[member];
+        }
+
+        return skipped <= (total - 1) / 3;
     }
 }

@@ -7,7 +7,7 @@ namespace FlowSim.HotStuff;
 /// Follows eventhandler/event_handler.go and engine/consensus/{message_hub,compliance}. The event loop takes no time
 /// here and handles inputs in arrival order; the simulator adds the time for validation and block building.
 /// </remarks>
-public sealed class Replica : ICore
+public sealed partial class Replica : ICore
 {
     private readonly NodeId self;
     private readonly KnownEpochs epochs;
@@ -30,6 +30,7 @@ public sealed class Replica : ICore
     private readonly LeaderChoice? leaders;
     private ConsensusRules rules = ConsensusRules.FlowGo;
     private UserTimeouts? userTimeouts;
+    private LateBuilding? late;
 
     public Replica(ReplicaStart start)
     {
@@ -88,6 +89,9 @@ public sealed class Replica : ICore
                 break;
             case InputKind.PublicationDue:
                 OnPublicationDue((Publication)input.Payload!, into);
+                break;
+            case InputKind.BuildDue:
+                BuildDeferred(now, into);
                 break;
             case InputKind.Received:
                 OnMessage(now, input.From, (Message)input.Payload!, into);
@@ -285,53 +289,24 @@ public sealed class Replica : ICore
         into.Report(new Notice.PartialTcAssembled(partial.View, partial.NewestQc));
         EnterBy(now, pacemaker.ProcessQc(partial.NewestQc), into);
         EnterBy(now, pacemaker.ProcessTc(partial.LastViewTc), into);
-        if (partial.View == pacemaker.CurrentView) BroadcastTimeout(into);
+        if (partial.View == pacemaker.CurrentView) BroadcastTimeout(now, into);
     }
 
     private void OnLocalTimeout(SimTime now, Effects into)
     {
-        BroadcastTimeout(into);
+        BroadcastTimeout(now, into);
         into.SetTimer(now + pacemaker.Timeouts.RebroadcastInterval);
     }
 
-    private void BroadcastTimeout(Effects into)
+    private void BroadcastTimeout(SimTime now, Effects into)
     {
+        // After timing out, a leader could no longer sign the block that it has deferred.
+        if (late is not null) BuildDeferred(now, into);
         View view = pacemaker.CurrentView;
         TimeoutDecision decision = safety.ProduceTimeout(view, pacemaker.NewestQc, EvidenceTc, ContextAt(view, null));
         if (decision.Timeout is not { } timeout) return;
         into.Report(new Notice.TimedOut(timeout));
         into.BroadcastToConsensus(timeout);
-    }
-
-    /// <summary>Proposes if this node leads the view and has the parent; the safety rules allow it once.</summary>
-    private void ProposeIfPrimary(SimTime now, Effects into)
-    {
-        View view = pacemaker.CurrentView;
-        if (leaders is null && epochs.Leader(view) != self) return;
-        QuorumCertificate qc = pacemaker.NewestQc;
-        if (forks.Find(qc.BlockId) is not { } parent || LeaderAfter(parent, view) != self) return;
-
-        Payload? payload = payloads?.Build(view, parent, into);
-        if (payload is null && payloads is not null) return;
-        Block block = Block.On(view, parent, qc, self, 0, payload, start.Keys?.Holds(view) != false);
-        if (start.SetsTimestamps) block = block.Stamped(now, parent);
-        block = leaders?.WithHistory(block, parent) ?? block;
-        var proposal = new Message.Proposal(block, EvidenceTc);
-        if (!safety.SignOwnProposal(proposal, ContextAt(view, self)).Granted) return;
-        SimTime target = cruise.TargetPublicationTime(view, now, parent);
-        into.Report(new Notice.Built(proposal.Block, target));
-        cruise.ObserveBuilt(proposal.Block, now, into);
-        unpublished.Add(proposal);
-        into.Publish(proposal, target);
-    }
-
-    /// <summary>Broadcasts a due proposal, even if the view has moved on (message_hub.go).</summary>
-    private void OnPublicationDue(Publication due, Effects into)
-    {
-        for (int i = unpublished.Count - 1; i >= 0; i--)
-            if (unpublished[i].Block.View == due.Proposal.Block.View) unpublished.RemoveAt(i);
-        into.Report(new Notice.Published(due.Proposal, due.Ready));
-        into.BroadcastToAll(due.Proposal);
     }
 
     private bool EnterBy(SimTime now, ViewChange? change, Effects into)

@@ -209,6 +209,7 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 /// Checks when leaders publish. If the parent is the controller's newest observed block, the target publication time
 /// counts from that observation; otherwise it is the build time. A disabled controller uses the build time plus its
 /// fallback delay. A node that is ever paused or has a clock offset is not checked, as its local time differs.
+/// Building late must not move the target, and must leave the lead time.
 /// </summary>
 internal sealed class PublicationTimes(Cast cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)
@@ -217,6 +218,8 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
     private readonly BlockId[] observed = new BlockId[cast.Nodes];
     private readonly BlockId[] taken = new BlockId[cast.Nodes];
     private readonly SimTime[] target = new SimTime[cast.Nodes];
+    private readonly long shortestLead = cast.Spec.AllRules.Select(rules => rules.BuildLead.Nanoseconds)
+        .Where(lead => lead > 0).Append(long.MaxValue).Min();
 
     public override IReadOnlyList<Type> Hears { get; } =
     [
@@ -255,9 +258,13 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
         built.TryAdd(due.Block.View, (entry.Node, due.Target, entry.At), out _);
         built.Prune(due.Block.View);
         CruiseControlConfig own = Cast.ParametersOf(entry.Node).CruiseControl;
-        SimTime expected = !own.Enabled ? entry.At + own.FallbackProposalDelay
+        SimTime couldBuild = entry.At - due.Wait;
+        SimTime expected = !own.Enabled ? couldBuild + own.FallbackProposalDelay
             : due.Block.ParentId == observed[entry.Node.Index] ? target[entry.Node.Index]
-            : entry.At;
+            : couldBuild;
+        if (due.Wait > SimDuration.Zero && expected > couldBuild && (expected - entry.At).Nanoseconds < shortestLead)
+            throw Broken(entry, due.Block.View, $"defers building until {entry.At.Nanoseconds} ns",
+                $"that leaves less than its lead time before the target of {expected.Nanoseconds} ns");
         if (due.Target != expected)
             throw Broken(entry, due.Block.View, $"schedules publication for {due.Target.Nanoseconds} ns",
                 $"the controller's target is {expected.Nanoseconds} ns");

@@ -59,7 +59,8 @@ public sealed record RunSpec
     internal bool ChoosesLeaders => AllRules.Any(rules => rules.ChoosesLeaders);
 
     /// <summary>Whether images have different leader rules, so that honest nodes may reject honest blocks.</summary>
-    public bool MayDisputeLeaders => AllRules.DistinctBy(rules => (rules.Leaders, rules.LeaderPenalty)).Skip(1).Any();
+    public bool MayDisputeLeaders =>
+        AllRules.DistinctBy(rules => (rules.Leaders, rules.LeaderPenalty, rules.PenaltyOutlastsVotes)).Skip(1).Any();
 
     /// <summary>Whether a node may be ejected, so that others stop reading its messages.</summary>
     internal bool MayEject =>

@@ -39,6 +39,10 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
             case Notice.Started { IsRestart: true }:
                 Add(at, node, Instant, "restarts");
                 break;
+            case Notice.Built { Wait.Nanoseconds: > 0 } built:
+                Add(at - built.Wait, node, Begin, "waits to build");
+                Add(at, node, Finish);
+                break;
             case Notice.Published published:
                 if (published.Ready < at)
                 {

@@ -69,7 +69,8 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
                 node.Set("consensus_cruisectl_target_proposal_dur_s", seen.Target.TotalSeconds);
                 break;
             case Notice.Published published:
-                node.Set("consensus_cruisectl_proposal_publication_delay_s", (entry.At - published.Ready).TotalSeconds);
+                node.Set("consensus_cruisectl_proposal_publication_delay_s",
+                    published.DelayUntil(entry.At).TotalSeconds);
                 break;
             case Notice.Finalized { Block: var block }:
                 Finalized(node, block);

@@ -9,6 +9,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class RulesFormat
 {
     private const long UsualPenalty = 500;
+    private const string UsualLead = "50ms";
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
@@ -19,21 +20,34 @@ internal static class RulesFormat
     private static readonly Field<LeaderRule> Name = new("name", LeaderName, "The rule.", Reputation);
 
     private static readonly Field<long> PenaltyKey = new("penalty", Scalars.Whole(0, 1_000_000),
-        "For how many views 'reputation' skips a failed leader, unless it signs a QC before; 0 gives flow-go's "
-        + "leaders.", FormattableString.Invariant($"{UsualPenalty}"));
+        "For how many views 'reputation' skips a failed leader; 0 gives flow-go's leaders.",
+        FormattableString.Invariant($"{UsualPenalty}"));
 
     private static readonly Setting<Parameters> Penalty = new Setting<Parameters, long>(PenaltyKey,
         parameters => (long)Of(parameters).LeaderPenalty,
         (parameters, views) => With(parameters, Of(parameters) with { LeaderPenalty = (ulong)views }));
 
+    private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Scalars.Truth,
+        "Whether signing a QC ends the penalty. If false, it does so only to keep two thirds of the weight eligible.",
+        "true");
+
+    private static readonly Setting<Parameters> Forgive = new Setting<Parameters, bool>(ForgiveKey,
+        parameters => !Of(parameters).PenaltyOutlastsVotes,
+        (parameters, forgives) => With(parameters, Of(parameters) with { PenaltyOutlastsVotes = !forgives }));
+
     private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(new("leaders",
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
-            LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey], LeaderRuleOf)),
+            LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], LeaderRuleOf)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         FlowGo)
     { OnWord = Reputation },
-        all => new LeaderRule(Of(all).Leaders, Of(all).LeaderPenalty),
-        (all, chosen) => With(all, Of(all) with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty }));
+        all => new LeaderRule(Of(all).Leaders, Of(all).LeaderPenalty, Of(all).PenaltyOutlastsVotes),
+        (all, chosen) => With(all, Of(all) with
+        {
+            Leaders = chosen.Own,
+            LeaderPenalty = chosen.Penalty,
+            PenaltyOutlastsVotes = chosen.OutlastsVotes,
+        }));
 
     private static readonly Setting<Parameters>[] Direct =
     [
@@ -42,6 +56,10 @@ internal static class RulesFormat
         Setting("finalize-on-qc", Scalars.Truth,
             "Nodes of all roles finalize on a QC, without waiting for a block that carries it.",
             rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
+        Setting("build-late", LeadTime(),
+            "The leader starts to build its block this long before the publication time, instead of on entering the "
+            + $"view; true is {UsualLead}. Building that takes longer delays the block.",
+            rules => rules.BuildLead, (rules, value) => rules with { BuildLead = value }),
         Leaders,
         Setting("controller", OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
             "Your own rule instead of cruise control's PID law.",
@@ -52,7 +70,7 @@ internal static class RulesFormat
     ];
 
     /// <summary>The consensus rule settings that <c>sweep</c> and <c>tune</c> can vary.</summary>
-    public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty];
+    public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty, Forgive];
 
     public static readonly Field<Func<Parameters, Parameters>> Key = new("rules",
         new Section<Func<Parameters, Parameters>>("consensus rules", Direct.Fields(),
@@ -72,15 +90,16 @@ internal static class RulesFormat
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
     /// <summary>
-    /// Writes a rule setting into a parameter set's YAML. A penalty is ignored unless the leader rule is reputation.
+    /// Writes a rule setting into a parameter set's YAML. Reputation's keys are ignored under another leader rule.
     /// </summary>
     public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
     {
         YamlMapping rules = set.Find(Key.Key) as YamlMapping ?? new YamlMapping(value.At, []);
         YamlNode? before = rules.Find(Leaders.Field.Key);
-        if (Is(Penalty, key) && before is YamlScalar { Text: not Reputation }) return set;
+        bool isOfReputation = Is(Penalty, key) || Is(Forgive, key);
+        if (isOfReputation && before is YamlScalar { Text: not Reputation }) return set;
         YamlMapping leaders = before as YamlMapping ?? new YamlMapping(value.At, []).With(Name.Key, before);
-        return set.With(Key.Key, Is(Penalty, key) ? rules.With(Leaders.Field.Key, leaders.With(key, value))
+        return set.With(Key.Key, isOfReputation ? rules.With(Leaders.Field.Key, leaders.With(key, value))
             : Is(Leaders, key) && value.Text is Reputation ? rules.With(key, leaders.With(Name.Key, value))
             : rules.With(key, value));
     }
@@ -101,8 +120,11 @@ internal static class RulesFormat
     /// Sets the consensus rules. flow-go's rules become null, so writing them explicitly does not change the run's
     /// cache key.
     /// </summary>
-    private static Parameters With(Parameters parameters, ConsensusRules rules) =>
-        parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
+    private static Parameters With(Parameters parameters, ConsensusRules rules)
+    {
+        if (rules.LeaderPenalty == 0) rules = rules with { PenaltyOutlastsVotes = false };
+        return parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
+    }
 
     private static Setting<Parameters, T> Setting<T>(string key, Shape<T> shape, string description,
         Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
@@ -112,10 +134,22 @@ internal static class RulesFormat
     private static LeaderRule LeaderRuleOf(Values at)
     {
         LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
-        if (!at.Has(PenaltyKey)) return rule;
-        return rule.Name is Reputation
-            ? rule with { Penalty = (ulong)at.Get(PenaltyKey) }
-            : throw at.Error($"'penalty' applies only to '{Reputation}', not to '{rule.Name}'; remove it", PenaltyKey);
+        if (rule.Name is Reputation)
+            return new LeaderRule(null, (ulong)at.Or(PenaltyKey, UsualPenalty), !at.Or(ForgiveKey, true));
+        return Array.Find<Field>([PenaltyKey, ForgiveKey], at.Has) is { } key
+            ? throw at.Error($"'{key.Key}' applies only to '{Reputation}', not to '{rule.Name}'; remove it", key)
+            : rule;
+    }
+
+    /// <summary>Parses a lead time, or a boolean as for the other rules.</summary>
+    private static ScalarShape<SimDuration> LeadTime()
+    {
+        ScalarShape<SimDuration> time = Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(60));
+        return new ScalarShape<SimDuration>($"true, false or a lead time such as {UsualLead}",
+            text => !Scalars.Truth.Takes(Yaml.Word(text)) ? time.Parse(text)
+                : Scalars.Truth.Parse(text) ? time.Parse(UsualLead) : SimDuration.Zero,
+            () => new() { ["anyOf"] = new JsonArray(Scalars.Truth.Schema(false), time.Schema(false)) },
+            "true, false or a duration, 1ms to 1m", lead => lead == SimDuration.Zero ? "false" : time.TextOf(lead));
     }
 
     private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
@@ -150,7 +184,7 @@ internal static class RulesFormat
         }
     }
 
-    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty)
+    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty, bool OutlastsVotes = false)
     {
         public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);
     }

@@ -22,6 +22,9 @@ internal static class RuleEvaluation
     public static string[] Price(OnRecord records) => !Compares(records.Scenario) || records.IsStudy ? [] :
     [
         PipelineMetrics.MessagesPerBlock.Name,
+        .. records.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
+            && records.Runs.Any(one => one.Record.Measurement[BlockShares.Min.Name] is not null)
+            ? (string[])[BlockShares.Min.Name] : [],
         .. LeaderOnlyFinality(records.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
     ];
 

@@ -47,7 +47,8 @@ scenarios:
         rules:
           broadcast-qc: true
           finalize-on-qc: true
-          leaders: { name: reputation, penalty: 20 }
+          build-late: 30ms
+          leaders: { name: reputation, penalty: 20, forgive-on-vote: false }
           controller: flow-go
           timeouts: flow-go
       - { name: uncontrolled, cruise-ctl-enabled: false, cruise-ctl-fallback-proposal-duration: 300ms }

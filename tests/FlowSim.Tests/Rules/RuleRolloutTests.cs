@@ -41,6 +41,11 @@ public sealed class RuleRolloutTests
             .Answer, Does.StartWith("The new rules (not in flow-go) can ship node by node if old nodes relay QC"));
 
     [Test, Long]
+    public void Building_late_can_ship_node_by_node() => Assert.That(
+        Simulate.Yaml(Study("build-late: true", "strategies: [rolling]")).Scenarios.Single().Answer,
+        Does.StartWith("The new rules (not in flow-go) can ship node by node").And.Not.Contain("relay"));
+
+    [Test, Long]
     public void Under_a_protocol_version_rules_begin_at_the_activation_view()
     {
         RunSpec spec = RuleRegistry.During(

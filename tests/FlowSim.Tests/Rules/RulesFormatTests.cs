@@ -9,7 +9,7 @@ public sealed class RulesFormatTests
     public void Flow_gos_rules_have_one_run_id_however_they_are_written()
     {
         string[] ids = [.. Runs("sets: [ { name: a }, { name: b, rules: {} }, { name: c, rules: { leaders: "
-            + "{ penalty: 0 }, broadcast-qc: false, timeouts: flow-go } }, "
+            + "{ penalty: 0, forgive-on-vote: false }, build-late: false, broadcast-qc: false, timeouts: flow-go } }, "
             + "{ name: d, rules: { broadcast-qc: true } } ]").Select(run => run.Id)];
         Assert.That(ids[..3], Is.All.EqualTo(ids[0]));
         Assert.That(ids[3], Is.Not.EqualTo(ids[0]));
@@ -38,6 +38,19 @@ public sealed class RulesFormatTests
             new() { BroadcastsQc = true, LeaderPenalty = 40 },
         ]));
 
+    [Test]
+    public void Build_late_takes_a_boolean_or_a_lead_time() => Assert.That(
+        Runs("sweep: { build-late: [false, true, 0.2s] }").Select(run => run.Spec.Parameters.Rules?.BuildLead),
+        Is.EqualTo((SimDuration?[])[null, SimDuration.FromMilliseconds(50), SimDuration.FromMilliseconds(200)]));
+
+    [Test]
+    public void A_sweep_varies_whether_votes_forgive() => Assert.That(
+        Runs("sweep: { forgive-on-vote: [true, false], penalty: [40] }").Select(run => run.Spec.Parameters.Rules),
+        Is.EqualTo((ConsensusRules[])
+            [new() { LeaderPenalty = 40 }, new() { LeaderPenalty = 40, PenaltyOutlastsVotes = true }]));
+
+    [TestCase("build-late: 0s", "1ms")]
+    [TestCase("leaders: { name: flow-go, forgive-on-vote: no }", "'forgive-on-vote' applies only to 'reputation'")]
     [TestCase("leaders: reputaton", "unknown leader rule 'reputaton'; this program has flow-go, reputation.")]
     [TestCase("controller: mine", "rules.Controller<YourRule>(\"mine\"); 'flowsim new rule' writes an example")]
     [TestCase("leaders: { name: flow-go, penalty: 5 }", "'penalty' applies only to 'reputation'")]

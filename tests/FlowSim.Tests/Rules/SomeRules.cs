@@ -3,13 +3,16 @@ namespace FlowSim.Tests.Rules;
 /// <summary>Runs and scenarios with other consensus rules.</summary>
 internal static class SomeRules
 {
-    public static readonly string[] Names = ["broadcast-qc", "finalize-on-qc", "early", "reputation", "all"];
+    public static readonly string[] Names =
+        ["broadcast-qc", "finalize-on-qc", "early", "reputation", "unforgiving", "build-late", "all"];
 
     public static RunSpec Under(this RunSpec spec, string name) => spec.Under(new ConsensusRules
     {
         BroadcastsQc = name is "broadcast-qc" or "early" or "all",
         FinalizesOnQc = name is "finalize-on-qc" or "early" or "all",
-        LeaderPenalty = name is "reputation" or "all" ? 50UL : 0,
+        LeaderPenalty = name is "reputation" or "unforgiving" or "all" ? 50UL : 0,
+        PenaltyOutlastsVotes = name is "unforgiving" or "all",
+        BuildLead = SimDuration.FromMilliseconds(name is "build-late" or "all" ? 25 : 0),
     });
 
     public static RunSpec Under(this RunSpec spec, ConsensusRules rules) => spec with
@@ -31,6 +34,13 @@ internal static class SomeRules
         List<TraceEvent> trace = [];
         Simulation.Run(spec, [new Listener(trace.Add), .. OracleCatalogue.All(spec)]);
         return trace;
+    }
+
+    /// <summary>The metrics of a run, after ten views.</summary>
+    public static Measurement Measure(this RunSpec spec)
+    {
+        var observer = new RunObserver(new RunKey("rules", "set", spec.Seed), spec, 10);
+        return observer.Measure(Simulation.Run(spec, [observer]));
     }
 
     /// <summary>The blocks that a node finalizes, with the time of each.</summary>

@@ -1,0 +1,76 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Oracles;
+using MathNet.Numerics.Distributions;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Chain quality: whether each node proposes finalized blocks in proportion to its weight.</summary>
+/// <remarks>
+/// In 800 healthy views of 94 nodes, chance alone gives some node about 25% of its share. So a node's blocks are
+/// compared with the views that the weighted lottery gave it, which removes that noise. Views also fail at random, so
+/// only significant shortfalls count. A user's leader rule may ignore the lottery, and is also tested against the
+/// weights themselves.
+/// </remarks>
+internal sealed class BlockShares(Cast cast, ObservedCommittee committee)
+{
+    public static readonly MetricDefinition Min = new("block-share-min", "share",
+        "The smallest ratio of a node's share of finalized blocks to its share of weight, among honest consensus nodes "
+        + "that never go offline, after the warm-up. To remove sampling noise, the views that flow-go's weighted draw "
+        + "gives a node represent its weight, and only significant shortfalls count (binomial test, 1% per run). It is "
+        + "1 without any, so runs with under five views per node can miss one.",
+        Criterion.Absolute(Good.Higher, 0.1, MarginReasons.Chosen), Unfinished.Nothing, 2)
+    { Label = "lowest block share by weight", IsOccasional = true };
+
+    private const double Alpha = 0.01;
+
+    private readonly Tally[] nodes = new Tally[cast.Nodes];
+    private readonly bool hasUserRule = cast.Spec.AllRules.Any(rules => rules.Leaders is not null);
+
+    public void Heard(int node, Notice notice)
+    {
+        nodes[node].HasStarted |= notice is Notice.Started;
+        nodes[node].WasOffline |= notice is not Notice.Started { IsRestart: false };
+    }
+
+    /// <summary>Counts a block when the first node finalizes it, and the failed views since its parent.</summary>
+    public void Finalized(Block block)
+    {
+        if (block.View.Value < committee.FirstCounted) return;
+        nodes[block.Proposer.Index].Blocks++;
+        View first = View.Max(block.Qc.View.Next, new View(committee.FirstCounted));
+        for (View view = first; view <= block.View; view = view.Next)
+        {
+            if (cast.Epochs.Leader(view) is not { } drawn) continue;
+            nodes[drawn.Index].Drawn++;
+            if (view == block.View && drawn == block.Proposer) nodes[drawn.Index].Kept++;
+        }
+
+        if (!hasUserRule || cast.CommitteeAt(block.View) is not { } members) return;
+        for (int member = 0; member < members.Size; member++)
+            nodes[members.Members[member].Index].Weight += members.WeightOf(member) / (double)members.TotalWeight;
+    }
+
+    public void Report(MetricSheet sheet)
+    {
+        Tally[] online =
+            [.. nodes.Where((one, node) => one.HasStarted && !one.WasOffline && cast.IsHonest(new NodeId(node)))];
+        (int blocks, double drawn) = (online.Sum(one => one.Blocks), online.Sum(one => one.Drawn));
+        if (blocks == 0 || drawn == 0) return;
+        (double kept, double weight) = (online.Sum(one => one.Kept) / drawn, online.Sum(one => one.Weight));
+        double level = Alpha / online.Length / (hasUserRule ? 2 : 1);
+        sheet.Put(Min, online.Min(one =>
+            IsShort(one.Blocks, one.Drawn, kept) ? one.Blocks / (blocks * (one.Drawn / drawn))
+            : hasUserRule && IsShort(one.Blocks, blocks, one.Weight / weight)
+                ? one.Blocks / (blocks * (one.Weight / weight))
+                : 1));
+
+        bool IsShort(int count, int trials, double chance) =>
+            count < trials * chance && Binomial.CDF(chance, trials, count) < level;
+    }
+
+    /// <summary>One node's counts.</summary>
+    /// <param name="Drawn">The views for which flow-go's lottery drew it.</param>
+    /// <param name="Kept">Those of them in which its block was finalized.</param>
+    /// <param name="Weight">Its share of the weight, summed over all blocks.</param>
+    private record struct Tally(int Blocks, int Drawn, int Kept, double Weight, bool HasStarted, bool WasOffline);
+}

@@ -1,0 +1,91 @@
+# Every way to shorter latency, as a client sees it. Takes about 10 CPU-minutes with --no-oracles.
+format: 2
+scenarios:
+  - &ranking
+    name: ranking
+    question: Which changes shorten a transaction's time to finality and to seal most?
+    profile: mainnet-2026
+    nodes: { access: 5 }
+    epoch: { views: 300, target-view-time: 800ms }
+    duration: { epochs: 1 }
+    warmup-views: 50
+    conditions:
+      - { name: tenth-offline, faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ] }
+      - name: slow-links
+        faults: [ { slow-link: { extra: 300ms }, from: { role: consensus, share: 10% }, during: 0s.. } ]
+      - name: mute-leaders               # they vote, but nobody receives their blocks
+        liars:
+          - { selective-sender: { nodes: [consensus-005] }, to: { nodes: [consensus-005] } }
+          - { selective-sender: { nodes: [consensus-015] }, to: { nodes: [consensus-015] } }
+          - { selective-sender: { nodes: [consensus-025] }, to: { nodes: [consensus-025] } }
+          - { selective-sender: { nodes: [consensus-035] }, to: { nodes: [consensus-035] } }
+          - { selective-sender: { nodes: [consensus-045] }, to: { nodes: [consensus-045] } }
+          - { selective-sender: { nodes: [consensus-055] }, to: { nodes: [consensus-055] } }
+          - { selective-sender: { nodes: [consensus-065] }, to: { nodes: [consensus-065] } }
+          - { selective-sender: { nodes: [consensus-075] }, to: { nodes: [consensus-075] } }
+          - { selective-sender: { nodes: [consensus-085] }, to: { nodes: [consensus-085] } }
+    decides: [tx-finality-p50, tx-seal-p50, tx-finality-p99, lost-views]
+    seeds: 1..3
+    sets:
+      - name: shipped
+      # No release: restarts, or a transaction that changes the views per epoch.
+      - { name: two-flags, flags: &flags --hotstuff-proposal-duration=100ms --chunk-request-interval=100ms }
+      - { name: views-600ms, epoch: &short { target-view-time: 600ms } }
+      - { name: flags-and-views, flags: *flags, epoch: *short }
+      # A node-by-node release.
+      - { name: lower-gain, constants: &gain { KI: 0.06 } }
+      - { name: build-late, rules: &late { build-late: 50ms } }
+      - { name: flags-gain-late, flags: *flags, constants: *gain, rules: *late }
+      - &proposed { name: proposed, flags: *flags, epoch: *short, constants: *gain, rules: *late }
+      # A protocol change.
+      - { name: early-finality, hotstuff-min-timeout: 1500ms, rules: { broadcast-qc: true, finalize-on-qc: true } }
+      - name: everything
+        flags: *flags
+        epoch: *short
+        constants: *gain
+        hotstuff-min-timeout: 1500ms
+        rules:
+          build-late: 50ms
+          broadcast-qc: true
+          finalize-on-qc: true
+          leaders: { name: reputation, forgive-on-vote: false }
+
+  - <<: *ranking
+    name: confirmation
+    question: Does the proposed set hold up on seeds that did not select it?
+    seeds: 101..108
+    sets: &pair [ { name: shipped }, *proposed ]
+
+  - <<: *ranking
+    name: stress
+    question: Where does the proposed set do worse than flow-go's?
+    conditions:
+      - { name: quarter-offline, faults: [ { crash: { role: consensus, share: 25% }, during: 0s.. } ] }
+      - { name: outage, faults: [ { crash: { role: consensus, share: 40% }, during: 50s..80s } ] }
+      - name: slow-collectors
+        faults: [ { slow-link: { extra: 300ms }, from: { role: collection, share: 20% }, during: 0s.. } ]
+      - { name: slow-building, processing: { build: 300ms } }
+      - { name: busy, pipeline: { workload: { rate: 20 } }, processing: { execute-block: 167ms, verify-chunk: 1s } }
+      - { name: slow-execution, processing: { execute-block: 650ms } }
+    decides: [tx-finality-p50, tx-seal-p50, lost-views, epoch-end-error]
+    seeds: 101..103
+    sets: *pair
+
+  # For `flowsim sensitivity`, which repeats these runs under each alternative of the profile.
+  - name: assumptions
+    question: Does any assumption of the model reverse the gain?
+    profile: mainnet-2026
+    nodes: { access: 5 }
+    epoch: { views: 150, target-view-time: 800ms }
+    duration: { epochs: 1 }
+    warmup-views: 20
+    decides: [tx-finality-p50]
+    seeds: 101..102
+    sets: *pair
+
+  - name: ship-build-late
+    question: Can building late ship node by node?
+    profile: mainnet-2026
+    nodes: { consensus: 20, collection: 2, execution: 3, verification: 3, access: 1 }
+    seeds: 1..20
+    upgrade-study: { strategies: [rolling], change: { rules: *late } }

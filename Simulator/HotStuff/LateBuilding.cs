@@ -1,0 +1,35 @@
+namespace FlowSim.HotStuff;
+
+/// <summary>A leader's wait until shortly before its publication time (<see cref="ConsensusRules.BuildLead"/>).
+/// </summary>
+/// <remarks>It waits once per view and parent. Nothing is signed before the wait ends, so nothing is persisted.
+/// </remarks>
+internal sealed class LateBuilding
+{
+    private (View View, BlockId Parent) planned;
+    private SimTime since;
+    private SimDuration wait;
+    private bool isWaiting;
+
+    /// <summary>Whether a block must not be built yet. The first call for it sets the timer.</summary>
+    public bool Defers(SimTime now, View view, BlockId parent, SimTime until, Effects into)
+    {
+        if (planned == (view, parent)) return isWaiting;
+        (planned, since, isWaiting) = ((view, parent), now, until > now);
+        wait = isWaiting ? until - now : SimDuration.Zero;
+        if (isWaiting) into.SetTimer(TimerKind.Build, until);
+        return isWaiting;
+    }
+
+    /// <summary>Ends the wait. Returns false if the leader is not waiting in this view.</summary>
+    public bool End(SimTime now, View view)
+    {
+        if (!isWaiting || planned.View != view) return false;
+        // A pause of the process or a step of its clock does not lengthen the wait.
+        (wait, isWaiting) = (SimDuration.Max(SimDuration.Min(wait, now - since), SimDuration.Zero), false);
+        return true;
+    }
+
+    /// <summary>How long the leader waited before it built a block.</summary>
+    public SimDuration WaitOf(Block block) => planned == (block.View, block.ParentId) ? wait : SimDuration.Zero;
+}

@@ -1,0 +1,46 @@
+namespace FlowSim.HotStuff;
+
+/// <content>The leader's part: building a proposal and publishing it.</content>
+public sealed partial class Replica
+{
+    /// <summary>Proposes if this node leads the view and has the parent; the safety rules allow it once.</summary>
+    private void ProposeIfPrimary(SimTime now, Effects into)
+    {
+        View view = pacemaker.CurrentView;
+        if (leaders is null && epochs.Leader(view) != self) return;
+        QuorumCertificate qc = pacemaker.NewestQc;
+        if (forks.Find(qc.BlockId) is not { } parent || LeaderAfter(parent, view) != self) return;
+        if (rules.BuildLead > SimDuration.Zero && (late ??= new LateBuilding()).Defers(
+            now, view, parent.Id, cruise.TargetPublicationTime(view, now, parent) - rules.BuildLead, into)) return;
+
+        Payload? payload = payloads?.Build(view, parent, into);
+        if (payload is null && payloads is not null) return;
+        Block block = Block.On(view, parent, qc, self, 0, payload, start.Keys?.Holds(view) != false);
+        if (start.SetsTimestamps) block = block.Stamped(now, parent);
+        block = leaders?.WithHistory(block, parent) ?? block;
+        var proposal = new Message.Proposal(block, EvidenceTc);
+        if (!safety.SignOwnProposal(proposal, ContextAt(view, self)).Granted) return;
+        SimDuration wait = WaitOf(block);
+        SimTime target = cruise.TargetPublicationTime(view, now - wait, parent);
+        into.Report(new Notice.Built(proposal.Block, target) { Wait = wait });
+        cruise.ObserveBuilt(proposal.Block, now, into);
+        unpublished.Add(proposal);
+        into.Publish(proposal, target);
+    }
+
+    private void BuildDeferred(SimTime now, Effects into)
+    {
+        if (late!.End(now, pacemaker.CurrentView)) ProposeIfPrimary(now, into);
+    }
+
+    private SimDuration WaitOf(Block block) => late?.WaitOf(block) ?? SimDuration.Zero;
+
+    /// <summary>Broadcasts a due proposal, even if the view has moved on (message_hub.go).</summary>
+    private void OnPublicationDue(Publication due, Effects into)
+    {
+        for (int i = unpublished.Count - 1; i >= 0; i--)
+            if (unpublished[i].Block.View == due.Proposal.Block.View) unpublished.RemoveAt(i);
+        into.Report(new Notice.Published(due.Proposal, due.Ready) { Wait = WaitOf(due.Proposal.Block) });
+        into.BroadcastToAll(due.Proposal);
+    }
+}
