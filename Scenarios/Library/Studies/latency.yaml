@@ -89,3 +89,21 @@ scenarios:
     nodes: { consensus: 20, collection: 2, execution: 3, verification: 3, access: 1 }
     seeds: 1..20
     upgrade-study: { strategies: [rolling], change: { rules: *late } }
+
+  - name: slow-leaders
+    question: What do the protocol changes cost slow, honest nodes under flow-go's timeout?
+    profile: mainnet-2026
+    nodes: { consensus: 40, collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 1000, target-view-time: 800ms }
+    duration: { epochs: 1 }
+    warmup-views: 200
+    faults:
+      - slow-link: { extra: 300ms }
+        from: { nodes: [consensus-001, consensus-011, consensus-021, consensus-031] }
+        during: 0s..
+    decides: [lost-views, block-share-min]
+    seeds: 1..8
+    sets:
+      - name: shipped
+      - { name: early-finality, rules: &early { broadcast-qc: true, finalize-on-qc: true } }
+      - { name: with-reputation, rules: { <<: *early, leaders: { name: reputation, forgive-on-vote: false } } }

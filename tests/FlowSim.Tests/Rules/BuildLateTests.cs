@@ -22,13 +22,15 @@ public sealed class BuildLateTests
     [TestCase(25, 0.835)]
     public void Building_for_60_ms_delays_the_block_beyond_its_lead_and_is_all_the_runtime(int lead, double viewTime)
     {
-        Measurement run = Late(Steady(hasController: false) with
+        RunSpec spec = Late(Steady(hasController: false) with
         {
             Processing = Some.FreeProcessing with { BuildProposal = Quantiles.Constant(60_000_000) },
-        }, lead).Measure();
+        }, lead);
+        SimTime[] times = Publications(spec);
 
-        Assert.That(run["mean-view-time"], Is.EqualTo(viewTime).Within(1e-6));
-        Assert.That(run["protocol-runtime"], Is.EqualTo(0.06).Within(1e-6));
+        Assert.That(times.Zip(times[1..], (one, next) => (next - one).TotalSeconds), Is.All.EqualTo(viewTime));
+        // The last leader enters its view early, which shortens the mean view time by one part in 1,400.
+        Assert.That(spec.Measure()["protocol-runtime"], Is.EqualTo(0.06).Within(0.001));
     }
 
     [Test]

@@ -58,7 +58,7 @@ public sealed class ChainQualityTests
     [TestCase(1, new[] { 1, 2, 3, 4, 5 })]
     public void If_all_have_failed_only_the_silent_and_the_latest_third_are_skipped(int silent, int[] eligible)
     {
-        CommittedEpoch epoch = new NodeDirectory(Some.World(7, views: 200)).Epochs.Newest;
+        CommittedEpoch epoch = new NodeDirectory(Some.World(7, views: 200)).Epochs.All[0];
         FailedLeaders failed = new(default, [.. Enumerable.Range(0, 7).Select(member =>
             (epoch.Committee.Members[member], new LeaderFailures(1, (ulong)member + 1, member >= silent)))]);
         var rule = new LeaderReputation(500, outlastsVotes: true);
@@ -66,6 +66,12 @@ public sealed class ChainQualityTests
             .Select(view => rule.Leader(new LeaderInput(new View((ulong)view), epoch, failed))).Distinct(),
             Is.EquivalentTo(eligible));
     }
+
+    [Test]
+    public void Nodes_that_differ_in_forgiving_may_dispute_leaders() => Assert.That((Some.World() with
+    {
+        ImageParameters = [Some.World().Under("reputation").Parameters, Some.World().Under("unforgiving").Parameters],
+    }).MayDisputeLeaders);
 
     private static ScenarioResult Run(string keys) => Simulate.Yaml($$"""
         format: 2
