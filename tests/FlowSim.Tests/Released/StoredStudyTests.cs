@@ -307,7 +307,8 @@ public sealed class StoredStudyTests
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), "answer").Where(change =>
             !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
             Is.Empty, scenario);
-        Assert.That(Scenario(now)["notStored"], Is.Null, scenario);
+        Assert.That(Scenario(now)["notStored"]?.ToJsonString(),
+            Is.EqualTo(scenario is "own/own" ? """["block-shares"]""" : null), scenario);
     }
 
     /// <summary>Compares the released columns of a table, except those that name the file and the build.</summary>

@@ -39,8 +39,8 @@ public sealed class RunCommandTests
         foreach (MetricDefinition metric in MetricCatalogue.All)
         {
             Assert.That(summary.Contains($"| {metric.Name} ", StringComparison.Ordinal),
-                Is.EqualTo(!metric.IsOccasional || metric.Name is "off-schedule" or "schedule-drift" or "block-share-min"),
-                metric.Name);
+                Is.EqualTo(!metric.IsOccasional
+                    || metric.Name is "off-schedule" or "schedule-drift" or "block-share-min"), metric.Name);
         }
 
         Assert.That(tiny.Result().All("expectations").Select(one =>
