@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Specs;
@@ -23,17 +24,41 @@ internal static class HaltEstimator
     }
 
     /// <summary>A run's estimate of a metric; null if it has none.</summary>
-    public static double? Of(this RiskBasis? basis, MetricDefinition metric) => basis is not RiskBasis.Counted run
-        ? null
+    public static double? Of(this RiskBasis? basis, MetricDefinition metric) =>
+        basis is RiskBasis.Weighted mixed ? mixed.Terms.Sum(term => term.Chance * term.Run.Of(metric))
+        : basis is not RiskBasis.Counted run ? null
         : metric == WindowMetrics.HaltRisk ? Risk(run)
         : metric == WindowMetrics.Downtime ? run.PlannedSeconds + Risk(run) * run.OutageSeconds
         : null;
+
+    /// <summary>A run with its observed values instead of estimates, for a comparison with direct runs. Those rarely
+    /// show a small risk, so they would seem safer than an estimate.</summary>
+    public static Measurement Observed(Measurement run, RiskBasis.Direct why) =>
+        run.Risk is not RiskBasis.Counted ? run : run with
+        {
+            Risk = why,
+            Values = [.. run.Values.Select(value => ObservedAs(value.Name) is { } metric
+                && run.Find(metric.Name) is { } seen ? new MetricValue(value.Name, seen.Value, seen.Bound) : value)],
+        };
+
+    /// <summary>A counted or weighted basis at another share of changed chunks.</summary>
+    public static RiskBasis At(this RiskBasis basis, double share) => basis is RiskBasis.Weighted mixed
+        ? new RiskBasis.Weighted([.. mixed.Terms.Select(term => (term.Chance, term.Run with { Share = share }))])
+        : (RiskBasis.Counted)basis with { Share = share };
+
+    /// <summary>A seed's basis over the conditions that have a chance; null unless each was counted, with a recovery
+    /// and for the same release.</summary>
+    public static RiskBasis.Weighted? WeightedOf(Measurement run) =>
+        run is { Terms.Count: > 0, Risk: RiskBasis.Counted own } && run.Terms.All(term => term.Run is
+        { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } one } && one.Share == own.Share)
+            ? new([.. run.Terms.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))])
+            : null;
 
     /// <summary>The estimates of counted runs at another share of changed chunks, as runs to be compared.</summary>
     public static SetOfRuns At(SetOfRuns set, double share) => new(set.Name,
     [
         .. from run in set.Runs
-           let basis = (RiskBasis.Counted)run.Risk! with { Share = share }
+           let basis = run.Risk!.At(share)
            select run with
            {
                Risk = basis,
@@ -64,13 +89,25 @@ internal static class HaltEstimator
                 set.UnseenOutage ?? OutageLength.Unseen(set.Runs)))).Sum();
     }
 
+    private static MetricDefinition? ObservedAs(string estimate) =>
+        estimate.Equals(WindowMetrics.HaltRisk.Name, StringComparison.Ordinal) ? WindowMetrics.Halted
+        : estimate.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal) ? DivergenceMetrics.SealingLost
+        : null;
+
     private static double Risk(RiskBasis.Counted run) =>
         run.Share == 1 ? Math.Min(1, run.Critical) : 1 - GoMath.Pow(1 - run.Share, run.Critical);
 
     private static double? Worst(IEnumerable<Measurement> runs, MetricDefinition metric)
     {
         if (runs.Any(run => run.Risk.Of(metric) is null)) return null;
-        RiskBasis.Counted[] counted = [.. runs.Select(run => (RiskBasis.Counted)run.Risk!)];
+        return runs.First().Risk is RiskBasis.Weighted first
+            ? first.Terms.Select((term, i) => term.Chance
+                * AtCap([.. runs.Select(run => ((RiskBasis.Weighted)run.Risk!).Terms[i].Run)], metric)).Sum()
+            : AtCap([.. runs.Select(run => (RiskBasis.Counted)run.Risk!)], metric);
+    }
+
+    private static double? AtCap(RiskBasis.Counted[] counted, MetricDefinition metric)
+    {
         int cap = Cap(counted);
         return counted.Max(run => (run with { Critical = cap }).Of(metric));
     }

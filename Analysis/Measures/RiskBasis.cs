@@ -14,4 +14,7 @@ internal abstract record RiskBasis
     /// <param name="OutageSeconds">The assumed length of a halt; null if nobody repairs it.</param>
     public sealed record Counted(
         double Share, int Critical, int Transition, double PlannedSeconds, double? OutageSeconds) : RiskBasis;
+
+    /// <summary>The critical chunks of one seed under each condition, with the condition's probability.</summary>
+    public sealed record Weighted(IReadOnlyList<(double Chance, Counted Run)> Terms) : RiskBasis;
 }

@@ -22,7 +22,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 
     public static readonly MetricDefinition Transition = new("transition-chunks", "chunks",
         "Chunks that are finalized but unsealed at some time while execution and verification nodes leave the old "
-        + "image. No other chunk can be critical.", Criterion.HowOften, Unfinished.Nothing, 1)
+        + "image, plus those of 30 s for an unobserved backlog.", Criterion.HowOften, Unfinished.Nothing, 1)
     { IsOccasional = true, Label = "transition chunks" };
 
     public static readonly MetricDefinition PlannedDowntime = new("planned-downtime", "s",
@@ -56,6 +56,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             _ when spec.Nodes.Any(node => node.FirstEpoch > 0) => "joiners",
             _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",
             { Pipeline: { Sealing.EmergencySealing: true } or { EmergencySealers: not null } } => "emergency sealing",
+            { Upgrade: { Runbook.TriesEmergencySealing: true } or { Drain.AutoUpgrades: > 0 } } => "emergency sealing",
             { Pipeline.Verification.DescendantApproval: false } => "withheld approvals",
             _ when upgrade.RealTime is not null => "time compression",
             _ when upgrade.Acts.Count + upgrade.Recoveries.Count > 0 => "scripted operator actions",
@@ -113,7 +114,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         public void On(in TraceEvent entry)
         {
             HasFault |= entry.Notice is Notice.ChunkFault;
-            isRepaired |= entry.Notice is Notice.StepTaken;
+            isRepaired |= entry.Notice is Notice.StepTaken or Notice.Mended;
             if (entry.Notice is Notice.Finalized { Block.Payload: Payload.Main payload })
                 sealing.Reach(payload.LastSeal.Height, entry.At);
         }

@@ -6,6 +6,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Follows the verdicts on each chunk, in a run whose release changes them all.</summary>
 internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
 {
+    /// <summary>The backlog that the transition allows for, although the run had none. ASSUMPTION.</summary>
+    private const double AllowanceSeconds = 30;
+
     private readonly Dictionary<BlockId, (ResultId Id, Verdicts[] Chunks)> results = [];
 
     /// <summary>The finalized blocks; the first has height 1.</summary>
@@ -18,6 +21,7 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
 
     private (int From, int Until) transition = (int.MaxValue, 0);
     private int sealedBlocks;
+    private SimTime finalizedAt;
     private bool hasFork;
     private (int Critical, int Transition)? counted;
 
@@ -66,6 +70,7 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
             case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
                 when block.Height.Value > (ulong)chain.Count:
                 chain.Add(block.Id);
+                finalizedAt = entry.At;
                 sealedBlocks = (int)payload.LastSeal.Height.Value;
                 if (old.Count == 0) counted = Tally(transition.Until, isOver: false);
                 if (counted is not null || hasFork) stop();
@@ -90,7 +95,9 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
             }
         }
 
-        return (critical, all);
+        if (all == 0) return (0, 0);
+        double perSecond = (double)all / (until - transition.From) * chain.Count / finalizedAt.TotalSeconds;
+        return (critical, all + (int)(AllowanceSeconds * perSecond));
     }
 
     private sealed record Verdicts(HashSet<int> Approvers, HashSet<int> Refusers);

@@ -27,6 +27,7 @@ internal static class HaltRiskFindings
     /// <summary>The arms whose halts are improbable at either end of the estimate's confidence interval.</summary>
     public static IEnumerable<Occurrence> Contradicted(ScenarioResult result) =>
         from arm in result.HaltRisk?.Estimated ?? []
+        where arm.Condition is not ArmHaltRisk.ByChance
         let risk = arm.AsWritten!.Risk
         let halts = arm.Halts
         where Math.Min(Binomial.CDF(risk.Low!.Value, halts.Total, halts.Events),

@@ -13,7 +13,8 @@ internal static class HaltRiskSweep
     public static readonly IReadOnlyList<Column<Point>> Columns =
     [
         new("set", "The arm.", row => row.Arm.Set),
-        new("condition", "The condition; `calm` is the base case.", row => row.Arm.Condition),
+        new("condition", $"The condition, or `{ArmHaltRisk.ByChance}`; `calm` is the base case.",
+            row => row.Arm.Condition),
         new("chunks-affected", "The share of changed chunks, from 0 to 1.", row => row.Share),
         new("metric", "`halt-risk`, or `expected-downtime` under this condition alone.", row => row.Metric.Name),
         new("unit", "Its unit.", row => row.Metric.Unit),

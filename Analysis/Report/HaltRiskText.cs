@@ -26,7 +26,9 @@ internal static class HaltRiskText
         };
 
         string Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
-            + $"{Digits.Under(result.Conditions[0], result)}: above {Percent(one.Share)} of chunks, {one.Above} "
+            + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
+                : Digits.Under(result.Conditions[0], result))
+            + $": above {Percent(one.Share)} of chunks, {one.Above} "
             + $"overtakes {one.Below}" + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
     }
 
@@ -51,7 +53,7 @@ internal static class HaltRiskText
             .Distinct(StringComparer.Ordinal).ToArray() is [_, ..] outages
             ? $", and that a halt lasts {Joined(outages, "or")}"
             : "")
-        + ". Their intervals assume a cap: all chunks that a run had unsealed during the restarts.";
+        + ". Their intervals assume a cap: all chunks that a run had unsealed during the restarts, plus 30 s.";
 
     private static string Answer(ShareRisk at) => $"If {DowntimeText.Percent(at.Share)} of chunks change, the "
         + $"estimated halt risk is {Percent(at.Risk.Value)} ({Interval(at.Risk, Percent)})"

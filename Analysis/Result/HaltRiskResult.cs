@@ -6,8 +6,9 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>Halt risk and downtime by share of changed chunks, estimated from critical chunks.</summary>
-/// <param name="Arms">Each set under each condition.</param>
-/// <param name="BreakEvens">The shares at which another set has the least expected downtime in the base case.</param>
+/// <param name="Arms">Each set under each condition, and then weighted by the conditions' chances.</param>
+/// <param name="BreakEvens">The shares at which another set has the least expected downtime: weighted if
+/// possible, otherwise in the base case.</param>
 public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyList<ShareBreakEven> BreakEvens)
 {
     /// <summary>The shares that every result lists.</summary>
@@ -26,14 +27,20 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
                where set.Runs.Any(run => run.Risk is not null)
                select ArmHaltRisk.Of(set, there),
         ];
+        ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is JudgedThere.Calm).Select(arm =>
+            arm.Weighted(judged.Groups.First(set => set.Name.Equals(arm.Set, StringComparison.Ordinal))))];
+        if (!weighted.Contains(null)) arms = [.. arms, .. weighted.OfType<ArmHaltRisk>()];
         return arms.Length == 0 ? null : new HaltRiskResult(arms, [.. ShareBreakEven.Of(result, arms)]);
     }
 }
 
 /// <summary>One set's halt risk under one condition.</summary>
-/// <param name="Halts">The runs that halted at the scenario's own share.</param>
+/// <param name="Halts">The runs that halted at the scenario's own share; if weighted, those of the base case.</param>
 public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 {
+    /// <summary>The condition of the mean over the conditions that have a chance.</summary>
+    internal const string ByChance = "weighted by chance";
+
     /// <summary>What the estimate does not cover, so that direct runs give the risk; null if it applies.</summary>
     public string? DirectBecause { get; init; }
 
@@ -69,6 +76,22 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 
         IntervalEstimate? Mean(MetricDefinition metric) =>
             IntervalEstimate.Of(SetFigure.Of(runs, metric).Estimate, metric);
+    }
+
+    /// <summary>This base case and the set's conditions, weighted; null unless all have an estimate.</summary>
+    internal ArmHaltRisk? Weighted(SetOfRuns set)
+    {
+        RiskBasis.Weighted[] seeds = [.. set.Runs.Select(HaltEstimator.WeightedOf).OfType<RiskBasis.Weighted>()];
+        if (seeds.Length < set.Runs.Count) return null;
+        ArmHaltRisk arm = this with
+        {
+            Condition = ByChance,
+            Runs = new SetOfRuns(Set, [.. Runs.Runs.Zip(seeds, (run, seed) => run with { Risk = seed })]),
+            CriticalChunks = seeds.Average(seed => seed.Terms.Sum(term => term.Chance * term.Run.Critical)),
+            MostCriticalChunks = HaltEstimator.Cap([.. seeds.SelectMany(seed => seed.Terms, (_, term) => term.Run)]),
+            SaferThan = [],
+        };
+        return arm with { AsWritten = arm.At(AsWritten!.Share), ByShare = [.. HaltRiskResult.Shares.Select(arm.At)] };
     }
 
     internal static ArmHaltRisk Of(SetOfRuns set, JudgedThere there)

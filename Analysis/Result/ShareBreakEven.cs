@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
@@ -23,13 +22,17 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
 
     /// <summary>The break-even shares among the eligible sets of each sweep point.</summary>
     internal static IEnumerable<ShareBreakEven> Of(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
-        .Where(arm => arm.OutageSeconds is not null && Same(arm.Condition, result.Conditions[0])
+        .Where(arm => arm.OutageSeconds is not null && Same(arm.Condition, ConditionOf(result, arms))
             && result.Decision?.PlaceOf(arm.Set).IsEligible != false)
         .GroupBy(arm => string.Join(',', result.Arms.Where(one => Same(one.Set, arm.Set))
             .SelectMany(one => one.Factors, (_, level) => level.Text)), arm => arm.Runs, StringComparer.Ordinal)
         .SelectMany(point => Among([.. point], isAmongFlowGo: false)
             .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
         .DistinctBy(one => (one.Share, one.Below, one.Above));
+
+    /// <summary>The condition that break-even shares are for.</summary>
+    internal static string ConditionOf(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) =>
+        arms.Any(arm => arm.Condition is ArmHaltRisk.ByChance) ? ArmHaltRisk.ByChance : result.Conditions[0];
 
     private static bool Same(string name, string other) => name.Equals(other, StringComparison.Ordinal);
 
@@ -59,8 +62,8 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
         }
     }
 
-    private static double Mean(SetOfRuns set, double share) => set.Runs.Average(run =>
-        ((RiskBasis.Counted)run.Risk! with { Share = share }).Of(WindowMetrics.Downtime)!.Value);
+    private static double Mean(SetOfRuns set, double share) =>
+        set.Runs.Average(run => run.Risk!.At(share).Of(WindowMetrics.Downtime)!.Value);
 
     private static bool Leads(SetOfRuns set, SetOfRuns other, double share) => Differences.Of(
         HaltEstimator.At(set, share), HaltEstimator.At(other, share), 0, WindowMetrics.Downtime, 0).Typical?.High < 0;

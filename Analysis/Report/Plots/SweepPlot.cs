@@ -89,6 +89,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             Arms = [],
             Limits = [],
             Downtime = null,
+            Conditions = [.. result.Conditions.Union(points.Select(at => at.Arm.Condition), StringComparer.Ordinal)],
             PrimaryMetrics = [.. points.Select(at => at.Metric.Name).Distinct(StringComparer.Ordinal)],
             Estimates = [.. points.Select(at =>
                 new MetricEstimate(at.Metric.Name, at.Metric.Unit, Key(at), at.Arm.Condition, at.Mean))],

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
@@ -305,7 +306,9 @@ public static class LikelyTime
             .Sum(fault => ShareOfRun(fault.During, run) * voters.Count(fault.Nodes.Contains) / voters.Length));
         // A view succeeds only if both its leader and the next, who collects the votes, are online.
         double lost = 1 - (1 - away) * (1 - away);
-        return run.Set.Timeline.PlannedViews * (lost * OfPairInLostView * voters.Length * voters.Length
+        // Counting critical chunks repeats a run up to its last restart, and in full if a changed chunk disturbed it.
+        int passes = CriticalChunks.Asked.IsMet(run.Spec) && CriticalChunks.Obstacle(run.Spec) is null ? 2 : 1;
+        return passes * (double)run.Set.Timeline.PlannedViews * (lost * OfPairInLostView * voters.Length * voters.Length
             + run.Spec.Nodes.Count * (run.Spec.Pipeline is null ? OfNode : OfNodeWithTransactions));
     }
 

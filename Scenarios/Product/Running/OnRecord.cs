@@ -83,6 +83,12 @@ public sealed record OnRecord(
             }))];
         }
 
+        if (runs.Select(run => run.Item2.Measurement.Risk).OfType<RiskBasis.Direct>().FirstOrDefault() is { } direct)
+        {
+            runs = [.. runs.Select(run =>
+                (run.Item1, run.Item2 with { Measurement = HaltEstimator.Observed(run.Item2.Measurement, direct) }))];
+        }
+
         HashSet<string> escaping = scenario.World is null ? [] : [.. scenario.Cancelled.Select(one => one.Set)];
         runs = [.. runs.Select(run => !escaping.Contains(run.Item1.Set.Name) ? run
             : (run.Item1, run.Item2 with { Measurement = run.Item2.Measurement with { EscapesVariant = true } }))];

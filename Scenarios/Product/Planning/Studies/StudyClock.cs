@@ -234,6 +234,14 @@ internal sealed class StudyClock
             yield return Limit.Of(rollout.Nanoseconds / around.Times(3).Nanoseconds,
                 $"the rollout ({StudyText.Interval(rollout)})",
                 $"3 times as long as the real time around the height ({StudyText.Span(Milliseconds(around))})");
+            // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
+            SimDuration offline = downtime + world.LoadState;
+            if (((SimDuration?[])[study.RestartsEvery, study.RestoreRate?.MeanBetween]).Min() is { } between)
+            {
+                yield return Limit.Of(between.Nanoseconds / long.Max(1, offline.Times(100).Nanoseconds),
+                    $"the time between a node's stops ({StudyText.Interval(between)})",
+                    $"100 times as long as a restart ({StudyText.Span(Milliseconds(offline))})");
+            }
         }
         else if (study.SwapsVerifiers)
         {

@@ -27,7 +27,8 @@ internal sealed class StudyWaves
         (string name, Role slowest) = NodesFormat.Roles.MaxBy(role => roles[role.Role].Batches);
         Batches = roles[slowest].Batches;
         SimDuration least = world.Downtime.Times(Batches * rollout.Due.Count);
-        if (rollout.Over is var (over, at) && over < least)
+        bool hasWaves = !rollout.SparesOtherRoles || study.Strategies.Any(one => one != StrategySetup.Hcu);
+        if (hasWaves && rollout.Over is var (over, at) && over < least)
             throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the "
                 + FormattableString.Invariant($"largest wave of {name} nodes restarts in {roles[slowest].Batches} ")
                 + $"batch{(roles[slowest].Batches == 1 ? "" : "es")} of up to {StudyText.Of(world.Downtime)}; write "

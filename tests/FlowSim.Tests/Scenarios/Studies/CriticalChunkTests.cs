@@ -46,6 +46,8 @@ public sealed class CriticalChunkTests
     [TestCase("joiners: { share: 10% }", "joiners")]
     [TestCase("outdated: { verification: 1 }", "outdated")]
     [TestCase("strategies: [rolling]", "strategy")]
+    [TestCase("recovery: { seal-without-approvals: true }", "emergency")]
+    [TestCase("drain: { auto-upgrades: 1 }", "emergency")]
     [TestCase("restarts: none", "emergency", "pipeline: { switches: { emergency-sealing: true } }")]
     public void What_would_bias_the_estimate_is_named(string study, string reason, params string[] keys) => Assert.That(
         CriticalChunks.Obstacle(Runs($"halt-risk: by-critical-chunks, {study}", keys)[0].Spec), Does.Contain(reason));
@@ -93,6 +95,31 @@ public sealed class CriticalChunkTests
         Assert.That(counted.Downtime!.Arms[0].MeanSeconds, Is.EqualTo(
             [counted.HaltRisk!.Arms[0].AsWritten!.DowntimeSeconds!.Value, direct.Downtime!.Arms[0].MeanSeconds[1]]));
     }
+
+    [Test, Long]
+    public void Chances_weight_the_curves_as_they_do_the_verdict()
+    {
+        ScenarioResult result = Result($"{Counted}, {Repair}, change: {{ chunks-affected: 0.1% }}", "seeds: 1..2",
+            "conditions: [ { name: late, chance: 10%, upgrade-study: { verifier-restarts: { after: 2m } } } ]");
+        double[] risks = [.. result.HaltRisk!.Arms.Select(arm => arm.At(0.01).Risk.Value)];
+        Assert.That(risks[2], Is.EqualTo(0.9 * risks[0] + 0.1 * risks[1]).Within(1e-12).And.Not.EqualTo(risks[0]));
+        IntervalEstimate curve = result.HaltRisk.Arms[2].AsWritten!.DowntimeSeconds!;
+        IntervalEstimate verdict = result.Find("expected-downtime", result.Sets[0])!.Estimate!;
+        Assert.That(new[] { curve.Value, curve.High }, Is.EqualTo(new[] { verdict.Value, verdict.High }).Within(1e-6));
+    }
+
+    [Test, Long]
+    public void A_set_does_not_lead_because_it_lacks_an_estimate()
+    {
+        ScenarioResult result = Result($"{Counted}, {Repair}, change: {{ chunks-affected: 0.1% }}", "seeds: 1..2",
+            "sets: [ { name: a }, { name: b, upgrade-study: { restores: { every: 300d } } } ]");
+        foreach (string metric in (string[])["halt-risk", "expected-downtime"])
+            Assert.That(result.Samples[0].Runs[0][metric], Is.Not.Null.And.EqualTo(result.Samples[1].Runs[0][metric]));
+    }
+
+    [Test]
+    public void The_time_estimate_includes_the_count() =>
+        Assert.That(LikelyTime.Seconds(Runs(Counted)), Is.GreaterThan(LikelyTime.Seconds(Runs(Direct))));
 
     [Test, Long]
     public void Shards_stored_plans_and_checks_have_the_estimate()

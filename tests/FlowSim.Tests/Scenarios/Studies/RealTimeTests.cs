@@ -19,6 +19,12 @@ public sealed class RealTimeTests
         Assert.That(run.Spec.Upgrade.RealTime!.Boundary.Value, Is.EqualTo(ActivationOf(run)));
     }
 
+    /// <summary>A restart takes 68 s, which is 0.94% of 2 h.</summary>
+    [Test]
+    public void Compression_keeps_a_node_offline_for_at_most_one_percent_of_the_time() => Assert.That(
+        Runs($"{TwoDays}, drain: {{}}, restarts: {{ every: 12h }}, {Around}")[0].Scenario.Compression!.Factor,
+        Is.EqualTo(6));
+
     [TestCase(TwoDays)]
     [TestCase("strategies: [hcu], verifiers: by-operator")]
     public void Without_restarts_or_compression_the_runs_stay(string study) =>
