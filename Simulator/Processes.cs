@@ -43,7 +43,10 @@ internal sealed class Processes
             startUps = new StartUps(spec.Nodes, new Luck(spec.Seed));
             operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
                 node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report, IsStartingUp,
-                upgrade.Runbook is null ? null : operators => RunbookOf(operators, announceAgain), DatabaseOf);
+                upgrade.Runbook is null ? null : operators => RunbookOf(operators, announceAgain), DatabaseOf,
+                spec.Pipeline is { Sealing.RequiredApprovals: > 0 and var needed, Verification.PerChunk: var assigned }
+                    ? assigned - needed
+                    : int.MaxValue);
             observation.Runbook = operations.Runbook;
             observation.Drain = operations.Drain;
             boot.Follow(operations.Drain);

@@ -18,6 +18,10 @@ public sealed class PipelineObserver : IMeter
     private readonly TransactionTimes transactions;
     private readonly SealingWatch sealing = new();
     private readonly CollectionWatch collections;
+
+    /// <summary>How long a drain plans to wait for verification nodes.</summary>
+    private readonly SimDuration drainWait;
+
     private int emergencySeals;
 
     /// <summary>Null if seals need approvals.</summary>
@@ -40,6 +44,7 @@ public sealed class PipelineObserver : IMeter
     {
         committee = new ObservedCommittee(new NodeDirectory(spec), warmupViews);
         transactions = new TransactionTimes(loads);
+        drainWait = spec.Upgrade?.Drain is { } drain ? drain.Window + drain.Grace : SimDuration.Zero;
         unverifiedSeals = spec.Pipeline?.Sealing.RequiredApprovals is 0 ? 0 : null;
         collections = spec.Pipeline?.Clusters is { } clusters && spec.Nodes.Any(node => node.Role is Role.Collection)
             ? new CollectionWatch(clusters.Count, clusters.TransactionExpiry - clusters.IngestExpiryBuffer)
@@ -48,7 +53,9 @@ public sealed class PipelineObserver : IMeter
 
     public void On(in TraceEvent entry)
     {
-        if (committee.Contains(entry.Node.Index)) OfConsensus(entry.Node.Index, entry.Notice, entry.At);
+        if (entry.Notice is Notice.Draining { Step: DrainStep.VerifiersDown or DrainStep.VerifierOverdue })
+            sealing.Excuse(entry.At, drainWait);
+        else if (committee.Contains(entry.Node.Index)) OfConsensus(entry.Node.Index, entry.Notice, entry.At);
         else OfOthers(entry.Node.Index, entry.Notice, entry.At);
     }
 
@@ -172,8 +179,15 @@ public sealed class SealingWatch
     /// <summary>The part of the current sealing stall that is due to finalization outages.</summary>
     private SimDuration unfinalized;
 
-    /// <summary>The longest sealing stall that ended, excluding stalls explained by finalization outages.</summary>
+    /// <summary>The part of the current sealing stall that operators planned.</summary>
+    private SimDuration planned;
+
+    /// <summary>The longest sealing stall that ended, excluding stalls explained by finalization outages or a planned
+    /// wait.</summary>
     internal SimDuration LongestStall { get; private set; }
+
+    /// <summary>Counts the current stall so far as planned, up to a limit.</summary>
+    internal void Excuse(SimTime now, SimDuration most) => planned = SimDuration.Min(now - sealedAt, most);
 
     /// <summary>Handles a finalized block, given its sealed height.</summary>
     public void Finalized(Height lastSeal, SimTime at)
@@ -181,9 +195,9 @@ public sealed class SealingWatch
         if (at - finalizedAt >= EndedOutages.Shortest) unfinalized += at - finalizedAt;
         finalizedAt = at;
         if (lastSeal <= newest) return;
-        if (at - sealedAt - unfinalized >= EndedOutages.Shortest)
+        if (at - sealedAt - unfinalized - planned >= EndedOutages.Shortest)
             LongestStall = SimDuration.Max(LongestStall, at - sealedAt);
-        (newest, sealedAt, unfinalized) = (lastSeal, at, SimDuration.Zero);
+        (newest, sealedAt, unfinalized, planned) = (lastSeal, at, SimDuration.Zero, SimDuration.Zero);
     }
 
     /// <summary>When the last seal was finalized, if sealing is stalled; otherwise null.</summary>

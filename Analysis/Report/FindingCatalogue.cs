@@ -63,7 +63,7 @@ public static class FindingCatalogue
         new(RunFindings.Outage, Critical, HaltFindings.Outages, HaltFindings.SayOutages,
             "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
             + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
-            + "count as halted.") { Concern = Concern.Halt },
+            + "count as halted. A drain's planned wait does not count towards the minute.") { Concern = Concern.Halt },
         new(Harm.CollectionOutage.Code, Critical, HarmFindings.CollectionOutages,
             text => text.InRuns("A cluster's transactions reached no block"),
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
@@ -82,8 +82,8 @@ public static class FindingCatalogue
             "The number of runs that halted does not fit the [estimated halt risk](../rare-causes.md#halt-risk), "
             + "which is `value`."),
         new("direct-runs", Warning, HaltRiskFindings.Direct, text => text.Each(),
-            "[Critical chunks](../rare-causes.md#halt-risk) do not cover something in a set (the `cause`), so its "
-            + "halt risk is the share of its runs that halted."),
+            "[Critical chunks](../rare-causes.md#halt-risk) do not cover something in a set (the `cause`), so each "
+            + "set's halt risk is the share of its runs that halted."),
         new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
             _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "

@@ -30,7 +30,7 @@ public static class RunFindings
         if (RecoveryMetrics.HasRecovered(run)) return default;
         (double finalization, double sealing) = run.Outages is { } stalls
             ? (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds)
-            : OfOlderRecord(run);
+            : run.Disruptions is null ? OfOlderRecord(run) : (0, 0);
         double open = run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.AtLeast } gap
             && gap.Value > finalization + 1 ? gap.Value : 0;
         return (AsOutage(finalization), AsOutage(sealing), AsOutage(open));

@@ -3,8 +3,9 @@ namespace FlowSim.Upgrades;
 /// <summary>A procedure for a height-coordinated upgrade with one release, in which no verification node meets a chunk
 /// of the other version.</summary>
 /// <param name="Window">Verification nodes stop within this time of the last old block's seal.</param>
-/// <param name="Deadline">How long sealing may stall before operators stop waiting for that seal.</param>
-/// <param name="Grace">How long after the window execution nodes wait for late verification nodes.</param>
+/// <param name="Deadline">How long sealing may stall before operators stop waiting, for that seal or for
+/// verification nodes that could halt sealing.</param>
+/// <param name="Grace">How long after the window execution nodes wait for any late verification node.</param>
 internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDuration Grace)
 {
     /// <summary>The version boundary, at whose height operators set the manual stop.</summary>

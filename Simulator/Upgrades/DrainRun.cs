@@ -2,13 +2,14 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Carries out a <see cref="Drain"/>.</summary>
 /// <remarks>Operators see the finalized and sealed heights, the version beacons and their own node's executed height,
-/// and tell each other when they have stopped a verification node. Nodes on an older release than the first image take
-/// no part. A runbook's repair suspends the drain.</remarks>
+/// and tell each other when a verification node is down or upgraded. Nodes on an older release than the first image
+/// take no part. A runbook's repair suspends the drain.</remarks>
 /// <param name="releases">Gives the release to an execution node that is stopped as outdated.</param>
 /// <param name="runbook">The runbook's executor; null without a runbook.</param>
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
+/// <param name="tolerated">How many verification nodes may refuse a chunk without preventing its seal.</param>
 internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwaps releases, RunbookRun? runbook,
-    Func<int, IExecutionDatabase?> databaseOf, Luck luck)
+    Func<int, IExecutionDatabase?> databaseOf, int tolerated, Luck luck)
 {
     /// <summary>How often operators poll the chain and their nodes.</summary>
     private static readonly SimDuration Interval = SimDuration.FromMilliseconds(500);
@@ -25,7 +26,9 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private ulong newestBeacon;
     private bool haveHazardsStruck;
+    private bool hasEarlyExecutor;
     private Height lastSealed;
+    private SimTime graceEnd;
     private SimTime deadline = SimTime.Never;
 
     private enum Phase : byte { AwaitingSeal, AwaitingVerifiers, Upgrading, CalledOff }
@@ -60,6 +63,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     public void Started(SimTime now, int node)
     {
+        hasEarlyExecutor |= context.Nodes[node].Role == Role.Execution && !IsOld(node) && !IsAtHeight(node);
         DrainStep? step = StepAtStart(node);
         executors[node].HasStop = step is DrainStep.StopSet;
         if (step is { } taken) Report(now, taken, node);
@@ -134,7 +138,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     private void OpenWindow(SimTime now, DrainStep why)
     {
         Report(now, why);
-        (phase, deadline) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
+        (phase, graceEnd) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
+        deadline = SimTime.Max(graceEnd, now + drain.Deadline);
         (Luck.Purpose turns, ulong[] keys) = (luck.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
         foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
         {
@@ -162,10 +167,27 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private void AwaitVerifiers(SimTime now)
     {
-        if (verifiers.Count > 0 && now < deadline) return;
+        int[] old = [.. verifiers.Select(one => one.Node), .. Old(Role.Verification).Where(node => !TakesPart(node))];
+        bool couldHalt = old.Length > 0 && Of(Role.Verification).Count(node =>
+            context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node))) > tolerated;
+        Busy(now);
+        if (couldHalt ? now < deadline : verifiers.Count > 0 && now < graceEnd) return;
         phase = Phase.Upgrading;
-        if (verifiers.Count == 0) Report(now, DrainStep.VerifiersDown);
-        foreach ((int node, _, _) in verifiers) Report(now, DrainStep.VerifierOverdue, node);
+        if (old.Length == 0) Report(now, DrainStep.VerifiersDown);
+        foreach (int node in old) Report(now, DrainStep.VerifierOverdue, node);
+        if (couldHalt || Of(Role.Execution).Any(IsPastHeight)) SealUnverified(now);
+    }
+
+    /// <summary>The fallback once old verifiers meet new chunks. It could seal an incorrect result unless the old
+    /// blocks are sealed, and every execution node ran the right version for them.</summary>
+    private void SealUnverified(SimTime now)
+    {
+        if (context.Chain.Sealed.Next < Height || hasEarlyExecutor || !Old(Role.Execution).All(TakesPart)) return;
+        foreach (int node in Repairs.EmergencySealer(context))
+        {
+            context.Restarts.Rework(now, node, [new Order.Mend(Remedy.EmergencySealing)]);
+            Busy(context.Restarts.DueAt(node));
+        }
     }
 
     /// <summary>Upgrades the nodes that have executed the last old block. One that lags keeps its image until then.
@@ -197,8 +219,10 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private IEnumerable<int> Waiting() => Old(Role.Execution).Where(node => !executors[node].IsReleased);
 
-    private IEnumerable<int> Old(Role role) => Enumerable.Range(0, executors.Length)
-        .Where(node => context.Nodes[node].Role == role && context.Chain.HasRoot(node) && IsOld(node));
+    private IEnumerable<int> Old(Role role) => Of(role).Where(IsOld);
+
+    private IEnumerable<int> Of(Role role) => Enumerable.Range(0, executors.Length)
+        .Where(node => context.Nodes[node].Role == role && context.Chain.HasRoot(node));
 
     private bool IsNew(Image image) => image.Meets(drain.Boundary.Version);
 
@@ -208,6 +232,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         context.Installations.ImageOf(node).Version?.CompareTo(context.Spec.Images[0].Version) >= 0;
 
     private bool IsAtHeight(int node) => databaseOf(node)?.LastExecuted.Next >= Height;
+
+    private bool IsPastHeight(int node) => databaseOf(node)?.LastExecuted >= Height;
 
     private void Busy(SimTime until) => BusyUntil = SimTime.Max(BusyUntil, until);
 

@@ -32,11 +32,12 @@ internal sealed class Operations
     /// start-up.</param>
     /// <param name="runbook">Creates the runbook's executor; null without a runbook.</param>
     /// <param name="databaseOf">An execution node's database, for a drain.</param>
+    /// <param name="tolerated">How many verification nodes may refuse a chunk without preventing its seal.</param>
     public Operations(UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Installations installations,
         Func<int, Ledger?> chainOf, Func<int, int> faultsOf, Func<int, SimTime, bool> canStart, Luck luck,
         Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report,
         Func<int, SimTime, bool>? isStartingUp = null, Func<OperatorContext, RunbookRun>? runbook = null,
-        Func<int, IExecutionDatabase?>? databaseOf = null)
+        Func<int, IExecutionDatabase?>? databaseOf = null, int tolerated = int.MaxValue)
     {
         this.spec = spec;
         this.give = (at, node, order) =>
@@ -60,7 +61,8 @@ internal sealed class Operations
         context.Pause.Rollouts = rollouts;
         Runbook = runbook?.Invoke(context);
         releases = new ReleaseSwaps(context, Runbook?.Plan);
-        if (spec.Drain is { } drain) Drain = new DrainRun(context, drain, releases, Runbook, databaseOf!, luck);
+        if (spec.Drain is { } drain)
+            Drain = new DrainRun(context, drain, releases, Runbook, databaseOf!, tolerated, luck);
         incidents = new Incidents(context, Runbook) { Drain = Drain };
     }
 

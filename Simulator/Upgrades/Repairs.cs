@@ -35,6 +35,12 @@ internal sealed class Repairs(
 
     private IEnumerable<int> Executing => diagnosis.Of(Role.Execution).Concat(diagnosis.Of(Role.Verification));
 
+    /// <summary>The consensus node to restart with emergency sealing, if any is up. The heaviest leads, and so proposes
+    /// seals, most often.</summary>
+    public static IEnumerable<int> EmergencySealer(OperatorContext context) => Enumerable.Range(0, context.Nodes.Count)
+        .Where(node => context.Nodes[node].Role == Role.Consensus && context.Restarts.IsUp(node))
+        .OrderByDescending(node => context.Nodes[node].Weight).Take(1);
+
     /// <summary>Whether a runbook step is still under way at some node.</summary>
     public bool IsBusy(SimTime now)
     {
@@ -87,9 +93,7 @@ internal sealed class Repairs(
                 break;
             case RunbookStep.EmergencySeal:
                 hasEmergencySealer = true;
-                // The heaviest node leads, and so proposes seals, most often.
-                foreach (int node in diagnosis.Of(Role.Consensus).Where(context.Restarts.IsUp)
-                    .OrderByDescending(node => context.Nodes[node].Weight).Take(1))
+                foreach (int node in EmergencySealer(context))
                     Act(now, node, _ => [new Order.Mend(Remedy.EmergencySealing)]);
                 break;
             default:

@@ -78,8 +78,9 @@ public sealed class BriefCommand(
             if (made.Folder is null) return made.Code;
         }
 
-        Sheet sheet = new BriefSheet(order, outcomes, made.Outcomes).Make();
-        output.Write("\n");
+        BriefSheet runbook = new(order, outcomes, made.Outcomes);
+        Sheet sheet = runbook.Make();
+        output.Write(runbook.Warning.Length > 0 ? $"\n{runbook.Warning.TrimEnd()}\n\n" : "\n");
         if (compared is not null) output.Write($"{string.Join('\n', Duties.Lines(order))}\n\n");
         foreach (SheetPart part in sheet.Parts.Where(part => part.IsSimulated
             || part.Question.Equals(BriefSheet.MayHalt, StringComparison.Ordinal)))

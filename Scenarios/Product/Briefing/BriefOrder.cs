@@ -49,6 +49,9 @@ public sealed partial record BriefOrder(
     /// <summary>Whether the user gave or measured the share.</summary>
     internal bool IsShareKnown { get => field || Replay is not null; private init; }
 
+    /// <summary>The upper confidence limit of a measured share, in millionths; 0 without a log.</summary>
+    internal long MostAffected { get; private init; }
+
     /// <summary>What the replay log showed, as a sentence; null without a log.</summary>
     internal string? Replay { get; init; }
 
@@ -115,8 +118,13 @@ public sealed partial record BriefOrder(
     }
 
     /// <summary>A copy for the release that a replay log measured.</summary>
-    internal BriefOrder Measured(ReplayLog log, string name) =>
-        this with { ChunksAffected = log.Share, ChangesSystemChunk = log.ChangesSystemChunk, Replay = log.Text(name) };
+    internal BriefOrder Measured(ReplayLog log, string name) => this with
+    {
+        ChunksAffected = log.Share,
+        MostAffected = Math.Max(log.User.High, log.System.High),
+        ChangesSystemChunk = log.ChangesSystemChunk,
+        Replay = log.Text(name),
+    };
 
     /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
     public int FewerSeeds => (Seeds + 1) / 2;

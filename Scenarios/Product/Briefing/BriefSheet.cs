@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
@@ -31,7 +32,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     public Sheet Make() => new(
         $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
             + (order.Clock.At is { } at ? $" on {Date(at)}" : ""),
-        (outcomes.Count == 0 ? Draft : "") + order.Playbook.Told(order),
+        (outcomes.Count == 0 ? Draft : Warning) + order.Playbook.Told(order),
         [.. Day(), .. Ready(), Check(), Trouble(), .. Simulated()],
         [
             outcomes.Count == 0 ? "If the simulation was interrupted, repeat the command; finished runs are kept." :
@@ -51,8 +52,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             ],
             .. plan.Nodes(StepKind.Revert).Any() ? (string[])
             [
-                "Assumed: nodes that were upgraded too early revert at the latest time in the table, and "
-                    + "have not diverged by then.",
+                "Assumed: nodes that were upgraded too early revert "
+                    + (order.Timing.Drains ? "minutes before the height" : "at the latest time in the table")
+                    + ", and have not diverged by then.",
             ] : [],
             .. Fleet(plan),
             .. order.Playbook.Assumed,
@@ -107,6 +109,11 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             yield return $"Newer than {inventory.To}, and assumed compatible with it: {Words.List(kept)}. The plan "
                 + "does not change them." + (inventory.IsDone ? " To downgrade them, use --strategy rolling." : "");
     }
+
+    /// <summary>What opens an HCU's runbook if the plan itself halted; otherwise empty.</summary>
+    public string Warning => order.Playbook is not ByHeight || Planned.Stuck == 0 ? ""
+        : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}"
+            + (order.Timing.Drains ? ". " : "; try --procedure drain. ");
 
     private Outcome Planned => outcomes[0];
 
@@ -167,7 +174,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     ];
 
     private HaltRisk? Risk => order.Playbook is not ByHeight ? null
-        : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts, order.Comparison);
+        : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
+            order.Comparison?.Share == order.ChunkShare ? order.Comparison : null);
 
     private SheetPart Halt() => new(MayHalt, HarmText.Inserted(
         Risk?.Text ?? (order.IsShort
@@ -182,7 +190,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         Outcome[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
         int n = Planned.Runs.Count;
         return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
-            + (choices.Any(choice => choice.Stuck > 0) ? " These are medians; a halt lasts far longer." : ""))
+            + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
+                ? " These are medians; a halt lasts far longer." : ""))
         {
             Table =
             [
@@ -208,7 +217,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     {
         string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
         return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
-            + $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}.";
+            + (Normal(outcome).IsOver
+                ? $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}."
+                : "network is not back to normal when the runs end.");
     }
 
     /// <summary>
@@ -286,7 +297,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             + (one.Runs.Where(Outcome.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
                 ? "the network still waits for stopped nodes at the end of "
                 : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
-        turns.AddRange(others.Where(other => other.OtherHarms.Length > 0 && Planned.OtherHarms.Length == 0)
+        turns.AddRange(others.Where(other => other.OtherHarms.Length > 0 && (Planned.OtherHarms.Length == 0
+                || Harm.Of(other.Runs).Except([Harm.Halt, .. Harm.Of(Planned.Runs)]).Any()))
             .Select(other => $"{other.Rehearsal.If}, {other.OtherHarms}."));
         if (!stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver

@@ -146,20 +146,22 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
         string old = batches > 0 ? "the old version" : "the current version";
         string sealing = $"The node runs {order.Inventory.To}, and its sealed height passes {height}";
+        string executing = $"The node runs {order.Inventory.To}, and its executed and sealed heights pass {height}";
         return [.. steps.Select((step, i) => (step.Kind, step.Roles[0]) switch
         {
             (StepKind.Revert, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
                     + (batches > 1 && i < batches ? FormattableString.Invariant($", batch {i + 1}") : ""),
                 $"Restart with {step.Version}.",
                 (i == 0 || i >= batches ? "Now" : $"{Words.Time(Slot)} after the previous batch")
-                    + $", at the latest {order.Clock.Text(step.From)}",
+                    + (order.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
+                        : $", at the latest {order.Clock.Text(step.From)}"),
                 role == Role.Execution ? "The node executes new blocks" : "The node sends result approvals"),
             (StepKind.AtHeight, _) when order.Timing.Drains => Chore.Of(step, "Execution nodes",
                 $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
-                $"On the coordinator's signal, after {height}{Expected(step)}", $"{sealing}, without a crash"),
+                $"On the coordinator's signal, after {height}{Expected(step)}", $"{executing}, without a crash"),
             (StepKind.AtHeight, _) => Chore.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                order.IsTimingOpen ? Open : $"At {height}{Expected(step)}", $"{sealing}, without a crash"),
+                order.IsTimingOpen ? Open : $"At {height}{Expected(step)}", $"{executing}, without a crash"),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
                 $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.",
                 role == Role.Verification && order.IsTimingOpen ? Open
@@ -240,10 +242,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 switches ? Drained(("lost-stops", order.Inventory.Of(Role.Execution).Count())) : upgrade),
             .. order.Timing.Drains ?
             [
-                planned.Variant("lost-stop", "If a restart erases an execution node's stop",
-                    Drained(("lost-stops", 1))),
-                planned.Variant("auto-upgrade", "If an execution node loses its stop and upgrades automatically",
-                    Drained(("auto-upgrades", 1))),
+                planned.Variant("lost-stop", "If a restart erases an execution node's stop, and every chunk changes",
+                    Drained(("lost-stops", 1)) with { New = ChangeOf(order, height, 1).Rules() }),
+                planned.Variant("auto-upgrade", "If an execution node upgrades automatically, and every chunk changes",
+                    Drained(("auto-upgrades", 1)) with { New = ChangeOf(order, height, 1).Rules() }),
             ] : order.Timing.IsScripted ? (Rehearsal[])
             [
                 planned.Variant("late-scripts", $"If the scripts stop verification nodes {Words.Time(Late)} late",
@@ -296,7 +298,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         yield return (planned with { Absent = behind }).Variant("left-behind",
             $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
                 + FormattableString.Invariant($"rules change {100 * share:0.####} % of chunks"),
-            planned.Upgrade with { New = rules, Rollouts = RolloutsOf(order, height, behind) });
+            planned.Upgrade with { New = rules, Rollouts = RolloutsOf(order, height, behind) },
+            order.Timing.Drains && behind.Length >= Preparations.PerChunk
+                ? VerifierTiming.DrainTimes.Deadline
+                : SimDuration.Zero);
     }
 
     private static SimDuration Half(BriefOrder order) => new(order.Window.Nanoseconds / 2);

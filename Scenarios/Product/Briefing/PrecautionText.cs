@@ -20,6 +20,10 @@ internal static class PrecautionText
     /// <summary>The sealing lag that counts as a backlog, in blocks. ASSUMPTION: about twice the usual.</summary>
     private const int MostLag = 25;
 
+    /// <summary>When a drain's stops are set, relative to the height. That leaves time to set the boundary, to check
+    /// it, and to cancel.</summary>
+    private static readonly SimDuration StopsSet = SimDuration.Zero - SimDuration.FromSeconds(3_600);
+
     public static (string Name, string Text) BackUp => ("Back up", "Before the upgrade, back up each execution node. "
         + "Stop one verification node at a time, copy its --datadir, and restart it with the same version. A recovery "
         + "needs both.");
@@ -39,25 +43,28 @@ internal static class PrecautionText
         yield return BackUp;
         if (drains)
         {
-            yield return (Stop, "Before governance sets the boundary, send this to each execution node's "
-                + "--admin-addr, and report its 'ok'. A restart erases the stop, and it cannot be set after the "
+            yield return (Stop, $"By {order.Clock.Time(StopsSet)}, send this to each execution node's --admin-addr "
+                + "(off by default), and report its 'ok'. A restart erases the stop, and it cannot be set after the "
                 + $"boundary. A node without it exits at the height: start it with {plan.Previous} and "
-                + "--pause-execution until its turn.");
+                + "--pause-execution until its turn. If the upgrade is cancelled or moved, restart before the height.");
         }
 
         yield return (Boundary, "Before governance sets it, raise each execution node's log level at its --admin-addr. "
-            + "The node must then log 'New version beacon found' with the upgrade height as stop_height. If it does "
-            + "not, upgrade no node, start no script, and call.");
+            + "Once it is sealed, the node must log 'New version beacon found' with the upgrade height as stop_height. "
+            + "If it does not, upgrade no node, start no script, and call.");
         if (plan.Steps.Any(step => step.IsScripted))
         {
             yield return (Verifier, $"It does not stop by itself. Start {Script} beforehand, on the node's own "
                 + $"--metricport. RESTART is your command that stops the node and starts {target}. "
-                + (drains ? "Tell the coordinator at once when the old version is down."
+                + (drains ? "Tell the coordinator at once when the old version is down, and when the new is up."
                     : "Do not go by the clock: stopping late risks a halt."));
         }
 
-        if (drains) yield return (Executor, "Run this only on the coordinator's signal. Leave out --pause-execution.");
-        yield return WatchSealing;
+        if (drains)
+            yield return (Executor, "Run this only on the coordinator's signal: one earlier node can halt sealing. "
+                + "Leave out --pause-execution.");
+        yield return (WatchSealing.Name,
+            WatchSealing.Text + (drains ? " The pause at the height is planned: count from the signal." : ""));
     }
 
     /// <summary>The commands of an HCU's steps, by the step's name.</summary>
@@ -94,14 +101,16 @@ internal static class PrecautionText
         bool drains = order.Timing.Drains;
         Upgrades.Drain waits = VerifierTiming.DrainTimes;
         yield return ("Set the boundary", $"Governance sets the version boundary to {plan.Boundary} for the upgrade "
-            + $"height, once the execution nodes have {(drains ? "their stop and " : "")}the higher log level. It does "
-            + "so well before the deadline for cancelling.");
+            + $"height, once the execution nodes have {(drains ? "their stop and " : "")}the higher log level. "
+            + (drains ? "Each of their operators must first confirm that automatic upgrades are off. " : "")
+            + "Set it well before the deadline for cancelling.");
         yield return (Lag, "Run this at a node that is up to date, shortly before that deadline and again until the "
             + Invariant($"height. More than {MostLag} unsealed blocks are a backlog."));
         yield return ("To cancel", "Governance cancels, by the deadline, if sealing goes on with a backlog, or if "
             + "fewer than two execution nodes are ready. Follow the plan until the cancellation is sealed. Then turn "
             + $"off all restart scripts, and return upgraded nodes to {plan.Previous}."
-            + (drains ? " Restart the execution nodes one at a time, to clear their stops." : ""));
+            + (drains ? " Restart the execution nodes one at a time before the height, to clear their stops. Do so too "
+                + "if the boundary was never set." : ""));
         yield return ("If the lag rises later", drains ? "Keep to the plan: it waits until the backlog is sealed."
             : "Upgraded verification nodes would reject the backlog, so drain it first. If three have already "
                 + "restarted, it is too late: keep to the plan, and expect a stall. Otherwise operators turn off all "
@@ -110,17 +119,21 @@ internal static class PrecautionText
                 + $"restart the verification nodes with {order.Inventory.To} within {Words.Time(waits.Window)}.");
         yield return (drains ? "Give the signal" : "To end that drain", "Tell the execution nodes to upgrade once all "
             + $"old verification nodes are down, or {Words.Time(waits.Window + waits.Grace)} after the seal of the "
-            + "last old block if at most two are still up. With three or more, keep waiting: they can halt sealing. "
-            + $"If nothing is sealed for {Words.Time(waits.Deadline)} before that block, and you find "
-            + "no cause, have the verification nodes restart anyway."
+            + "last old block if at most two are old or offline. Three can halt sealing, so call their operators, and "
+            + $"wait until {Words.Time(waits.Deadline)} after that seal. If nothing is sealed for "
+            + $"{Words.Time(waits.Deadline)} before that block, and you find no cause, have the verification nodes "
+            + "restart anyway."
             + (drains ? "" : " An execution node upgrades only after its exit at the height, and drops that flag."));
+        yield return ("If old verifiers meet new blocks", "They do if that wait runs out, or if an "
+            + "execution node has already executed the height. With the signal, seal without approvals (see below), "
+            + "but only if the last old block is sealed. Keep the flag until the verification nodes are upgraded.");
     }
 
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
     private static string Height(BriefOrder order, long lead) =>
         order.Height is { } known ? Invariant($"{Math.Max(1, known - lead)}")
         : lead == 0 ? "HEIGHT"
-        : Invariant($"HEIGHT-{lead}");
+        : Invariant($"HEIGHT_MINUS_{lead}");
 
     private static string Watch(string arguments) => $"sh {Script} http://localhost:8080/metrics {arguments}";
 

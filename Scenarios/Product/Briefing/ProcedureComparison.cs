@@ -11,8 +11,9 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>Chooses the HCU procedure that holds under every condition.</summary>
 /// <remarks>Nobody knows how likely each condition is, so the rule is minimax regret. A procedure's regret under a
-/// condition is its expected downtime minus that of the best procedure there.</remarks>
-/// <param name="Share">The fraction of chunks that the user's release changes.</param>
+/// condition is its expected downtime minus that of the best procedure there. Emergency sealing turns halts into
+/// unverified seals, which cost little time, so then only the procedures with the fewest failed runs compete.</remarks>
+/// <param name="Share">The fraction of chunks that the simulated release changes.</param>
 /// <param name="Cells">Every procedure under every condition, with the same seeds.</param>
 /// <param name="IsShareKnown">If not, the choice must also hold at every share that the runs can estimate.</param>
 internal sealed record ProcedureComparison(double Share, IReadOnlyList<ProcedureRuns> Cells, bool IsShareKnown)
@@ -20,11 +21,14 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     /// <summary>The result of <see cref="ProcedureStudy.Precautions"/>; null until the best timing is known.</summary>
     public ScenarioResult? Precautions { get; init; }
 
+    /// <summary>The upper confidence limit of a measured share, at which the choice must hold too.</summary>
+    public double MostShare { get; init; }
+
     /// <summary>The procedure whose largest regret is the smallest.</summary>
     public VerifierTiming Best => field ??= BestAt(Shares);
 
     /// <summary>The procedures whose largest regret is not significantly above the best one's.</summary>
-    public IEnumerable<VerifierTiming> Rivals => Timings.Where(one => one != Best && !Regrets(one, Shares)
+    public IEnumerable<VerifierTiming> Rivals => Eligible.Where(one => one != Best && !Regrets(one, Shares)
         .Any(theirs => Regrets(Best, Shares).All(own => Estimate.OfMean(Minus(theirs, own), "s")!.Low > 0)));
 
     /// <summary>The runbook's section that compares the procedures.</summary>
@@ -32,12 +36,16 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     {
         Table =
         [
-            ["Expected downtime, and halt risk, for this release", .. Strain.All.Select(strain => strain.Heading)],
+            [
+                $"Expected downtime, and halt risk, {(Share < 1 ? "for this release" : "if every chunk changes")}",
+                .. Strain.All.Select(strain => strain.Heading),
+            ],
             .. Timings.Select(IReadOnlyList<string> (one) =>
             [
                 $"{one.Name}{(one == Best ? " (this plan)" : "")}: verifiers restart {one.Text}",
-                .. Of(one).Select(cell => $"{Words.Time(cell.Downtimes(Share).Average())}; "
-                    + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))),
+                .. Of(one).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
+                    + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
+                    + (cell.Unverified > 0 ? Invariant($"; unverified seals in {cell.Unverified}") : "")),
             ]),
         ],
         Points = Precautions is not { } stressed ? [] :
@@ -54,15 +62,21 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
 
     /// <summary>How the comparison's values were found, for the runbook's small print.</summary>
     public string Assumptions => "Procedures are compared with the list's numbers of execution and verification nodes, "
-        + $"and few other nodes. Assumed: a halt lasts {Words.Time(ProcedureStudy.Outage)}; mainnet's one outage in an "
-        + "HCU lasted 4 h. " + (Cells.Any(cell => cell.IsEstimated)
+        + $"and few other nodes. The table assumes that a halt lasts {Words.Time(ProcedureStudy.Outage)}; the choice "
+        + $"also allows for {Words.Time(ProcedureStudy.RecordedOutage)}, like mainnet's one outage in an HCU. "
+        + (Cells.Any(cell => cell.IsEstimated)
             ? "Risks in % are estimates from critical chunks, those that would halt sealing if they changed. They "
                 + "assume that chunks change independently, and that only chunks near the restarts can be critical."
             : "Risks are from direct runs, as the estimate from critical chunks does not cover this case.");
 
-    private double[] Shares => IsShareKnown || !Cells.All(cell => cell.IsEstimated) ? [Share] : HaltRiskResult.Shares;
+    private double[] Shares => !Cells.All(cell => cell.IsEstimated) ? [Share]
+        : !IsShareKnown ? HaltRiskResult.Shares
+        : MostShare > Share ? [Share, MostShare] : [Share];
 
     private IEnumerable<VerifierTiming> Timings => Cells.Select(cell => cell.Timing).Distinct();
+
+    private IEnumerable<VerifierTiming> Eligible => Cells.All(cell => cell.Unverified == 0) ? Timings
+        : Timings.GroupBy(one => Of(one).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
 
     /// <summary>Formats a share in millionths as a percentage: <c>0.01 %</c>.</summary>
     public static string Percent(long share) => Invariant($"{share / 10_000m:0.####} %");
@@ -72,21 +86,25 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
 
     private static double[] Minus(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
 
-    private VerifierTiming BestAt(params double[] shares) => Timings.MinBy(one => MostRegret(one, shares))!;
+    private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(one => MostRegret(one, shares))!;
 
     private double MostRegret(VerifierTiming one, double[] shares) => Regrets(one, shares).Max(Enumerable.Average);
 
-    /// <summary>A procedure's regret in each run, at each share and under each condition.</summary>
+    /// <summary>A procedure's regret in each run, for each share, length of a halt and condition.</summary>
     private IEnumerable<double[]> Regrets(VerifierTiming timing, double[] shares) =>
         from share in shares
+        from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
         from own in Of(timing)
-        select Minus(own.Downtimes(share), Cells.Where(cell => cell.Strain == own.Strain)
-            .Select(cell => cell.Downtimes(share)).MinBy(Enumerable.Average)!);
+        select Minus(own.Downtimes(share, outage), Cells.Where(cell => cell.Strain == own.Strain)
+            .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
 
     private IEnumerable<string> Verdict()
     {
         double regret = MostRegret(Best, Shares);
-        string verdict = regret < 1 ? $"'{Best.Name}' loses the least time under each of the four conditions."
+        string verdict = Timings.Except(Eligible).Any()
+            ? $"No procedure halts or seals unverified blocks in fewer runs than '{Best.Name}'."
+                + (regret < 1 ? "" : $" It loses at most {Words.Time(regret)} more than the fastest.")
+            : regret < 1 ? $"'{Best.Name}' loses the least time under each of the four conditions."
             : $"Under each of four conditions, '{Best.Name}' loses at most {Words.Time(regret)} more than the best "
                 + "procedure there, and no other stays as close.";
         Analysis.Measures.Measurement[] runs = [.. Of(Best).SelectMany(cell => cell.Runs)];
@@ -96,8 +114,9 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
             yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(open)}.";
         if (Shares.Length > 1)
         {
-            yield return "That holds for any share of changed chunks, as the release's is only assumed."
-                + (BestAt(Share) == Best ? "" : $" If it is confirmed, '{BestAt(Share).Name}' loses less time.");
+            yield return (IsShareKnown ? "That holds up to the upper confidence limit of the measured share."
+                    : "That holds for any share of changed chunks, as the release's is only assumed.")
+                + (BestAt(Share) == Best ? "" : $" If that share is exact, '{BestAt(Share).Name}' loses less time.");
         }
 
         if (Shares.Length > 1 || !Cells.All(cell => cell.IsEstimated)) yield break;

@@ -12,7 +12,14 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
     /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
     public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
 
-    public Frequency Halts => Frequency.OfRuns(Runs.Select(Outcome.IsStuck));
+    public Frequency Halts => Frequency.OfRuns(Runs.Select(HasHalted));
+
+    /// <summary>The runs that sealed a block without approvals.</summary>
+    public int Unverified => Runs.Count(Outcome.IsUnverified);
+
+    /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
+    public int Failures =>
+        Runs.Count(run => HasHalted(run) || Outcome.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
 
     /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
     public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
@@ -21,14 +28,16 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
     public Estimate Risk(double share) =>
         IsEstimated ? SetFigure.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
 
-    /// <summary>Each run's expected downtime of sealing, in seconds.</summary>
-    public double[] Downtimes(double share) => IsEstimated
+    /// <summary>Each run's expected downtime of sealing, in seconds, given the length of a halt.</summary>
+    public double[] Downtimes(double share, SimDuration outage) => IsEstimated
         ? [.. At(share).Runs.Select(run => ((RiskBasis.Counted)run.Risk! with
         {
-            OutageSeconds = ProcedureStudy.Outage.TotalSeconds,
+            OutageSeconds = outage.TotalSeconds,
         }).Of(WindowMetrics.Downtime)!.Value)]
         : [.. Runs.Select(run =>
-            Outcome.IsStuck(run) ? ProcedureStudy.Outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
+            HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
+
+    private static bool HasHalted(Measurement run) => Outcome.IsStuck(run) || RecoveryMetrics.HasRecovered(run);
 
     private SetOfRuns At(double share) => HaltEstimator.At(new SetOfRuns(Timing.Name, Runs), share);
 }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -17,6 +18,9 @@ internal sealed class ProcedureStudy(BriefOrder order)
     /// <summary>How long a halt lasts. ASSUMPTION: the recovery runbook's default alert and mean diagnosis.</summary>
     public static readonly SimDuration Outage = SimDuration.FromSeconds(45 * 60);
 
+    /// <summary>How long mainnet's one outage in an HCU lasted.</summary>
+    public static readonly SimDuration RecordedOutage = SimDuration.FromSeconds(4 * 3_600);
+
     /// <summary>The mean time between restarts, and between restores, of one node in <see cref="Precautions"/>. It is
     /// far shorter than on a real network, so that a run of minutes has some.</summary>
     public static readonly SimDuration Stress = SimDuration.FromSeconds(20 * 60);
@@ -24,6 +28,13 @@ internal sealed class ProcedureStudy(BriefOrder order)
     public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
     private const int FewestSeeds = 4;
+
+    /// <summary>The part of <see cref="Outage"/> after the alert.</summary>
+    private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(40 * 60);
+
+    /// <summary>How long before the others early verifiers run the release. More would only widen the intervals.
+    /// </summary>
+    private static readonly SimDuration EarlyBy = SimDuration.FromSeconds(20);
 
     /// <summary>The time before the first restart, in which the version beacon is sealed and a backlog forms.</summary>
     private static readonly SimDuration Lead = SimDuration.FromSeconds(80);
@@ -36,31 +47,45 @@ internal sealed class ProcedureStudy(BriefOrder order)
     /// <summary>How many verification nodes already run the release, and keep it.</summary>
     private int Early => Staked(Role.Verification) - restarting.Length;
 
+    /// <summary>The share of changed chunks, in millionths. Emergency sealing needs direct runs, which cover only one
+    /// share, so an unknown release then changes every chunk.</summary>
+    private long Affected =>
+        order is { EmergencySealing: true, IsShareKnown: false } ? StudyFormat.Everything : order.ChunksAffected;
+
+    private double Share => (double)Affected / StudyFormat.Everything;
+
     /// <summary>Compares the procedures; null if a simulation failed.</summary>
     /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
+        IReadOnlyList<VerifierTiming> timings = VerifierTiming.Candidates(order);
         (VerifierTiming Timing, Strain Strain)[] cells =
-            [.. from timing in VerifierTiming.Candidates(order) from strain in Strain.All select (timing, strain)];
-        YamlMapping[] scenarios = [.. cells.Select(cell => Cell(cell.Timing, cell.Strain))];
+            [.. from timing in timings from strain in Strain.All.Skip(1) select (timing, strain)];
+        YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Strain))];
         if (simulate(scenarios) is not { } outcomes) return null;
-        ProcedureComparison compared = new(order.ChunkShare,
-            [.. cells.Zip(outcomes, (cell, outcome) => new ProcedureRuns(cell.Timing, cell.Strain, outcome.Runs))],
-            order.IsShareKnown);
+        ProcedureComparison compared = new(Share,
+        [
+            .. timings.Select(timing => new ProcedureRuns(timing, Strain.Healthy,
+                [.. outcomes[0].Runs.Where(run => run.Key.Set.Equals(timing.Name, StringComparison.Ordinal))])),
+            .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Strain, done.Runs)),
+        ], order.IsShareKnown)
+        { MostShare = (double)order.MostAffected / StudyFormat.Everything };
+        if (!order.IsShareKnown && Share < 1 && !compared.Cells.All(cell => cell.IsEstimated))
+            return new ProcedureStudy(order with { ChunksAffected = StudyFormat.Everything }).Run(simulate);
         return simulate([.. scenarios, Precautions(compared.Best)]) is [.., var stressed]
             ? compared with { Precautions = stressed.Result }
             : null;
     }
 
-    /// <summary>One procedure under one condition. Each is a scenario of its own, as most need a third of the longest
-    /// one's time.</summary>
+    /// <summary>One procedure under an adverse condition. Each is a scenario of its own, as most need a third of the
+    /// longest one's time.</summary>
     public YamlMapping Cell(VerifierTiming timing, Strain strain)
     {
         (SimDuration height, SimDuration delay) = (Lead + timing.Before, strain.Late ?? SimDuration.Zero);
         int late = strain.Late is null ? 0 : restarting.CountBy(node => node.Operator, StringComparer.Ordinal)
             .Select(own => own.Value).DefaultIfEmpty().Max();
         string version = PlannedChange.NewVersion(isPatch: false);
-        PlannedChange change = new(version, HeightAt(height), order.ChunkShare)
+        PlannedChange change = new(version, HeightAt(height), Share)
         {
             SwapsVerifiers = true,
             ChangesSystemChunk = order.ChangesSystemChunk,
@@ -93,17 +118,30 @@ internal sealed class ProcedureStudy(BriefOrder order)
     private static YamlMapping Set(string name, YamlMapping? keys) =>
         Mapping(("name", name), (StudyFormat.Key.Key, keys));
 
+    /// <summary>The study of all procedures on a healthy network.</summary>
+    private YamlMapping Healthy(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
+        "Which procedure loses the least time on a healthy network?", Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
+            ("decides", List(DivergenceMetrics.SealingLost.Name)),
+            (StudyFormat.Key.Key, Study(Affected, Diagnosis).With(Mapping(
+                ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
+                (HaltRiskFormat.Key.Key, order.ChangesSystemChunk ? null : HaltRiskFormat.Word)))),
+            ("sets", timings.Select(timing => Set(timing.Name, timing.Written.With("early",
+                Early > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
+
+    private YamlMapping Study(long affected, SimDuration diagnosis) => Mapping(
+        ("strategies", List(order.Playbook.Name)),
+        ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(affected)),
+            (ImageFormat.SystemChunk.Key, order.ChangesSystemChunk))),
+        ("verifiers", "by-operator"), ("early", Early > 0 ? Mapping(("verification", Early)) : null),
+        ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", diagnosis))));
+
     /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
     private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?",
         Math.Clamp(FewestSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
             ("decides", List(WindowMetrics.Diverged.Name)),
-            (StudyFormat.Key.Key, Mapping(("strategies", List(order.Playbook.Name)),
-                ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(Math.Max(order.ChunksAffected, 10_000))),
-                    (ImageFormat.SystemChunk.Key, order.ChangesSystemChunk))),
-                ("verifiers", "by-operator"), ("early", Early > 0 ? Mapping(("verification", Early)) : null),
-                ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", Trouble.Diagnosis))),
-                ("restarts", Mapping(("every", Stress)))).With(best.Written)),
+            (StudyFormat.Key.Key, Study(Math.Max(order.ChunksAffected, 10_000), Trouble.Diagnosis)
+                .With("restarts", Mapping(("every", Stress))).With(best.Written)),
             ("sets", List(Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
                 Set(Restoring, Mapping(("restores", Mapping(("every", Stress))),
                     ("joiners", Mapping(("on-old-image", "0%")))))))));

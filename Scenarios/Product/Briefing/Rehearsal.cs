@@ -133,7 +133,9 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     /// <summary>The harms that <see cref="Stuck"/> does not count, as a clause; empty for none.</summary>
     internal string OtherHarms => Harm.All
         .Select(harm => (Harm: harm, Runs: harm.In(Runs).Count(run => !(harm == Harm.Halt && IsStuck(run)))))
-        .Where(one => one.Runs > 0).Select(one => HarmText.InRuns(one.Harm, one.Runs, Runs.Count)).ToArray()
+        .Where(one => one.Runs > 0).Select(one => HarmText.InRuns(one.Harm, one.Runs, Runs.Count))
+        .Concat(Frequency.OfRuns(Runs.Select(IsUnverified)) is { Events: > 0 } some
+            ? [$"seals blocks unverified in {HaltRisk.Runs(some)}"] : []).ToArray()
         is [_, ..] harms ? $"the network {Words.List(harms)}" : "";
 
     /// <summary>The rate of runs that did not recover.</summary>
@@ -169,6 +171,9 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
     public static bool IsStuck(Measurement run) => run.ForkedSince is not null || Harm.EndsHalted(run);
+
+    /// <summary>Whether a run sealed a block without approvals.</summary>
+    internal static bool IsUnverified(Measurement run) => RunFindings.UnapprovedSealsOf(run) > 0;
 
     private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;
 

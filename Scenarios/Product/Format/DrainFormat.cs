@@ -17,18 +17,21 @@ internal static class DrainFormat
 
     private static readonly Field<SimDuration> Deadline = new("deadline",
         Scalars.Duration(SimDuration.FromSeconds(1), Longest),
-        "If nothing is sealed for this long while an execution node waits at the height, the window opens anyway.",
-        "15m");
+        "If nothing is sealed for this long while an execution node waits at the height, the window opens anyway. "
+            + "This long after it opens, execution nodes upgrade even if old verification nodes could halt sealing, "
+            + "and one consensus node restarts with emergency sealing.", "15m");
 
     private static readonly Field<SimDuration> Grace = new("grace", Scalars.Duration(SimDuration.Zero, Longest),
-        "This long after the window, execution nodes upgrade even if old verification nodes are still up.", "1m");
+        "This long after the window, execution nodes upgrade if too few verification nodes are old or offline to "
+            + "halt sealing.", "1m");
 
     private static readonly Field<long> LostStops = new("lost-stops", Scalars.Whole(0, 10_000),
         "Hazard: this many execution nodes restart after the version beacon, which erases their manual stop. They exit "
             + "at the height, and return after the swap delay with the old image and --pause-execution.", "0");
 
     private static readonly Field<long> AutoUpgrades = new("auto-upgrades", Scalars.Whole(0, 10_000),
-        "Hazard: this many more lose the stop, and return with the new image.", "0");
+        "Hazard: this many more lose the stop, and return with the new image. If one executes a block before its "
+            + "turn, one consensus node restarts with emergency sealing.", "0");
 
     private static readonly Field<long> Absent = new("absent-verifiers", Scalars.Whole(0, 10_000),
         "Hazard: the operators of this many verification nodes are absent.", "0");

@@ -12,6 +12,7 @@ public sealed class BriefProcedureTests
     [TestCase("drain", "as-planned", false)]
     [TestCase("drain", "backlog", false)]
     [TestCase("drain", "lost-stop", false)]
+    [TestCase("drain", "auto-upgrade", false)]
     [Long]
     public void A_drain_holds_whether_planned_or_begun_on_a_backlog(string procedure, string variant, bool halts)
     {
@@ -23,8 +24,39 @@ public sealed class BriefProcedureTests
     [TestCase("as-planned", false)]
     [TestCase("left-behind", true)]
     [Long]
-    public void Verifiers_that_missed_the_last_upgrade_take_part_in_a_drain(string variant, bool halts) =>
-        Assert.That(Outcome.IsStuck(Run("drain", variant, verifiers: "0.48.0")), Is.EqualTo(halts));
+    public void Verifiers_that_missed_the_last_upgrade_take_part_in_a_drain(string variant, bool fallsBack)
+    {
+        Measurement run = Run("drain", variant, verifiers: "0.48.0");
+        Assert.That((Outcome.IsStuck(run), Outcome.IsUnverified(run)), Is.EqualTo((false, fallsBack)));
+    }
+
+    [Test, Long]
+    public void A_plan_that_halts_gets_a_warning_and_a_tested_remedy()
+    {
+        using Written files = Fleet("0.49.0");
+        BriefOrder order = Order(files.PathOf("nodes.csv"), "at-height");
+        Outcome[] halted = [new(order.Playbook.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
+        Assert.That(new BriefSheet(order, halted, new Dictionary<string, Outcome>(StringComparer.Ordinal)).Warning,
+            Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
+        Trouble trouble = Trouble.Of(order, halted).Single(one => one.Trial(order) is not null);
+        Rehearsal trial = trouble.Trial(order)!;
+        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
+        Assert.That(trouble.Row(order, new Outcome(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
+            Does.Match("With these steps after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
+    }
+
+    [Test]
+    public void The_comparison_keeps_its_released_scenario_and_sets()
+    {
+        string text = "";
+        new ProcedureStudy(Order(Path.Combine(Examples, "nodes.csv"), "drain")).Run(scenarios =>
+        {
+            text = BlockText.OfCommand("flowsim brief", "", scenarios.Take(1));
+            return null;
+        });
+        Assert.That(Plan.Of(Written.Load(text)).Where(run => run.Key is { Scenario: "procedures", Seed: 1 })
+            .Select(run => run.Key.Set), Is.EqualTo(["spread", "together", "at-height", "drain"]));
+    }
 
     [TestCase("every-chunk-emergency", "")]
     [TestCase("all-early", "halt")]
@@ -69,13 +101,16 @@ public sealed class BriefProcedureTests
         };
     }
 
-    private static Measurement Run(string procedure, string variant, string verifiers = "0.49.0")
-    {
-        using Written files = new Written().With("nodes.csv", "id,role,operator,version\n" + string.Concat(
+    private static Written Fleet(string verifiers) =>
+        new Written().With("nodes.csv", "id,role,operator,version\n" + string.Concat(
             from role in NodesFormat.Roles
             from owner in role.Role is Role.Collection or Role.Access ? "a" : "abcd"
             select $"{role.Name}-{owner},{role.Name},{owner},"
                 + $"{(role.Role == Role.Verification && owner > 'a' ? verifiers : "0.49.0")}\n"));
+
+    private static Measurement Run(string procedure, string variant, string verifiers = "0.49.0")
+    {
+        using Written files = Fleet(verifiers);
         BriefOrder order = Order(files.PathOf("nodes.csv"), procedure);
         IReadOnlyList<Rehearsal> all = [.. order.Playbook.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
         files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", all));

@@ -5,8 +5,8 @@ public sealed class HaltRiskTests
 {
     private static readonly VerifierTiming Quick = new("quick", SimDuration.Zero, SimDuration.FromSeconds(10));
 
-    /// <summary>The drain pauses 60 s longer. With a backlog, the quick procedure's regret passes that where
-    /// 2,700 s × (1 - (1 - p)^200) = 120 s, at p = 0.0227%. On a healthy network it would lead up to 0.45%.</summary>
+    /// <summary>The drain pauses 320 s longer. With a backlog, the quick procedure's regret passes that where
+    /// 4 h × (1 - (1 - p)^200) is about 640 s, at p = 0.0226%.</summary>
     [TestCase(0.00022, "quick", "At 0.03 % of chunks, the choice would be 'drain'.")]
     [TestCase(0.00023, "drain", "At 0.01 % of chunks, the choice would be 'quick'.")]
     public void The_choice_has_the_smallest_regret_under_any_condition(double share, string best, string other)
@@ -18,6 +18,10 @@ public sealed class HaltRiskTests
     [Test]
     public void For_an_unmeasured_release_the_choice_holds_at_any_share() =>
         Assert.That((Compared(0.0001) with { IsShareKnown = false }).Best, Is.EqualTo(VerifierTiming.Drain));
+
+    [Test]
+    public void For_a_measured_release_it_holds_at_the_upper_confidence_limit() =>
+        Assert.That((Compared(0.00015) with { MostShare = 0.00087 }).Best, Is.EqualTo(VerifierTiming.Drain));
 
     [Test]
     public void A_lead_within_the_noise_is_said_to_be_open() =>
@@ -42,7 +46,23 @@ public sealed class HaltRiskTests
         Measurement direct = Run(2, new RiskBasis.Direct("emergency sealing")) with { UnsealedSince = SimTime.Zero };
         ProcedureRuns cell = new(Quick, Strain.Healthy, [Run(1, new RiskBasis.Counted(0, 5, 9, 20, null)), direct]);
         Assert.That((cell.IsEstimated, cell.Risk(0.01).Value), Is.EqualTo((false, 0.5)));
-        Assert.That(cell.Downtimes(0.01), Is.EqualTo([25, 2_700]));
+        Assert.That(cell.Downtimes(0.01, ProcedureStudy.Outage), Is.EqualTo([25, 2_700]));
+    }
+
+    [TestCase(0, "quick")]
+    [TestCase(3, "drain")]
+    public void A_procedure_cannot_lead_by_sealing_unverified(int unverified, string best)
+    {
+        ProcedureComparison compared = new(0.01, [.. Compared(0.01).Cells.Select(cell => cell with
+        {
+            Runs = [.. cell.Runs.Select(run => run with
+            {
+                Risk = new RiskBasis.Direct("emergency sealing"),
+                Values = cell.Timing.Drains ? [new("sealing-lost", 80)]
+                    : [new("sealing-lost", 40), new("emergency-seals", unverified)],
+            })],
+        })], IsShareKnown: true);
+        Assert.That(compared.Best.Name, Is.EqualTo(best));
     }
 
     private static ProcedureComparison Compared(double share, int noise = 0) => new(share,
@@ -52,7 +72,7 @@ public sealed class HaltRiskTests
            let critical = timing.Drains ? 0 : strain == Strain.Backlog ? 200 : 5
            select new ProcedureRuns(timing, strain, [.. Enumerable.Range(1, 10).Select(seed => Run(seed,
                new RiskBasis.Counted(share, critical, 250,
-                   timing.Drains ? 80 + (seed % 2 == 0 ? noise : -noise) : 20, null)))]),
+                   timing.Drains ? 340 + (seed % 2 == 0 ? noise : -noise) : 20, null)))]),
     ], IsShareKnown: true);
 
     private static Measurement Run(int seed, RiskBasis risk) => new(new RunKey("s", "a", (ulong)seed),

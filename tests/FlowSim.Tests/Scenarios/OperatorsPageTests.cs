@@ -25,7 +25,7 @@ public sealed class OperatorsPageTests
         access-1,access,100,us-east-1,Ada,0.49.0
         """;
 
-    /// <summary>The three miss this one too. Nobody replaces the new version, they get it, and it is over.</summary>
+    /// <summary>The three miss this one too. The drain waits, and then falls back on emergency sealing.</summary>
     /// <remarks>Sealing stalls only if an affected chunk is assigned to exactly those three, as in most runs.</remarks>
     [Test, Long]
     public void What_it_says_of_refusing_verifiers_brings_seals_back()
@@ -51,9 +51,8 @@ public sealed class OperatorsPageTests
             .And.One.Contains(" sealed 1499 && RESTART"), "the table follows the comparison");
         Assert.That(files.PathOf("results/nodes-hcu/watch-height.sh"), Does.Exist);
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
-        Assert.That(row, Does.Contain("Do not roll back the upgrade.")
-            .And.Contain("if verification-3, 4 and 5 miss this upgrade too")
-            .And.Match("With these steps after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
+        Assert.That(row, Does.Contain("Do not roll back the upgrade."));
+        Assert.That(page, Has.One.Match("If verification-3, 4 and 5 miss this upgrade too[^.]* blocks unverified"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in"));
     }
 

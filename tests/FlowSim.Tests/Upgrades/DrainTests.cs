@@ -12,6 +12,8 @@ public sealed class DrainTests
 
     private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }";
 
+    private const string Overdue = "window: 10s, grace: 0s, deadline: 20s, absent-verifiers: 4, absent-for: 1m";
+
     [Test]
     public void Each_step_waits_for_the_one_before()
     {
@@ -54,16 +56,50 @@ public sealed class DrainTests
     [TestCase("lost-stops: 3", Paused, 3, true)]
     [TestCase("lost-stops: 1", StopLost, 1, true)]
     [TestCase("auto-upgrades: 1, absent-verifiers: 4, absent-for: 30s", AutoUpgrade, 1, false)]
-    [TestCase("absent-verifiers: 4, absent-for: 30s", VerifierOverdue, 0, true)]
+    [TestCase("absent-verifiers: 2, absent-for: 30s", VerifierOverdue, 0, true)]
     [TestCase("absent-verifiers: 2, absent-for: 90s, grace: 5s", VerifierOverdue, 2, true)]
-    [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 5s", VerifierOverdue, 3, false)]
-    [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 1h", VerifierOverdue, 0, true)]
-    public void A_hazard_halts_sealing_only_if_all_verifiers_of_a_chunk_have_the_other_image(
-        string hazard, DrainStep step, int nodes, bool survives)
+    [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 5s", Sealed, 1, true)]
+    [TestCase("absent-verifiers: 3, absent-for: 90s, grace: 5s, deadline: 40s", VerifierOverdue, 3, false)]
+    public void A_hazard_costs_unverified_seals_only_if_all_verifiers_of_a_chunk_have_the_other_image(
+        string hazard, DrainStep step, int nodes, bool isVerified)
     {
         Drained run = Drain(hazard);
-        Assert.That((run.Times(step).Length, run.IsUpgraded), Is.EqualTo((nodes, survives)));
-        Assert.That(run.Stops(Role.Verification), Has.Length.EqualTo(4));
+        Assert.That((run.Times(step).Length, run.Measured["emergency-seals"] == 0), Is.EqualTo((nodes, isVerified)));
+        Assert.That((run.IsUpgraded, run.Stops(Role.Verification).Length), Is.EqualTo((true, 4)));
+        Assert.That(run.Trace.Who<Notice.Mended>(), Has.Length.EqualTo(isVerified ? 0 : 1));
+    }
+
+    [Test, Long]
+    public void The_wait_follows_the_approvals_that_a_seal_needs() => Assert.That(
+        Drain("absent-verifiers: 2, absent-for: 90s, grace: 5s",
+            "pipeline: { switches: { required-construction-seal-approvals: 2 } }").Times(VerifierOverdue),
+        Has.Length.EqualTo(1));
+
+    [Test, Long]
+    public void An_offline_verifier_counts_like_an_old_one() => Assert.That(
+        Drain("absent-verifiers: 2, absent-for: 90s, grace: 5s",
+            "faults: [ { crash: { nodes: [verification-001] }, during: 60s.. } ]").IsUpgraded);
+
+    [Test]
+    public void A_rollout_without_waves_needs_no_time_for_them() => Assert.That(
+        Runs("strategies: hcu, drain: {}, rollout: { over: 10s, roles: execution-and-verification }"), Is.Not.Empty);
+
+    [Test, Long]
+    public void No_block_goes_unverified_after_an_execution_node_ran_the_release_early()
+    {
+        Drained run = new(Runs($"{Study}, early: {{ execution: 1, before: 10s }}, drain: {{ {Overdue} }}", Nodes)[0]);
+        Assert.That(run.Steps, Does.Contain(Sealed).And.Contain(VerifierOverdue));
+        Assert.That(run.Trace.Who<Notice.Mended>(), Is.Empty);
+    }
+
+    [Long]
+    [TestCase("absent-for: 50s", false)]
+    [TestCase("absent-for: 3m", true)]
+    public void Only_a_wait_beyond_the_plan_is_an_outage(string late, bool isOutage)
+    {
+        Measurement run = Drain($"absent-verifiers: 4, {late}").Measured;
+        Assert.That(run["execution-pause"], Is.GreaterThan(70));
+        Assert.That(RunFindings.OutagesOf(run).Sealing.HasValue, Is.EqualTo(isOutage));
     }
 
     [Test, Long]
@@ -78,7 +114,8 @@ public sealed class DrainTests
     public void The_runbook_repairs_a_failed_drain()
     {
         Drained run = new(Runs($"{Study}, recovery: {{ for: 2m, diagnosis: 10s }}, "
-            + "drain: { window: 10s, grace: 0s, absent-verifiers: 4, absent-for: 1m }", Nodes)[0]);
+            + "drain: { window: 10s, deadline: 20s }", Nodes,
+            "faults: [ { pause: { role: verification }, during: 70s..130s } ]")[0]);
         Assert.That(run.Trace.At<Notice.Diagnosed>(0).Single().Cause, Is.EqualTo(IncidentCause.RefusingVerifiers));
         Assert.That(run.IsUpgraded);
     }
