@@ -1,8 +1,8 @@
 # Example scenarios. `flowsim run scenarios.yaml --tag main` runs the first three, `--scenario NAME` runs one,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
-# Not in flow-go: except in the sets spread, at-height, hcu-today and hcu-2024, verification nodes stop at the height of
-# a height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
-# hypothetical too.
+# Not in flow-go: except in the sets guide, spread, at-height, drain, hcu-today and hcu-2024, verification nodes stop at
+# the height of a height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and
+# 'memory-only' are hypothetical too.
 format: 2
 scenarios:
   # `flowsim new cruise` also compares sets on a healthy network and after an outage.
@@ -48,8 +48,7 @@ scenarios:
     upgrade-study: { strategies: [rolling], change: { chunks-affected: 1% }, rollout: *waves }
 
   # How to run an upgrade today, and the change to flow-go that helps most. The release changes many chunks, so that few
-  # seeds see outages; mainnet's usual upgrade loses far less time. The README's figures differ: they come from
-  # Scenarios/Library/Studies/downtime.yaml, where a diagnosis takes 40 min and nodes sometimes upgrade early.
+  # seeds see outages; mainnet's usual upgrade loses far less time. docs/findings.md has other shares.
   - name: procedures
     question: Which procedure loses the least time in an upgrade that changes 3% of chunks?
     profile: mainnet-2026
@@ -59,11 +58,14 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 3%, release: patch }
+      rollout: { roles: execution-and-verification }
       verifiers: by-operator
       recovery: { diagnosis: 10m }
     sets:
+      - { name: guide, upgrade-study: { verifier-restarts: { before: 0s, after: 5m } } }   # Flow's: none before
       - { name: spread, upgrade-study: { verifier-restarts: { before: 5m, after: 5m } } }
       - { name: at-height, upgrade-study: { verifier-restarts: { before: 0s, after: 10s } } }
+      - { name: drain, upgrade-study: { drain: { window: 1m } } }
       - { name: max-version, upgrade-study: { verifiers: like-execution, max-version: exact } }
 
   # Two rules that flow-go lacks: leaders broadcast each QC at once, and nodes finalize on it.

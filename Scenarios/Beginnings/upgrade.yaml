@@ -1,5 +1,4 @@
 # Which nodes diverge in one scripted upgrade, and who detects it?
-# Not in flow-go: verification nodes stop at the upgrade height (verifiers: like-execution).
 format: 2
 scenarios:
   - name: upgrade
@@ -20,11 +19,12 @@ scenarios:
       images:
         - { name: old, version: 0.41.0 }
         - { name: new, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 1 } ] }   # changes every chunk
-      strategy: { name: hcu, verifiers: like-execution }           # 'flowsim schema' lists all strategies
+      strategy: { name: hcu }                                      # 'flowsim schema' lists all strategies
+      drain: { window: 10s }                                       # verifiers restart once the old blocks are sealed
       releases: [ { image: new, at: 0s } ]                         # nodes that stop as outdated get this image
       mistakes:                                                    # operator errors
-        - { act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, image: new }
+        - { act: restore-backup, of: { nodes: [execution-003] }, at: 140s, backup: 40s, image: new }
       operators: { downtime: 10s, swap-delay: { lognormal: { median: 20s, sigma: 0.6 } } }
     seeds: 1..2
-    duration: { time: 230s }
+    duration: { time: 260s }
     sets: [ { name: base } ]

@@ -26,10 +26,14 @@ public sealed class RecordBacktest : IPublishedFigures
 
     private static readonly Procedure Spread = new("spread", "within 5 min of the height", HasService: false);
 
+    private static readonly Procedure Guide =
+        new("guide", "after the height (Flow's guide), within 5 min", HasService: false);
+
     private static readonly Procedure[] Procedures =
     [
         Spread, new("together", "in the last 10 s before the height", HasService: false),
         Spread with { Scenario = "service", HasService = true },
+        Guide, Guide with { Scenario = "guide-service", HasService = true },
     ];
 
     public string Id => "hcu-record";

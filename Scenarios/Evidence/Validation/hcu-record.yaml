@@ -39,6 +39,23 @@ scenarios:
     upgrade-study: { strategies: [hcu], verifiers: by-operator, operators: { swap-delay: 0s } }
     sets: [ *usual ]
 
+  # Flow's guide upgrades only execution and verification nodes, and no verifier before the height.
+  - &guide
+    name: guide
+    question: How often if verifiers restart within 5 min after the height?
+    profile: mainnet-2026
+    nodes: *nodes
+    seeds: 1..20
+    upgrade-study: &by-guide
+      <<: *long-pause
+      rollout: { roles: execution-and-verification, waves: 1, over: 1m }
+      verifier-restarts: { before: 0s, after: 5m }
+    sets: [ *usual ]
+  - <<: *guide
+    name: guide-service
+    question: And if execution pauses for seconds?
+    upgrade-study: { <<: *by-guide, operators: { swap-delay: 0s } }
+
   # The incident of 2026-02-23, with the rule for conflicting seals that flow-go had until 2026-02-26.
   - &february
     name: early

@@ -4,9 +4,9 @@ scenarios:
   - name: two-days-by-operator
     question: How often do execution nodes diverge in a two-day upgrade with flow-go's verifiers?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }
+    nodes: { consensus: 8, collection: 5, access: 2 }
     pipeline: { workload: { rate: 1.6 } }
-    seeds: 1..40
+    seeds: 1..60
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 0.001% }
@@ -14,7 +14,7 @@ scenarios:
       restarts: { every: 10d }
       restores: { every: 30d, backup-age: 1d }
       joiners: { share: 5%, on-old-image: 50% }
-      operators: { downtime: 1m, swap-delay: 0s }
+      operators: { downtime: 10s, swap-delay: 0s }
       verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
       real-time: around-height

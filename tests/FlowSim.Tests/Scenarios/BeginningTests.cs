@@ -5,6 +5,13 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The verb <c>new</c>, and the files that it writes.</summary>
 public sealed class BeginningTests
 {
+    /// <summary>The warnings that are about a file, and not about the network that it studies.</summary>
+    private static readonly string[] OfSetUp =
+    [
+        "verifiers-stop", "direct-runs", "ignored-flag", "early-end", "compression-bias",
+        "leader-only-finality", "collection-outage", "overload", OverrideText.Code,
+    ];
+
     [TestCaseSource(typeof(NewVerb), nameof(NewVerb.Kinds))]
     [Long]
     public void Every_file_to_begin_with_plans_without_a_note_and_runs(string kind)
@@ -21,8 +28,12 @@ public sealed class BeginningTests
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
         // The whole table of limitations is in scenarios.yaml.
         string[] part = kind is "limitations" ? ["--set", "hcu-today+as-planned+1"] : [];
-        (code, _, error) = Call(["run", path, "--seed", "1", "--out", files.PathOf("results"), .. part]);
+        (code, string answer, error) = Call(["run", path, "--seed", "1", "--out", files.PathOf("results"), .. part]);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
+        Assert.That(OfSetUp.Where(one => answer.Contains($"[{one}]", StringComparison.Ordinal)), Is.Empty, answer);
+        var baseline = Plan.Of(ScenarioFile.Load(path))[0].Spec.Upgrade?.Strategy as HeightCoordinatedUpgrade;
+        Assert.That(baseline?.Others?.Verification, Is.Null, "flow-go's verifiers do not stop");
     }
 
     [Test, Long]
