@@ -46,19 +46,23 @@ internal static class AffectedRuns
                 several.Select(count => $"{CauseText.Name(count.Key)} ({Count(count.Value, "run")})")) + ".",
         };
 
-    /// <summary>Lines with the command that explains each warning. Warnings share a run where they can.</summary>
+    /// <summary>Lines with the command that explains each warning.</summary>
     /// <param name="command">The command that tells a run's story.</param>
-    public static IEnumerable<string> Hints(IEnumerable<Diagnostic> diagnostics, Func<RunKey, string> command)
+    public static IEnumerable<string> Hints(IEnumerable<Diagnostic> diagnostics, Func<RunKey, string> command) =>
+        Examples(diagnostics).Select(example =>
+            $"Story of a run ({string.Join(", ", example.Of.Select(one => one.Code))}): {command(example.Run)}");
+
+    /// <summary>An affected run for each warning about runs. Warnings share a run where they can.</summary>
+    public static IEnumerable<(RunKey Run, Diagnostic[] Of)> Examples(IEnumerable<Diagnostic> diagnostics)
     {
-        List<(string Code, RunKey[] Runs)> left = [.. diagnostics
-            .Select(one => (one.Code, one.Occurrences.SelectMany(found => found.Keys).ToArray()))
+        List<(Diagnostic Warning, RunKey[] Runs)> left = [.. diagnostics
+            .Select(one => (one, one.Occurrences.SelectMany(found => found.Keys).ToArray()))
             .Where(one => one.Item2.Length > 0)];
         while (left.Count > 0)
         {
             Dictionary<RunKey, int> counts = new(left.SelectMany(one => one.Runs.Distinct()).CountBy(run => run));
             RunKey shown = left[0].Runs.MaxBy(run => counts[run]);
-            IEnumerable<string> codes = left.Where(one => one.Runs.Contains(shown)).Select(one => one.Code);
-            yield return $"Story of a run ({string.Join(", ", codes)}): {command(shown)}";
+            yield return (shown, [.. left.Where(one => one.Runs.Contains(shown)).Select(one => one.Warning)]);
             left.RemoveAll(one => one.Runs.Contains(shown));
         }
     }

@@ -58,6 +58,9 @@ internal sealed class ArmText(ScenarioResult result)
                 .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
+            Minor = sweep is not null ? []
+                : [.. KeyRows.Repeated(result, decision, isShort), .. verdict is null ? [] : Unconfirmed()],
+            Key = sweep?.Key(),
             Changes = today is null ? null : [.. downtime.Changes()],
             Tables = [.. sweep?.Tables() ?? Tables(isShort, isExplained), .. cases],
             Drawbacks = sweep is not null ? [] :

@@ -62,6 +62,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                 + "{ metric: epoch-end-error, within: 1s }."],
             .. ExpectationText.Tally(result),
         ],
+        Minor = [.. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort)],
         Tables = [Table()],
         Notes =
         [

@@ -52,16 +52,17 @@ internal static class ContrastText
                 + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
 
-    /// <summary>The difference between the sets, for instance <c>+1.24 s; paired +1.20 s, 90% CI 1.10 to 1.31</c>.
-    /// </summary>
+    /// <summary>The paired difference, for instance <c>paired +1.20 s, 90% CI 1.10 to 1.31</c>.</summary>
     public static string Gap(Contrast contrast)
     {
         Digits amounts = new(contrast);
-        return (contrast.Difference!.Censoring is Bound.InPart ? "censored"
-                : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference))
-            + (amounts.Interval(contrast.Difference) is not { } interval ? ""
-                : contrast.Difference.Statistic is not Statistic.Median ? $"; paired {interval}"
-                : $"; paired {amounts.Cell(contrast.Difference, isSigned: true)}, {interval}");
+        IntervalEstimate difference = contrast.Difference!;
+        string? interval = amounts.Interval(difference);
+        return difference.Censoring is Bound.InPart ? "censored"
+            : difference.Statistic is Statistic.Median
+                ? $"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : $", {interval}")}"
+            : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference)
+                + (interval is null ? "" : $"; paired {interval}");
     }
 
     /// <summary>A verdict without the count of pairs.</summary>

@@ -28,6 +28,7 @@ internal static class DecisionText
                 .. asked is null ? (string[])[] : [own], .. decision is null ? [] : Details(result, decision, isShort),
                 .. ExpectationText.Tally(result),
             ],
+            Minor = decision is null ? [] : KeyRows.Repeated(result, decision, isShort),
             Tables = ResultTables.Of(result, isShort),
             Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
             Notes = [.. NoDrawback(result), .. Unrated(result), Evidence(basis, result.Seeds), .. Model(result)],

@@ -57,13 +57,21 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
     /// <summary>The printed line, such as <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
     public string Line => Code.Length == 0 ? Text : $"{Kind}: {Text} [{Code}]";
 
-    public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) => new(
-        rule.Code, found.Any(one => one.IsInAnswer) ? FindingSeverity.Note : rule.Severity,
-        rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule.Code, found))
+    /// <summary>The text without the counts of runs; null if they cannot be left out.</summary>
+    public string? Uncounted { get; private init; }
+
+    public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort)
     {
-        Concern = rule.Concern,
-        Occurrences = found,
-    };
+        string causes = AffectedRuns.CauseSentence(rule.Code, found);
+        string whole = rule.Say(new FindingText(result, found, isShort));
+        string rest = rule.Say(new FindingText(result, found, isShort) { IsCounted = true });
+        return new(rule.Code, found.Any(one => one.IsInAnswer) ? FindingSeverity.Note : rule.Severity, whole + causes)
+        {
+            Concern = rule.Concern,
+            Occurrences = found,
+            Uncounted = rest.Equals(whole, StringComparison.Ordinal) ? null : rest + causes,
+        };
+    }
 
     /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>

@@ -27,6 +27,7 @@ public static class DivergenceAnswer
             Size = DivergenceText.Size(result),
             Tables = [DivergenceTable.Of(result)],
             Drawbacks = [.. DivergenceText.Drawbacks(result)],
+            Caveats = [.. DivergenceText.Gaps(result)],
             Notes = [.. DivergenceText.Limits(result)],
         };
 }

@@ -171,6 +171,20 @@ public static class DivergenceText
                 + (result.Arms.Count > 1 ? $" under {arm.Name}" : ""))];
         if (missed.Length > 0)
             yield return $"Diverged outside the window, and not counted: {string.Join(", ", missed)}.";
+        foreach (string gap in Gaps(result)) yield return gap;
+        int outside = result.Arms.SelectMany(arm => arm.Cases).Count(one =>
+            one is { Outcome: CaseOutcome.OutsideWindow, Case.Kind: CaseKind.Upgrade or CaseKind.Join });
+        if (hasKinds && outside > 0)
+            yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
+        if (hasKinds && !DivergenceTable.HasRates(result))
+            yield return "Counts only: a rate with a confidence interval takes more seeds.";
+        foreach (string assumption in result.Assumptions) yield return assumption;
+    }
+
+    /// <summary>Notes on risks that the runs did not observe.</summary>
+    internal static IEnumerable<string> Gaps(DivergenceResult result)
+    {
+        DivergenceWindow window = result.Window;
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
             yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. "
@@ -183,14 +197,6 @@ public static class DivergenceText
             yield return $"No counted restore of {NodesOf(result.MainRole)} came after activation, when a backup can "
                 + "predate the new rules. Add seeds to measure that risk.";
         }
-
-        int outside = result.Arms.SelectMany(arm => arm.Cases).Count(one =>
-            one is { Outcome: CaseOutcome.OutsideWindow, Case.Kind: CaseKind.Upgrade or CaseKind.Join });
-        if (hasKinds && outside > 0)
-            yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
-        if (hasKinds && !DivergenceTable.HasRates(result))
-            yield return "Counts only: a rate with a confidence interval takes more seeds.";
-        foreach (string assumption in result.Assumptions) yield return assumption;
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
@@ -6,9 +7,20 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The drawbacks of the sets that the report's conclusion recommends, in one line.</summary>
 internal static class DrawbackSummary
 {
+    private const double SmallShare = 0.1;
+
     /// <summary>As many drawbacks as fit the width (at least one), and a count of the rest; null for none.</summary>
-    public static string? Of(ScenarioResult result, int width)
+    public static string? Of(ScenarioResult result, int width) => Of(result, width, _ => true);
+
+    /// <summary>The same without small or inconclusive losses. Failures and rare harms always count.</summary>
+    public static string? BesideTable(ScenarioResult result, int width) => Of(result, width, one =>
+        one.IsSerious || one.Kind is DrawbackKind.RareHarm || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
+        || (one is { Kind: DrawbackKind.Worse, Contrast: var loss }
+            && Math.Abs(loss.Difference!.Value) >= SmallShare * Math.Abs(loss.ReferenceValue ?? 0)));
+
+    private static string? Of(ScenarioResult result, int width, Predicate<Drawback> isShown)
     {
+        result = result with { Drawbacks = [.. result.Drawbacks.Where(isShown.Invoke)] };
         if (result.Decision is not { } decision) return null;
         string[] sets = DecisionText.Recommended(result, decision);
         // List every set's worst drawback before any set's second.

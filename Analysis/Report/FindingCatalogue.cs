@@ -69,8 +69,7 @@ public static class FindingCatalogue
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in simulated seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
-        new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
-            text => text.InRuns("The target view time was not held"),
+        new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule, HarmFindings.SayOffSchedule,
             "Cruise control is saturated and still [loses ground](../read-results.md#harms), so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled."),
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,

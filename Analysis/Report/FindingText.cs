@@ -15,13 +15,27 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
-    public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
+    /// <summary>Whether a table counts the affected runs, so that <see cref="InRuns"/> leaves them out.</summary>
+    public bool IsCounted { get; init; }
+
+    public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort) { IsCounted = IsCounted };
 
     /// <summary>
     /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
     /// </summary>
     public string InRuns(string lead, string? advice = null) =>
-        $"{lead} {Places()}{(advice is null ? "" : $"; {advice}")}.";
+        (IsCounted ? lead.TrimEnd(',') + Parenthesized(Example()) : $"{lead} {Places()}")
+        + (advice is null ? "." : $"; {advice}.");
+
+    /// <summary>The affected runs in a few words: <c>hcu: 4/15 runs, rolling: 2/15 runs, 3 more</c>.</summary>
+    public string Shares() => string.Join(", ", all.OrderByDescending(Gravity).Take(MostNamed - 1).Select(one =>
+            Invariant($"{Scope(one)}: {one.Evidence.Runs}/{one.Evidence.OfRuns} runs")))
+        + (all.Count < MostNamed ? "" : Invariant($", {all.Count - MostNamed + 1} more"));
+
+    /// <summary>The detail that all occurrences share, or else that of the most affected set; null for none.</summary>
+    private string? Example() => all.Where(one => one.Detail is not null).MaxBy(Gravity) is not { } worst ? null
+        : all.All(one => string.Equals(one.Detail, worst.Detail, StringComparison.Ordinal)) ? worst.Detail
+        : $"{Scope(worst)}: {worst.Detail}";
 
     /// <summary>Where and when the finding occurred. A detail that all occurrences share is given once.</summary>
     public string Places()
@@ -70,6 +84,11 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
             : null;
 
     private bool IsBySet => all.All(one => one.Scope is { Condition: null, Stratum: null });
+
+    private string Scope(Occurrence one) => (NameOf(result, one) + Where(result, one.Scope)).TrimStart();
+
+    private static (double?, double) Gravity(Occurrence one) =>
+        ((double?)one.Evidence.Runs / one.Evidence.OfRuns, Math.Abs(one.Evidence.Value ?? 0));
 
     private static string Parenthesized(string? detail) => detail is null ? "" : $" ({detail})";
 

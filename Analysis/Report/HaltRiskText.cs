@@ -22,6 +22,7 @@ internal static class HaltRiskText
                 : statement.Answer,
             TellsHalts = statement.TellsHalts || Only(result) is not null,
             Details = [.. statement.Details, .. Safest(result, arms), .. risk.BreakEvens.Select(Text)],
+            Key = Only(result) is null ? statement.Key : Table(result, arms),
             Tables = [.. statement.Tables, Table(result, arms)],
         };
 

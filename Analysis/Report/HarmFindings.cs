@@ -59,5 +59,12 @@ internal static class HarmFindings
                     + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
         };
 
+    public static string SayOffSchedule(FindingText text) =>
+        text is { IsCounted: true, All: [{ Evidence: { Value: { } drift, Cause: var side } } only] }
+            ? $"Epochs end {Digits.Percent(Math.Abs(drift))} {side}"
+                + (FindingText.NameOf(text.Result, only) is { } set ? $" with {set}" : "")
+                + $"{FindingText.Where(text.Result, only.Scope)}."
+            : text.InRuns("The target view time was not held");
+
     private static double DriftOf(Measurement run) => run[ScheduleDrift.Drift.Name] ?? 0;
 }

@@ -23,6 +23,8 @@ internal static class ImpactText
                 : [.. statement.Details, .. summary],
             Tables = measured.Length == 0 ? statement.Tables
                 : [.. statement.Tables, Table(measured, isNamed, result.Compression)],
+            Key = leads ? Table(measured, isNamed, result.Compression) with { Notes = [] } : statement.Key,
+            Caveats = [.. LeftOut(arms, isNamed), .. statement.Caveats],
             Notes = [.. LeftOut(arms, isNamed), .. statement.Notes],
         };
     }

@@ -6,6 +6,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Summarizes <c>flowsim sensitivity</c> for an upgrade study's inputs.</summary>
 internal static class InputStatement
 {
+    private const string OneAtATime = "Estimates vary one input at a time, and ignore halts.";
+
     /// <summary>
     /// Summarizes the divergence estimated from operator schedules. The conclusion is empty if no estimate applies.
     /// </summary>
@@ -23,6 +25,7 @@ internal static class InputStatement
             Size = $"{Count(result.Nodes, "node")}, estimates without runs",
             Details = [.. lines.Skip(1)],
             Tables = [.. ranked.Select(EstimateText.Table)],
+            Caveats = [.. ranked.Length > 0 ? [OneAtATime] : (string[])[], .. Skipped(inputs)],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
         };
     }
@@ -44,9 +47,12 @@ internal static class InputStatement
         + "in divergence as assumed, but " + string.Join("; ", set.GroupBy(one => one.Verdict).Select(same =>
             $"{Ordering.NameOf(same.Key)} with {Joined(same.Select(one => one.Variant), "or")}")) + ".";
 
+    private static IEnumerable<string> Skipped(VariedInputs inputs) =>
+        inputs.Skipped.Select(one => $"Skipped {one.Variant}: {one.Reason}.");
+
     private static IEnumerable<string> Notes(VariedInputs inputs, bool hasEstimates)
     {
-        if (hasEstimates) yield return "Estimates vary one input at a time, and ignore halts.";
+        if (hasEstimates) yield return OneAtATime;
         if (inputs.Estimated.Count > 0)
         {
             yield return $"{Count(inputs.Estimated.Count, "variant")} of the study's inputs "
@@ -56,7 +62,7 @@ internal static class InputStatement
 
         if (inputs.Simulated.Count > 0 && hasEstimates)
             yield return $"The verdicts under {Count(inputs.Simulated.Count, "variant")} of the inputs need runs.";
-        foreach (SkippedVariant one in inputs.Skipped) yield return $"Skipped {one.Variant}: {one.Reason}.";
+        foreach (string line in Skipped(inputs)) yield return line;
         yield return "The study's own inputs affect the exit code only if 'assumed' lists them.";
     }
 }

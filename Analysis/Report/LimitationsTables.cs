@@ -10,7 +10,11 @@ namespace FlowSim.Analysis.Report;
 internal sealed record MechanismCell(string Text, Tone Tone, ShownBy? Run, string Story);
 
 /// <summary>A row of the mechanism table, with its label's explanation.</summary>
-internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<MechanismCell> Cells);
+internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<MechanismCell> Cells)
+{
+    /// <summary>Whether the short answer leaves it out.</summary>
+    internal bool IsDetail { get; init; }
+}
 
 /// <summary>
 /// The table rows on upgrade mechanisms, for all formats: their limitations, and the outcome of each order of upgrade
@@ -34,21 +38,23 @@ internal static class LimitationsTables
 
     public static IReadOnlyList<MechanismRow> Main(LimitationsResult result)
     {
-        MechanismRow Row(string label, string meaning, Func<MechanismResult, MechanismCell> cell) =>
-            new(label, meaning, [.. result.Mechanisms.Select(cell)]);
+        MechanismRow Row(string label, string meaning, Func<MechanismResult, MechanismCell> cell,
+            bool isDetail = false) => new(label, meaning, [.. result.Mechanisms.Select(cell)]) { IsDetail = isDetail };
 
         return
         [
             .. Limitations.Select((words, i) => Row(Invariant($"{i + 1} {words.Removed}"), $"no: {words.Present}",
                 one => Removed(one, one.Limitations[i]))),
-            Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsMet),
+            Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsMet,
+                isDetail: true),
             Row("execution paused", "in an upgrade that goes as planned", one => new MechanismCell(
                 one.ExecutionPausedSeconds is { } seconds ? Invariant($"{seconds:0} s") : "?", Tone.Plain,
                 one.PlannedRun, $"{one.Name}: all nodes follow the plan.")),
             Row("unsafe orderings", "a node diverges after its upgrade, restart, restore, copy or join",
                 one => Counted(one, OrderingOutcome.Diverges, one.Orderings)),
             .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", one => Counted(
-                one, OrderingOutcome.Diverges, [.. one.Orderings.Where(of => of.Ordering.Role == role)]))),
+                one, OrderingOutcome.Diverges, [.. one.Orderings.Where(of => of.Ordering.Role == role)]),
+                isDetail: true)),
             Row("stuck orderings", "it does not diverge, but never works again",
                 one => Counted(one, OrderingOutcome.Stuck, one.Orderings)),
             Row("in flow-go", "", one => new MechanismCell(Ordering.NameOf(one.InFlowGo), Tone.Plain, null, "")),

@@ -21,6 +21,7 @@ internal static class LimitationsText
             Size = Invariant($"{scenario.Nodes} nodes, {DivergenceText.Count(result.Mechanisms.Count, "mechanism")} x ")
                 + Invariant($"{Ordering.All.Count} orderings x {DivergenceText.Count(scenario.Seeds, "seed")}"),
             Details = [.. Details(result)],
+            Key = Table(result, "", [.. Main(result).Where(row => !row.IsDetail)]),
             Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(one => one.Assumes.Count > 0).Select(one =>
                 $"{one.Name}: unlike in flow-go, {string.Join(", and ", one.Assumes)}.")],

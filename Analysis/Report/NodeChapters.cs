@@ -75,16 +75,23 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         (Landmark first, Step step) = same[0];
         string[] nodes = words.Names(same.Select(one => one.Entry.Node));
         SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
-        string text = step.Lead + words.Clause(nodes, step.Predicate)
-            + (step.Block is not { } block ? ""
-                : Invariant($"{(same.All(one => one.Step.Block == block) ? "" : ", first")} at block {block}"))
-            + (last - first.At < Divergence.Layer.Tolerance ? "" : $" (the last at {words.Time(last)})");
+        string where = step.Block is not { } block ? ""
+            : Invariant($"{(same.All(one => one.Step.Block == block) ? "" : ", first")} at block {block}");
+        string until = last - first.At < Divergence.Layer.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is ChapterKind.Plan && spec.Pipeline is not null
             && !same.Any(one => spec.Nodes[one.Entry.Node].Role is Role.Execution or Role.Verification);
         ChapterKind kind = isAside ? ChapterKind.Progress
             : step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
-        return new Chapter(first.At, kind, StoryWords.Sentence(text)) { Nodes = nodes, Block = step.Block };
+        return new Chapter(first.At, kind, Text(hasExamples: true, until))
+        {
+            Gist = Text(hasExamples: false, step.Kind is ChapterKind.Plan ? "" : until),
+            Nodes = nodes,
+            Block = step.Block,
+        };
+
+        string Text(bool hasExamples, string end) =>
+            StoryWords.Sentence(step.Lead + words.Clause(nodes, step.Predicate, hasExamples) + where + end);
     }
 
     private IEnumerable<(Landmark Entry, Step Step)> Steps()

@@ -37,6 +37,9 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + CompressionText.Size(first),
             Details = [.. told.SelectMany(Details), .. WithoutGain(screening)],
             Tables = [.. told.Select(Table), .. Strategies.Length > MostTables ? [Totals()] : (SummaryTable[])[]],
+            Key = Totals(),
+            Minor = [.. WithoutGain(screening)],
+            Caveats = [.. Truncation()],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(), .. CommonNotes(result), .. first.Assumptions],
         };
@@ -179,8 +182,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     private SummaryTable Totals() => new("Total risk per upgrade (95% CI)",
         ["", "halted", $"incorrect seal{SealMark}"],
         [
-            .. Strategies.Select(strategy => (string[])[strategy, TotalCell(Total(strategy, RiskOutcome.Halt)),
-                TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
+            .. Strategies.Select(strategy => (string[])[Qualified(result, strategy),
+                TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
         ], []);
 
     private string TotalCell(StratumRisk total) =>
@@ -202,6 +205,11 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                     + "it, write 'rare-cause: { event: unsafe-orderings, allocation: by-weight }'.";
         }
 
+        foreach (string note in Truncation()) yield return note;
+    }
+
+    private IEnumerable<string> Truncation()
+    {
         if (result.IsTruncated)
         {
             yield return "The risks leave out what happens outside the window, where nodes can diverge too. Write a "

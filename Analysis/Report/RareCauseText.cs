@@ -67,6 +67,7 @@ public static class RareCauseText
             Details = [.. Details(result, strategies)],
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
+            Caveats = first.Compression is { } time ? [CompressionText.Notes(time).First()] : [],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(result), .. first.Assumptions],
         };

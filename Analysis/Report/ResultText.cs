@@ -30,6 +30,8 @@ public static class ResultText
             Details = [.. statement.Details, .. EstimateText.Deciding(labelled),
                 .. JoinerText.Lines(result.Joiners ?? []),
                 .. ResultTables.IsAboutTransactions(result) ? [ResultTables.TwoClocks] : (string[])[]],
+            Minor = [.. statement.Minor, .. EstimateText.Deciding(labelled), ResultTables.TwoClocks,
+                .. JoinerText.Lines(result.Joiners?.Where(one => !JoinerText.IsFarOff(one)) ?? [])],
             Diagnostics = diagnostics,
         };
     }
@@ -140,6 +142,7 @@ public static class ResultText
         if (result.Divergence is not { } divergence) return own;
         Statement rates = DivergenceAnswer.Of(divergence).WithImpact(divergence);
         if (!AsksForDivergence(result)) return own.Then(rates);
+        if (result.Scoreboard.Count > 0) rates = rates with { Key = own.Tables[0] };
         return rates.Then(own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [] });
     }
 

@@ -28,6 +28,7 @@ internal static class RobustnessStatement
             ],
             Tables = [.. Tables(robustness)],
             Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
+            Caveats = [.. SensitivityStatement.NotVaried(robustness.NotVaried)],
             Notes =
             [
                 "A case is a condition with one model variant. A set loses a case if another beats it there, or it "

@@ -39,6 +39,8 @@ internal static class RuleRolloutText
                 Size = statement.Size,
                 Details = [.. others, .. ExpectationText.Tally(result)],
                 Tables = [Table(all)],
+                Key = Table(all),
+                Caveats = [.. notes, $"{Missed.Text(first.Runs)}."],
                 Notes = [.. notes, $"{Missed.Text(first.Runs)}.", .. Limits(result.Divergence!, hasKinds: false)],
             };
         return verdict with { Favoured = [first.Set], TellsHalts = true };

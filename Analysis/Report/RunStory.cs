@@ -25,6 +25,9 @@ internal sealed record Chapter(SimTime At, ChapterKind Kind, string Text)
     /// <summary>Whether it tells the cause of what the headline begins with.</summary>
     public bool IsKey { get; init; }
 
+    /// <summary>The text without its asides.</summary>
+    public string Gist { get; init; } = Text;
+
     public bool IsTrouble => Kind is ChapterKind.Cause or ChapterKind.Trouble;
 
     /// <summary>The nodes that a picture of this chapter highlights.</summary>
@@ -77,10 +80,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>The story as at most so many lines. It omits the least important chapters, and says so.</summary>
     public IReadOnlyList<string> Lines(int most)
     {
-        string[] times = [.. Chapters.Select(one => StoryWords.Time(one.At, Compression))];
-        int margin = times.Max(time => time.Length) + 2;
-        string[][] texts = [.. Chapters.Select((one, i) => StatementWriter.Wrapped(
-            $"{times[i].PadLeft(margin)}  {one.Text}", Width, new string(' ', margin + 2)).ToArray())];
+        int margin = Margin;
+        string[][] texts = [.. Chapters.Select(one => Wrapped(one, margin, Width))];
         List<string> lines = [.. StatementWriter.Wrapped(Headline, Width, "")];
         if (TimeNote is { } note) lines.Add(note);
         int room = most - lines.Count;
@@ -96,6 +97,30 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             lines.Add($"{new string(' ', margin + 2)}({DivergenceText.Count(omitted, "more event")} omitted)");
         return lines;
     }
+
+    /// <summary>The few lines that follow the headline in an answer: the causes, then one event of each kind.</summary>
+    public IEnumerable<string> Gist(int most, int width)
+    {
+        // The headline tells the stall. If nodes diverged at its block, their chapter names them.
+        Chapter[] events = [.. Chapters.Skip(1).Where(one => !one.IsKey || !Chapters.Any(other =>
+            other.Kind is ChapterKind.Cause && other.At < one.ShownAt && other != one && other.Block == one.Block))];
+        SortedDictionary<int, string[]> shown = [];
+        foreach ((int i, Chapter one) in events.Index().OrderBy(one => Rank(one.Item, one.Index)))
+        {
+            string[] lines = Wrapped(one with { Text = one.Gist }, Margin, width);
+            if (shown.Count == 0 || shown.Values.Sum(other => other.Length) + lines.Length <= most) shown[i] = lines;
+        }
+
+        return shown.Values.SelectMany(lines => lines).Append(TimeNote).OfType<string>();
+
+        (bool, bool, ChapterKind) Rank(Chapter one, int i) => (one != KeyChapter, one.Kind is ChapterKind.Detail
+            || (one.Kind is not ChapterKind.Cause && events.Take(i).Any(other => other.Kind == one.Kind)), one.Kind);
+    }
+
+    private int Margin => Chapters.Max(one => StoryWords.Time(one.At, Compression).Length) + 2;
+
+    private string[] Wrapped(Chapter one, int margin, int width) => [.. StatementWriter.Wrapped(
+        $"{StoryWords.Time(one.At, Compression).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
 }
 
 /// <summary>Formats the nodes and times of a story.</summary>
@@ -123,10 +148,10 @@ internal sealed class StoryWords(RunSpec spec, TimeCompression? compression)
 
     /// <summary>A subject and its verb: <c>execution-001 and -004 stop</c>.</summary>
     /// <param name="predicate">What they do, beginning with a verb in the plural.</param>
-    public string Clause(IReadOnlyList<string> nodes, string predicate)
+    public string Clause(IReadOnlyList<string> nodes, string predicate, bool hasExamples = true)
     {
         string verb = predicate.Split(' ')[0];
-        return $"{Nodes(nodes)} " + (nodes.Count > 1 ? verb : verb switch
+        return $"{Nodes(nodes, hasExamples)} " + (nodes.Count > 1 ? verb : verb switch
         {
             "are" => "is",
             "have" => "has",
@@ -137,7 +162,7 @@ internal sealed class StoryWords(RunSpec spec, TimeCompression? compression)
     }
 
     /// <summary>A few nodes by name; more by their number and role, with the first names.</summary>
-    public string Nodes(IEnumerable<string> names)
+    public string Nodes(IEnumerable<string> names, bool hasExamples = true)
     {
         NodeSpec[] nodes = [.. names.Select(name => indexes[name]).Distinct().Order().Select(node => spec.Nodes[node])];
         bool isOneRole = nodes.All(node => node.Role == nodes[0].Role);
@@ -146,7 +171,8 @@ internal sealed class StoryWords(RunSpec spec, TimeCompression? compression)
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
         return nodes.Length == all && all > 2 ? Invariant($"all {all} {kind}")
             : nodes.Length <= MostNamed ? DivergenceText.Joined(listed, "and")
-            : Invariant($"{nodes.Length} of {all} {kind}") + (isOneRole ? $" ({listed[0]}, {listed[1]}, …)" : "");
+            : Invariant($"{nodes.Length} of {all} {kind}")
+                + (isOneRole && hasExamples ? $" ({listed[0]}, {listed[1]}, …)" : "");
     }
 
     /// <summary>Completes a sentence. A node's name keeps its case.</summary>

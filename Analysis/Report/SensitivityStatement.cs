@@ -35,6 +35,7 @@ internal static class SensitivityStatement
                 .. Winners(result.Decision, sensitivity),
             ],
             Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
+            Caveats = [.. NotVaried(sensitivity.NotVaried)],
             Notes =
             [
                 (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."

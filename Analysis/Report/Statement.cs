@@ -33,7 +33,16 @@ public sealed record Statement(string Answer)
     /// <summary>Sentences that complete the report's conclusion.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
+    /// <summary>The details that only the full summary has, as they concern methods or repeat the key table.</summary>
+    internal IReadOnlyList<string> Minor { get; init; } = [];
+
+    /// <summary>The notes and drawbacks that limit the conclusion, which the short answer keeps.</summary>
+    internal IReadOnlyList<string> Caveats { get; init; } = [];
+
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
+
+    /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
+    internal SummaryTable? Key { get; init; }
 
     /// <summary>
     /// Sentences on what changing flow-go would gain, shown even in short output; null if not applicable.
@@ -57,6 +66,8 @@ public sealed record Statement(string Answer)
     internal Statement Then(Statement next) => this with
     {
         Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],
+        Minor = [.. Minor, .. next.Minor],
+        Caveats = [.. Caveats, .. next.Caveats],
         Tables = [.. Tables, .. next.Tables],
         Drawbacks = [.. Drawbacks, .. next.Drawbacks],
         Notes = [.. Notes, .. next.Notes],

@@ -13,7 +13,7 @@ public static class StatementWriter
     /// <param name="columns">The terminal's width; null if output is redirected.</param>
     public static void WriteTerminal(TextWriter text, Statement statement, int? columns)
     {
-        int width = Math.Min(columns ?? MostColumns, MostColumns);
+        int width = WidthFor(columns);
         Paragraph([(statement.Title, Tone.Plain, Indent), (statement.Size, Tone.Plain, Indent)]);
         var screen = FirstScreen.Of(statement.Diagnostics);
         Paragraph(Lines(screen.Errors));
@@ -31,15 +31,7 @@ public static class StatementWriter
 
         void Paragraph((string Text, Tone Tone, string Indent)[] lines)
         {
-            foreach ((string line, Tone tone, string indent) in lines.Where(line => line.Text.Length > 0))
-            {
-                foreach (string part in Wrapped(line, width, indent))
-                {
-                    Write(text, part, tone);
-                    text.Write("\n");
-                }
-            }
-
+            foreach ((string line, Tone tone, string indent) in lines) WriteLine(text, line, tone, width, indent);
             if (lines.Any(line => line.Text.Length > 0)) text.Write("\n");
         }
     }
@@ -68,6 +60,18 @@ public static class StatementWriter
             .. AffectedRuns.Hints(statement.Diagnostics, run => AffectedRuns.Command("FILE", run))];
         foreach (string note in notes) text.Write($"- {Literal(note)}\n");
         return text + (notes.Length > 0 ? "\n" : "");
+    }
+
+    internal static int WidthFor(int? columns) => Math.Min(columns ?? MostColumns, MostColumns);
+
+    /// <summary>Writes a wrapped line, unless it is empty.</summary>
+    internal static void WriteLine(TextWriter text, string line, Tone tone, int width, string indent)
+    {
+        foreach (string part in line.Length == 0 ? [] : Wrapped(line, width, indent))
+        {
+            Write(text, part, tone);
+            text.Write("\n");
+        }
     }
 
     internal static void Write(TextWriter text, string words, Tone tone)

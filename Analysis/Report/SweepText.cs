@@ -137,6 +137,11 @@ internal sealed class SweepText(ScenarioResult result)
                     ])], []);
     }
 
+    /// <summary>The primary metric's table; null if conditions need a row each.</summary>
+    public SummaryTable? Key() => result.Conditions.Count == 1 && Tables().FirstOrDefault() is { } first
+        ? first with { Notes = HasLowerBounds ? [DivergenceTable.Censored] : [] }
+        : null;
+
     private string Cell(string shown, string condition, StudyArm[] line, string level) =>
         line.FirstOrDefault(arm => arm.Factors[0].Text.Equals(level, StringComparison.Ordinal)) is not { } at
             || result.Find(shown, at.Set, condition)?.Estimate is not { } mean ? "-"

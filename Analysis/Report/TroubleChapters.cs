@@ -184,6 +184,7 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
             : " Never detected.";
         return new Chapter(first.At, i == 0 ? ChapterKind.Cause : ChapterKind.Trouble, text + detection)
         {
+            Gist = text,
             Nodes = all,
             Marked = there,
             ShownAt = same.Select(one => one.Divergence!)

@@ -17,6 +17,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         Favoured = (tune.Overall.Set ?? Recommended) is { } set ? [set] : [],
         Details = [.. Details(isShort), .. ExpectationText.Tally(result)],
+        Minor =
+        [
+            .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort),
+            .. new[] { tune.Overall, tune.FlagsOnly }.OfType<TuneChoice>()
+                .Where(choice => choice.Decision.Winners.Count < 2).SelectMany(Standing),
+        ],
+        Caveats = [.. tune.Chosen.SelectMany(Fragility), .. tune.Chosen.SelectMany(RangeEnds)],
         Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
         Drawbacks =
         [
@@ -209,7 +216,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             + HarmText.Added(Sentence(choice, Changes(tune.Find(choice.Set)), 2), result, [choice.Set]),
     };
 
-    private IEnumerable<string> About(TuneChoice choice)
+    /// <summary>The chosen set's name, its gain and its rivals.</summary>
+    private IEnumerable<string> Standing(TuneChoice choice)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
@@ -228,7 +236,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "
                 + "the tables show how they differ.";
         }
+    }
 
+    private IEnumerable<string> About(TuneChoice choice)
+    {
+        if (choice.Set is null) yield break;
+        ProposedSet set = tune.Find(choice.Set);
+        foreach (string line in Standing(choice)) yield return line;
         if (choice.Advice is TuneAdvice.Change && Missed(set) is null && set.Flags is { } flags)
             yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(one => !one.NeedsRelease))
@@ -262,6 +276,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
 
         if (passed.Count > 0) yield return $"Robustness of {set.Set}: {string.Join("; ", passed)}.";
+        foreach (string line in RangeEnds(set)) yield return line;
+    }
+
+    private static IEnumerable<string> RangeEnds(ProposedSet set)
+    {
         if (set.AtRangeEnd.Count > 0)
         {
             yield return $"{set.Set} is at the end of the range in {Joined(set.AtRangeEnd, "and")}; better values may "

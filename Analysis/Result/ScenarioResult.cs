@@ -269,6 +269,9 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public IReadOnlyList<string> SetsWithLeaderOnlyFinality { get; init; } = [];
 
+    /// <summary>A sentence on the assumptions that set a study's rates; null without a study.</summary>
+    internal string? Premise { get; init; }
+
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 

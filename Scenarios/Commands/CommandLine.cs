@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evidence.Conformance;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -67,6 +68,8 @@ public sealed class CommandLine
     /// <summary>The command tree, for describing or parsing command lines without running them.</summary>
     public static RootCommand Verbs => new CommandLine(TextWriter.Null, TextWriter.Null, null).root;
 
+    private Action<ScenarioResult>? OnResult { get; init; }
+
     /// <summary>Runs one command line.</summary>
     /// <param name="output">Receives results.</param>
     /// <param name="error">Receives error messages.</param>
@@ -78,11 +81,17 @@ public sealed class CommandLine
 
     /// <summary>Runs one command line, with a separate destination for the progress of <c>run</c>.</summary>
     public static int Run(
-        IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
+        IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns, ProgressOutput? progress) =>
+        Run(args, output, error, columns, progress, null);
+
+    /// <summary>Runs one command line, and passes on the results that <c>run</c> prints.</summary>
+    internal static int Run(IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns,
+        ProgressOutput? progress, Action<ScenarioResult>? onResult)
     {
         try
         {
-            return FailedWrites.During(() => new CommandLine(output, error, columns, progress).Run(args));
+            return FailedWrites.During(() =>
+                new CommandLine(output, error, columns, progress) { OnResult = onResult }.Run(args));
         }
         catch (ScenarioException mistake)
         {
@@ -177,10 +186,6 @@ public sealed class CommandLine
         {
             Description = "Simulate only this shard, as in 3/40, and write no reports. See 'flowsim shards --help'.",
         };
-        Option<bool> details = new("--details")
-        {
-            Description = "Print every table and note, also for a file with more than three scenarios.",
-        };
         Command verb = new("run", """
             Simulate a scenario file and print the answer to its question.
             Compares the parameter sets, checks the expectations and writes the reports. Cached runs are reused,
@@ -189,12 +194,13 @@ public sealed class CommandLine
             """)
         {
             file, which.Scenario, which.Tag, which.Set, which.Seed, making.Results, making.Workers, making.Fresh,
-            making.Unwatched, making.Engine, making.Figures, details, shard, json.Option,
+            making.Unwatched, making.Engine, making.Figures, making.Details, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed)) with
             {
+                OnResult = OnResult,
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
                 // No separate progress stream for a shard, which logs to stdout, or for JSON without a terminal.
                 ProgressOutput = parsed.GetValue(shard) is not null
@@ -205,7 +211,7 @@ public sealed class CommandLine
             {
                 Search = new TuneCommand(asked, text, error, columns).Run,
                 CheckSearch = scenario => new TuneBudget(scenario).Refuse(),
-                HasDetails = parsed.GetValue(details),
+                HasDetails = !asked.IsShort,
             }.Run(interruption.Token));
         });
         return verb;

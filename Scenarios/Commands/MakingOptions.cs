@@ -38,11 +38,17 @@ public sealed record MakingOptions
             + "compares the digests.",
     };
 
+    internal Option<bool> Details { get; } = new("--details")
+    {
+        Description = "Also print all tables, intervals, definitions and assumptions.",
+    };
+
     public RunOptions Of(ParseResult parsed, string file, Selection selection) => new(file, selection,
         parsed.GetRequiredValue(Results),
         (int)CommandLine.Number("--workers", parsed.GetValue(Workers), 1, 1024, Environment.ProcessorCount),
         parsed.GetValue(Fresh), !parsed.GetValue(Unwatched), EngineOf(parsed.GetValue(Engine)),
-        parsed.GetValue(Figures));
+        parsed.GetValue(Figures))
+    { IsShort = parsed.CommandResult.Command.Options.Contains(Details) && !parsed.GetValue(Details) };
 
     private static QueueKind EngineOf(string? word)
     {

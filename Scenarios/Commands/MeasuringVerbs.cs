@@ -83,7 +83,7 @@ internal static class MeasuringVerbs
             assumptions by effect, use 'sensitivity'.
             """)
         {
-            file, which.Scenario, which.Tag, making.Results, making.Workers, json.Option,
+            file, which.Scenario, which.Tag, making.Results, making.Workers, making.Details, json.Option,
         };
         verb.SetAction(parsed =>
         {
@@ -114,7 +114,7 @@ internal static class MeasuringVerbs
             parameter set, use 'robustness'.
             """)
         {
-            file, which.Scenario, which.Tag, estimate, making.Results, making.Workers, json.Option,
+            file, which.Scenario, which.Tag, estimate, making.Results, making.Workers, making.Details, json.Option,
         };
         verb.SetAction(parsed =>
         {

@@ -17,15 +17,6 @@ internal sealed record Mechanisms(
             "The four limitations of height-coordinated upgrades (HCUs); click a cell for its run", columns,
             LimitationsTables.Main(result))])
         {
-            Listed =
-            [
-                .. from one in result.Mechanisms
-                       .Take(Overview.MostNumbers)
-                   let cell = LimitationsTables.Counted(one, OrderingOutcome.Diverges, one.Orderings)
-                   select new KeyNumber("unsafe orderings",
-                       one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : ""), cell.Text, "")
-                   { Tone = cell.Tone },
-            ],
             More = [new Mechanisms("Orderings",
                 Invariant($"All {Ordering.All.Count} orderings; in brackets the limitation that a divergence shows"),
                 columns, LimitationsTables.Orderings(result, _ => true))],

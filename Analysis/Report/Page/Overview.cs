@@ -61,9 +61,6 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Further charts, each shown in a tab.</summary>
     public IReadOnlyList<Panel> More { get; init; } = [];
 
-    /// <summary>The key numbers for the list of scenarios; null to use <see cref="Numbers"/>.</summary>
-    public IReadOnlyList<KeyNumber>? Listed { get; init; }
-
     /// <summary>The chart for the file's overview; null to use the first of <see cref="Charts"/>.</summary>
     public Panel? Card { get; init; }
 

@@ -134,6 +134,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : new KeyNumber(label, name, amounts.Cell(own.Compared), Versus(contrast, amounts))
                 {
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
+                        : contrast.Difference.Statistic is Statistic.Median
+                            ? amounts.Cell(contrast.Difference, isSigned: true)
                         : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference),
                     Tone = ContrastText.ToneOf(contrast.Verdict),
                 };
@@ -141,15 +143,15 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     }
 
     /// <summary>
-    /// Formats the reference value and verdict. The verdict is about the paired differences, so their median is added
-    /// if it differs from the printed difference.
+    /// Formats the reference value and verdict. The change is the paired one, as in the conclusion, which is noted if
+    /// it differs from the difference of the two values.
     /// </summary>
     private static string Versus(Contrast contrast, Digits amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
             && amounts.Cell(paired, isSigned: true) is var median
             && !Same(median, amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference))
-                ? $"; paired {median}"
+                ? ", paired by seed"
                 : "");
 
     /// <summary>A compact chart: the leading metric, without single runs.</summary>

@@ -51,6 +51,9 @@ public sealed record Scenario
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.Descriptions"/>
     internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
+    /// <inheritdoc cref="Analysis.Result.ScenarioResult.Premise"/>
+    internal string? Premise { get; init; }
+
     /// <summary>The <c>upgrade-study</c>'s assumptions, in one or two sentences; empty without a study.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 

@@ -232,6 +232,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ],
             CommaNotes = commas,
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
+            Premise = text.Expanded?.Premise,
             Expansion = text.Expanded?.Scenario,
             VariantLayers = (below, above),
             StudyActivation = text.Expanded?.Activation,

@@ -34,11 +34,11 @@ public sealed partial class Batch(
 
     internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns)
     {
-        IsShort = IsShort,
+        IsShort = options.IsShort,
         Explain = run => CommandHint.OnRun("explain", options, run),
     };
 
-    internal FolderExporter Files => field ??= new FolderExporter(Folder, options, IsShort ? TextWriter.Null : output)
+    internal FolderExporter Files => field ??= new FolderExporter(Folder, options, output)
     {
         // With a single scenario, the final summary prints the explain commands instead.
         TellsExample = !HasSummary || runs.Any(run =>
@@ -108,9 +108,6 @@ public sealed partial class Batch(
     /// <summary>Whether the output ends with a line per scenario, the report's path and the next command.</summary>
     internal bool HasSummary { get; init; }
 
-    /// <inheritdoc cref="TerminalExporter.IsShort"/>
-    internal bool IsShort { get; init; }
-
     /// <summary>Whether the batch was interrupted or a write failed.</summary>
     internal bool IsStopped => stopped is not null;
 
@@ -131,7 +128,7 @@ public sealed partial class Batch(
         if (!IsContinued)
         {
             RecordStore.TellOthers(options.Out, runs.Select(run => run.Id), output);
-            PlanNotes.Tell(runs, error);
+            PlanNotes.Tell(runs, error, marksSets: options.IsShort);
         }
 
         if (early is not null)
@@ -184,12 +181,13 @@ public sealed partial class Batch(
         complaints.AddRange(missed);
         string report = !Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page))
             && TellsPage ? $"Report: {PageFile}\n" : "";
+        report = Files.Closing + report;
         if (!HasSummary) output.Write(report);
         if (stopped is { } early) return early;
         int code = Conclude();
         if (options.TellsCost)
             output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - cpuBefore, cpuBeside,
-                Stopwatch.GetElapsedTime(begun)));
+                options.IsShort ? null : Stopwatch.GetElapsedTime(begun)));
         if (HasSummary) Terminal.Summarize(report, options);
         return code;
     }
@@ -241,7 +239,7 @@ public sealed partial class Batch(
             options.Shard is null || options.IsFresh || !store.HasViolation(run.Id))];
         ProgressOutput shown = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
         using Progress progress = new(due.Length, shown.Writer, shown.IsTerminal, options.Workers, Progressed,
-            TimeProvider.System, queue is null ? null : due);
+            TimeProvider.System, queue is null ? null : due, isQuiet: options.IsShort);
         CachedRuns source = new(store, options, progress)
         {
             Between = () => queue?.Serve(scenario => progress.PauseFor(() => early(scenario))),

@@ -43,11 +43,6 @@ internal static class CommandHint
         string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
             .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));
 
-    /// <summary>The hint for printing one scenario in full from cached runs.</summary>
-    public static string Details(RunOptions options, string scenario) => $"Details of one scenario: {Program} run "
-        + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
-        + (options.IsWatched ? "\n" : " --no-oracles\n");
-
     /// <summary>
     /// A hint to rerun with more seeds until the best parameter set is known; empty if more seeds would not help or
     /// <c>compare</c> does not apply.

@@ -48,6 +48,7 @@ internal static class Evaluation
         {
             Question = frame.Question,
             Descriptions = frame.Descriptions,
+            Premise = frame.Premise,
             Nodes = frame.Nodes,
             SeedsWithOutage = frame.SeedsWithOutage,
             PlannedRuns = frame.PlannedRuns,
@@ -156,6 +157,7 @@ internal static class Evaluation
             Scenario = scenario.Name,
             Question = scenario.Question,
             Descriptions = scenario.Descriptions,
+            Premise = scenario.Premise,
             Kind = kind,
             Nodes = scenario.Nodes.Count,
             Seeds = on.Runs.Select(run => run.Run.Spec.Seed).Distinct().Count(),

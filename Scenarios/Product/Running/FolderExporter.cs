@@ -12,12 +12,22 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     /// <summary>Whether each outcome ends with the commands that explain its runs.</summary>
     public bool TellsExample { get; init; } = true;
 
+    /// <summary>The line after short answers that says where their files are; otherwise empty.</summary>
+    public string Closing { get; private set; } = "";
+
     public void Export(ScenarioOutcome outcome)
     {
         Last = folder.Write(options.File, outcome, ReportFiles.All);
         options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
+        output.Write(CommandHint.Decide(options, outcome.Result));
+        if (options.IsShort)
+        {
+            Closing = $"Results: {(Closing is "" ? Last : Path.GetDirectoryName(Last))} (--details prints more)\n";
+            return;
+        }
+
         string files = outcome switch
         {
             { IsOfVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}, result.json",
@@ -25,7 +35,6 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
             _ => $"{(outcome.Rates.Result is null ? outcome.ReportFile : "divergence.md")}, result.json, CSV files"
                 + (options.HasFigures || outcome.On!.Scenario.Format.HasFigures ? ", plots" : "; --figures adds plots"),
         };
-        output.Write(CommandHint.Decide(options, outcome.Result));
         output.Write($"Results: {Last} ({files})\n");
         if (!TellsExample) return;
         output.Write(CommandHint.Stories(

@@ -14,6 +14,9 @@ public sealed class Progress : IDisposable
     private const string ClearLine = "\r\u001b[K";
     private static readonly TimeSpan Often = TimeSpan.FromSeconds(2);
 
+    /// <summary>The time before a pipe's first line among short answers, which progress must not bury.</summary>
+    private static readonly TimeSpan Seldom = TimeSpan.FromMinutes(1);
+
     private readonly int total;
     private readonly TextWriter output;
     private readonly bool isTerminal;
@@ -47,13 +50,13 @@ public sealed class Progress : IDisposable
     /// differ too much between scenarios to extrapolate.
     /// </summary>
     internal Progress(int total, TextWriter output, bool isTerminal, int workers, Action<string>? told,
-        TimeProvider clock, IReadOnlyList<PlannedRun>? byScenario = null)
+        TimeProvider clock, IReadOnlyList<PlannedRun>? byScenario = null, bool isQuiet = false)
     {
         stages = byScenario is not { Count: > 0 } ? [new Stage(null, total)]
             : [.. byScenario.CountBy(run => run.Scenario.NameInFile, StringComparer.Ordinal)
                 .Select(scenario => new Stage(scenario.Key, scenario.Value))];
         this.clock = clock;
-        pipe = new ProgressThrottle(clock);
+        pipe = isQuiet ? new ProgressThrottle(clock) { First = Seldom } : new ProgressThrottle(clock);
         begun = clock.GetTimestamp();
         this.total = total;
         this.output = output;

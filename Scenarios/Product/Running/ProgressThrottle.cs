@@ -10,6 +10,9 @@ public sealed class ProgressThrottle(TimeProvider clock)
     private TimeSpan interval = TimeSpan.FromSeconds(10);
     private long last = clock.GetTimestamp();
 
+    /// <summary>The time before the first line.</summary>
+    internal TimeSpan First { init => interval = value; }
+
     /// <summary>Whether a line may be written now; if so, the next interval begins.</summary>
     public bool TryPass()
     {

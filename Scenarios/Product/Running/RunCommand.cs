@@ -10,9 +10,6 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>The maximum number of scenarios that are printed in full without <c>--details</c>.</summary>
-    private const int MostInFull = 3;
-
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
     /// <summary>Optional callback that receives each progress line.</summary>
@@ -26,7 +23,7 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     /// </summary>
     public Action<Scenario>? CheckSearch { get; init; }
 
-    /// <summary>Whether every scenario is printed in full, however many there are.</summary>
+    /// <summary>Whether each answer is printed with all its tables and notes.</summary>
     public bool HasDetails { get; init; }
 
     /// <summary>The path of the HTML report; null if none was written.</summary>
@@ -41,12 +38,10 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         if (options.Shard is { } shard) return RunShard(file, shard, cancel);
         // Buffer the results, so that the caller receives them on its own thread, and none after an interruption.
         List<ScenarioResult> results = [];
-        Batch batch = new(file, options with { OnResult = results.Add }, output, error, columns)
+        Batch batch = new(file, options with { OnResult = results.Add, IsShort = !HasDetails }, output, error, columns)
         {
             Progressed = Progressed,
             HasSummary = true,
-            IsShort = !HasDetails && options.Selection.Scenario is null
-                && file.Scenarios.Count(scenario => scenario.World is null) > MostInFull,
             PublishesFailures = true,
         };
         IReadOnlyList<PlannedRun> asked = options.Selection.Of(batch.Plan);
@@ -84,7 +79,7 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         IndexedPlan plan = new(file, options.Selection, options.IsWatched);
         Shard.RefuseSearches(plan.Sample);
         PlannedRun[][] runs = plan.Of(shard);
-        Batch batch = new(file, options, output, error, columns)
+        Batch batch = new(file, options with { IsShort = false }, output, error, columns)
         {
             Plan = [.. runs.SelectMany(variants => variants)],
             Progressed = Progressed,
@@ -123,6 +118,9 @@ public sealed record RunOptions(
     /// This command's HTML reports so far, kept because a <c>tune</c> search runs last and extends their CSV file.
     /// </summary>
     internal List<PageReport> Reports { get; } = [];
+
+    /// <inheritdoc cref="TerminalExporter.IsShort"/>
+    internal bool IsShort { get; init; }
 
     /// <summary>Whether the output ends with the number of runs and their CPU time.</summary>
     internal bool TellsCost { get; init; } = true;
@@ -185,15 +183,16 @@ internal static class Cost
     /// <summary>Formats the line.</summary>
     /// <param name="here">CPU time of this process.</param>
     /// <param name="beside">CPU time of the worker processes.</param>
-    /// <param name="elapsed">Wall-clock time.</param>
-    public static string Line(List<FinishedRun> finished, TimeSpan here, TimeSpan beside, TimeSpan elapsed)
+    /// <param name="elapsed">Wall-clock time; null to leave it out.</param>
+    public static string Line(List<FinishedRun> finished, TimeSpan here, TimeSpan beside, TimeSpan? elapsed)
     {
         double cpu = (here + beside).TotalSeconds;
         int reused = finished.Count(run => run.IsReused);
         long messages = finished.Sum(run => run.Deliveries);
         return FormattableString.Invariant(
             $"\n{finished.Count - reused} runs simulated, {reused} cached; ")
-            + FormattableString.Invariant(
-            $"{messages:N0} messages in {cpu:F1} CPU-seconds ({elapsed.TotalSeconds:F1} s of wall-clock time)\n");
+            + FormattableString.Invariant($"{messages:N0} messages in {cpu:F1} CPU-seconds")
+            + (elapsed is { TotalSeconds: var wall } ? FormattableString.Invariant($" ({wall:F1} s of wall-clock time)")
+                : "") + "\n";
     }
 }

@@ -49,7 +49,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     {
         var inputs = InputSensitivity.Of(file, scenario);
         ScenarioResult? estimates = HasEstimates(scenario) ? inputs!.WithoutRuns : null;
-        if (estimates is not null) StatementWriter.WriteTerminal(output, ResultText.Of(estimates), columns);
+        if (estimates is not null) new TerminalExporter(output, columns) { IsShort = options.IsShort }.Head(estimates);
         VariedWorlds? worlds = OnlyEstimates ? null : VariedWorlds.Of(file, scenario, inputs);
         if (worlds is null || (estimates is not null && !worlds.Names.Any()))
         {

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
@@ -13,7 +12,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     private readonly List<ScenarioResult> results = [];
     private readonly Dictionary<string, RunKey?> examples = new(StringComparer.Ordinal);
 
-    /// <summary>Whether each result is printed with a few key numbers, instead of its tables and notes.</summary>
+    /// <summary>Whether each result is printed as its answer, without the details.</summary>
     public bool IsShort { get; init; }
 
     /// <summary>The command that tells a run's story, which follows the warnings of a short result.</summary>
@@ -25,7 +24,9 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     public void Export(ScenarioOutcome outcome)
     {
         Statement statement = ResultText.Of(outcome.Result);
-        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] }, outcome.Judged);
+        bool isStory = IsShort && outcome.On is not null && AnswerWriter.IsStory(outcome.Result);
+        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] },
+            isStory ? new PlayedRuns(outcome).First : null);
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
         if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } on })
         {
@@ -56,7 +57,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
 
     /// <summary>
     /// Prints the closing lines of <c>run</c>. If several scenarios were printed in full, lists them, most severe
-    /// first. Then prints the report's path and a suggested command for the most severe scenario.
+    /// first. Then prints the report's path and, in full, a suggested command for the most severe scenario.
     /// </summary>
     /// <param name="report">The line that names the report; empty for none.</param>
     public void Summarize(string report, RunOptions options)
@@ -71,23 +72,16 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         }
 
         output.Write(report);
-        if (results.MaxBy(result => result.Status) is not { } next) return;
-        if (IsShort) output.Write(CommandHint.Details(options, next.Scenario));
-        else
-            output.Write(CommandHint.Stories(
-                options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
+        if (IsShort || results.MaxBy(result => result.Status) is not { } next) return;
+        output.Write(CommandHint.Stories(
+            options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
     }
 
-    private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
+    private void Print(ScenarioResult result, Statement statement, PlayedRun? played = null)
     {
-        // Separate full results by a blank line. Short results are set apart by their indentation.
-        if (results.Count > 0 && !IsShort) output.Write("\n");
+        if (results.Count > 0) output.Write("\n");
         results.Add(result);
-        if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);
+        if (IsShort) new AnswerWriter(output, columns) { Explain = Explain }.Write(result, statement, played);
         else StatementWriter.WriteTerminal(output, statement, columns);
-        if (!IsShort || Explain is null) return;
-        var screen = FirstScreen.Of(statement.Diagnostics);
-        foreach (string line in AffectedRuns.Hints([.. screen.Errors, .. screen.First], Explain))
-            output.Write($"  {line}\n");
     }
 }

@@ -110,6 +110,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         // proposals file overwrites the proposals' reports.
         string own = batch.Folder.Write(
             options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json);
+        if (options.IsShort) output.Write("\n");
         output.Write($"Results: {own} (summary.md, result.json); all runs: {batch.Files.Last}\n"
             + $"Proposals as a scenario file: {proposals}\n");
     }

@@ -55,6 +55,6 @@ public sealed class AddedOutcomeTests
         sources.Add("outcome.yaml", Text);
         (int code, string output) = sources.Run("run", "outcome.yaml", "--workers", "1");
         Assert.That(code, Is.Zero, output);
-        Assert.That(output, Does.Match(@"\nall-changed +1/1 met\n"));
+        Assert.That(output, Does.Match(@"\n  all-changed +1/1 met\n"));
     }
 }

@@ -59,7 +59,7 @@ public sealed class AddedStrategyTests
         sources.Add("strategy.yaml", Text);
         (int code, string output) = sources.Run("run", "strategy.yaml", "--workers", "1");
         Assert.That(code, Is.Zero, output);
-        Assert.That(output, Does.Match(@"\nright +1/1 met\n"));
-        Assert.That(output, Does.Match(@"\nover +1/1 met\n"));
+        Assert.That(output, Does.Match(@"\n  right +1/1 met\n"));
+        Assert.That(output, Does.Match(@"\n  over +1/1 met\n"));
     }
 }

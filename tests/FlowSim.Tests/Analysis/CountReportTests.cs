@@ -165,7 +165,8 @@ public sealed class CountReportTests
     {
         Written files = new Written().With("s.yaml", scenario);
         using StringWriter said = new(CultureInfo.InvariantCulture);
-        CommandLine.Run(["run", files.PathOf("s.yaml"), "--out", files.PathOf("results"), "--workers", "1"],
+        CommandLine.Run(
+            ["run", files.PathOf("s.yaml"), "--out", files.PathOf("results"), "--workers", "1", "--details"],
             said, said);
         output = said.ToString();
         return files;

@@ -19,5 +19,6 @@ public sealed class SnapshotTests
     {
         using Tiny tiny = new(Repository.Text($"{Wording.Folder}{name}.yaml"));
         Wording.Matches($"{name}.txt", Wording.Of(tiny.Run().Output));
+        Wording.Matches($"{name}-answer.txt", Wording.Of(tiny.AsTyped("run", "--workers", "1").Output));
     }
 }

@@ -30,7 +30,8 @@ internal static partial class Wording
     [GeneratedRegex(@"^\d+/\d+ .*\n", RegexOptions.Multiline)]
     private static partial Regex ProgressLine();
 
-    [GeneratedRegex(@"^(\d+/\d+ runs|Results: |Report: |To decide: | *Story of a run|\d+ runs simulated).*\n",
+    [GeneratedRegex(@"^(\d+/\d+ runs|Results: |Report: |To decide: | *Story of a run|  flowsim explain "
+        + @"|\d+ runs simulated).*\n",
         RegexOptions.Multiline)]
     private static partial Regex Varying();
 }

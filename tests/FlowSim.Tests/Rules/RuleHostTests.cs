@@ -34,7 +34,7 @@ public sealed class RuleHostTests
             SomeRules.Scenario("sets: [ { name: base }, { name: new, rules: { controller: clamped } } ]"));
         Install(files, "host");
         string source = File.ReadAllText(files.PathOf("s.cs"));
-        string[] run = ["host.dll", "run", "s.yaml", "--workers", "2"];
+        string[] run = ["host.dll", "run", "s.yaml", "--workers", "2", "--details"];
 
         Compile(files, source);
         Assert.That(Dotnet(files, run), Does.Contain("4 runs simulated, 0 cached")

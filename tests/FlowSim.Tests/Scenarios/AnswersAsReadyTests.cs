@@ -2,7 +2,7 @@ using System.Threading;
 
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary><c>run</c> prints each scenario when its runs are done, and many scenarios in short.</summary>
+/// <summary><c>run</c> prints each scenario when its runs are done.</summary>
 public sealed class AnswersAsReadyTests
 {
     private const string Head = "format: 2\nscenarios:\n";
@@ -78,15 +78,15 @@ public sealed class AnswersAsReadyTests
     {
         using Tiny tiny = new(Head + Scenario("fine", 1) + Scenario("allowed", 2, Halts + "\n    may-halt: true")
             + Scenario("missed", 3, "expect: [ { metric: mean-view-time, max: 0.1 } ]") + Scenario("halted", 4, Halts));
-        (int code, string output, _) = tiny.Run();
+        (int code, string output, _) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        string[] answers = System.Text.RegularExpressions.Regex.Split(output, "\n(?! )");
-        Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(3).And.ItemAt(2).Contain("finality latency"));
-        Assert.That(answers[1], Does.Match(@"^allowed: .*\n(  .*\n)+  Warning: Finalization stopped in 1 of 1 run"));
+        string[] answers = output.Split("\n\n");
+        Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(4).And.ItemAt(1).Contain("finality latency"));
+        Assert.That(answers[1], Does.Match(@"^allowed: .*\n(.+\n)+Warning: Finalization stopped in 1 of 1 run"));
         Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Contain("[missed-expectation]"));
         Assert.That(answers[3], Does.StartWith("halted: Does it run?\n").And.Contain("[halt]"));
-        Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\nDetails of one scenario: "
-            + $"flowsim run {tiny.ScenarioWord} --scenario missed --out {tiny.ResultsWord}\n"));
+        Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\n"));
+        Assert.That(tiny.AsTyped("run", "--scenario", "halted").Output, Does.StartWith(answers[3] + "\n\n"));
 
         string page = File.ReadAllText(Path.Combine(tiny.Results, "s.html"));
         (int again, string details, _) = tiny.Run("--details");

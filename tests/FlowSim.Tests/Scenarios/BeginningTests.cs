@@ -14,7 +14,7 @@ public sealed class BeginningTests
 
     [TestCaseSource(typeof(NewVerb), nameof(NewVerb.Kinds))]
     [Long]
-    public void Every_file_to_begin_with_plans_without_a_note_and_runs(string kind)
+    public void Every_file_to_begin_with_plans_without_a_note_and_answers_in_25_lines(string kind)
     {
         using Written files = new();
         string path = files.PathOf("mine.yaml");
@@ -28,7 +28,9 @@ public sealed class BeginningTests
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
         // The whole table of limitations is in scenarios.yaml.
         string[] part = kind is "limitations" ? ["--set", "hcu-today+as-planned+1"] : [];
-        (code, string answer, error) = Call(["run", path, "--seed", "1", "--out", files.PathOf("results"), .. part]);
+        part = Environment.GetEnvironmentVariable("FLOWSIM_WHOLE_TEMPLATES") is "1" ? [] : ["--seed", "1", .. part];
+        (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. part]);
+        ShortAnswerTests.AssertFits(answer);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
         Assert.That(OfSetUp.Where(one => answer.Contains($"[{one}]", StringComparison.Ordinal)), Is.Empty, answer);

@@ -164,8 +164,8 @@ public sealed class OperatorNamesTests
                 tune: { runs: 800, ranges: { cruise-ctl-max-view-duration: 500ms..1s, KI: 0.01..1 } }
                 decides: [wait-to-finality-p50]
             """);
-        string[] names = NamesIn(
-            Output(files, "run", files.PathOf("s.yaml"), "--workers", "1", "--out", files.PathOf("results")), "run");
+        string[] names = NamesIn(Output(files,
+            "run", files.PathOf("s.yaml"), "--details", "--workers", "1", "--out", files.PathOf("results")), "run");
         Assert.That(names.Select(name => name.TrimStart('-')),
             Is.SubsetOf(NodeFlags.Concat(Constants).Select(one => one.Name))
                 .And.Contain("cruise-ctl-max-view-duration"));

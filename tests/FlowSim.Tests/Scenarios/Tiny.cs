@@ -46,12 +46,19 @@ public sealed class Tiny : IDisposable
     public (int Code, string Output, string Error) Run(params string[] more) =>
         Call("run", more.Contains("--workers") ? more : ["--workers", "1", .. more]);
 
-    /// <summary>Calls another verb on the scenario in this process.</summary>
-    public (int Code, string Output, string Error) Call(string verb, params string[] more)
+    /// <summary>Calls a verb on the scenario in this process, with <c>--details</c> if it has that option.</summary>
+    public (int Code, string Output, string Error) Call(string verb, params string[] more) => AsTyped(verb,
+        verb is "run" or "sensitivity" or "robustness" && !more.Contains("--details") ? ["--details", .. more] : more);
+
+    /// <summary>Calls a verb with only these options. Checks that no short answer of <c>run</c> loses a warning.
+    /// </summary>
+    public (int Code, string Output, string Error) AsTyped(string verb, params string[] more)
     {
         using StringWriter output = new();
         using StringWriter error = new();
-        int code = CommandLine.Run([verb, Scenario, "--out", Results, .. more], output, error);
+        List<ScenarioResult> results = [];
+        int code = CommandLine.Run([verb, Scenario, "--out", Results, .. more], output, error, null, null, results.Add);
+        results.ForEach(Answers.ShortAnswerTests.AssertComplete);
         return (code, output.ToString(), error.ToString());
     }
 

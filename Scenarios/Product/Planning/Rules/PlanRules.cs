@@ -167,14 +167,24 @@ public static class PlanNotes
     private const int MostNamed = 3;
 
     /// <summary>Prints each warning once; for a variant, only those that its base scenario lacks.</summary>
-    public static void Tell(IEnumerable<PlannedRun> runs, TextWriter error)
+    public static void Tell(IEnumerable<PlannedRun> runs, TextWriter error) => Tell(runs, error, marksSets: false);
+
+    /// <inheritdoc cref="Tell(IEnumerable{PlannedRun}, TextWriter)"/>
+    /// <param name="marksSets">Whether a study's answer marks the sets that flow-go lacks, instead of a note.</param>
+    internal static void Tell(IEnumerable<PlannedRun> runs, TextWriter error, bool marksSets)
     {
         foreach (IGrouping<string, string> note in runs.GroupBy(run => run.Scenario)
-            .SelectMany(asked => Of(asked).Select(text => (Scenario: asked.Key, Text: text)))
+            .SelectMany(asked => Of(asked).Except(Marked(asked), StringComparer.Ordinal),
+                (asked, text) => (Scenario: asked.Key, Text: text))
             .DistinctBy(one => (one.Scenario.NameInFile, one.Text))
             .GroupBy(one => one.Text, one => one.Scenario.Name, StringComparer.Ordinal))
             error.Write($"{string.Join(", ", note)}: note: {note.Key}\n");
         foreach (string note in StudyNotes.Incomparable(runs)) error.Write($"note: {note}\n");
+
+        IEnumerable<string> Marked(IGrouping<Scenario, PlannedRun> asked) =>
+            marksSets && asked.Key is { Arms.Count: > 0, Strata: null, ChangesOnlyRules: false }
+                ? Once(asked.DistinctBy(run => run.Set).ToArray(), run => run.Set.Name, StrategyRules.AheadOfFlowGo)
+                : [];
     }
 
     /// <summary>The notes on a scenario: each once, however many of its sets or cells it concerns.</summary>

@@ -58,6 +58,7 @@ internal static class StudyExpansion
             {
                 Arms = arms,
                 Descriptions = SetFormat.Descriptions(planned.Select(one => (one.Arm.Set, one.Variant.Set))),
+                Premise = isOfRules ? null : StudyText.Premise([.. variants[0].All]),
                 ChangesOnlyRules = isOfRules,
                 ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 EstimatedArms = [.. Enumerable.Range(0, planned.Length).Where(arm =>

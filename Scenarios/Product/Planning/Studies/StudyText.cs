@@ -45,6 +45,29 @@ internal static class StudyText
             .. Strategies(real), .. Recovery(real), Counts(real.World), .. Reduction(real.World), .. Clock(real),
         ];
 
+    /// <summary>The assumptions that set a study's rates, with the values of all its sets and conditions.</summary>
+    public static string Premise(WrittenStudy[] all)
+    {
+        string?[] perNode =
+        [
+            Clause("restart every {0}", one => one.RestartsEvery is { } every ? Interval(every) : null),
+            Clause("restore backups every {0}", one => one.RestoreRate is { } rate ? Interval(rate.MeanBetween) : null),
+        ];
+        string?[] clauses =
+        [
+            Clause("{0} of chunks change", one => Share(one.Change.ChunksAffected)),
+            Clause("{0} system chunks change", one => one.Change.ChangesSystemChunk ? "all" : null),
+            Clause("a bug affects {0}", one => one.Change.Bug is { } bug ? Share(bug.ChunksAffected) : null),
+            perNode.Any(one => one is not null) ? $"nodes {string.Join(" and ", perNode.OfType<string>())}" : null,
+        ];
+        return $"Assumed: {string.Join("; ", clauses.OfType<string>())}.";
+
+        string? Clause(string form, Func<WrittenStudy, string?> value) => all.All(one => value(one) is null) ? null
+            : string.Format(CultureInfo.InvariantCulture, form,
+                string.Join(" or ", all.Select(value).OfType<string>().Distinct(StringComparer.Ordinal)))
+                + (all.Any(one => value(one) is null) ? " in some runs" : "");
+    }
+
     private static IEnumerable<string> Events(RealStudy real)
     {
         (WrittenStudy study, StudyWorld world) = (real.Study, real.World);

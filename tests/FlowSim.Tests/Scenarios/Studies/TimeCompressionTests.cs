@@ -196,15 +196,16 @@ public sealed class TimeCompressionTests
         using Written files = new Written().With("s.yaml", Text("strategies: hcu, change: { chunks-affected: 0.1% }, "
             + "rollout: { over: 2d, staged: 2d, across: epoch-switchover }, restarts: { every: 2d }, "
             + $"operators: {{ downtime: 2m }}, time-compression: {Factor}"));
-        string Command(string verb)
+        string Command(string verb, params string[] more)
         {
             using StringWriter output = new();
-            Assert.That(CommandLine.Run([verb, files.PathOf("s.yaml"), "--out", files.PathOf("out")], output, output),
+            Assert.That(CommandLine.Run([verb, files.PathOf("s.yaml"), "--out", files.PathOf("out"), .. more],
+                output, output),
                 Is.Zero, output.ToString);
             return output.ToString();
         }
 
-        Assert.That(Command("run"), Does.Contain("[compression-bias]").And.Contain("time to detection †")
+        Assert.That(Command("run", "--details"), Does.Contain("[compression-bias]").And.Contain("time to detection †")
             .And.Contain("1 epoch switchover").And.Contain("Stalls are withheld").And.Not.Contain(" stalled"));
         PlannedRun run = Plan.Of(files.Load())[0];
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);

@@ -1,0 +1,106 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Builds a key table with a row per set and condition: its labels, harms and ranks.</summary>
+/// <param name="result">The result, with the labels of its arms.</param>
+/// <param name="sets">The sets that may be shown, the baseline first.</param>
+internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadOnlyList<string> sets)
+{
+    /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, and the best.</summary>
+    public (string Set, string Condition)[] All => field ??=
+    [
+        .. sets.Intersect(sets.Take(1).Concat(statement.Favoured)
+                .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? sets).Intersect(sets, StringComparer.Ordinal)
+                .Take(MostSets(result)), StringComparer.Ordinal)
+            .SelectMany(_ => result.Conditions, (set, condition) => (set, condition)),
+    ];
+
+    /// <summary>The sentences on a decision that the table's ranks replace.</summary>
+    public static string[] Repeated(ScenarioResult result, Decision decision, bool isShort) =>
+        result.Sets.Count > MostSets(result) ? []
+        : [.. DecisionText.Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking, isShort)];
+
+    public KeyColumn Column(string heading, Func<string, string, KeyCell> cell) =>
+        new(heading, [.. All.Select(row => cell(row.Set, row.Condition))]);
+
+    /// <summary>A column whose cells hold for a set under all conditions.</summary>
+    public KeyColumn Column(string heading, Func<string, KeyCell> cell) =>
+        Column(heading, (set, condition) => Same(condition, result.Conditions[0]) ? cell(set) : new KeyCell(""));
+
+    /// <summary>A finding's code if the rows cover its runs; otherwise null, and its warning keeps its counts.
+    /// </summary>
+    public string? Covered(string code) => All.Length > 1
+        && statement.Diagnostics.FirstOrDefault(one => Same(one.Code, code)) is { } found
+        && found.Occurrences.All(one => All.Contains(RowOf(one.Scope))) ? code : null;
+
+    /// <summary>Puts the values between the columns that all such tables have.</summary>
+    /// <param name="overall">The values that hold under all conditions.</param>
+    public KeyTable Table(string caption, Func<string, KeyRow> rowOf, IEnumerable<KeyColumn> overall,
+        IReadOnlyList<KeyColumn> values)
+    {
+        KeyColumn[] columns =
+        [
+            .. overall, Column("", (set, condition) => new KeyCell(Label(set, condition))), .. values,
+            .. Harms().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
+            Column("", Standing),
+        ];
+        return new KeyTable(caption, [.. All.Select(row => Marked(row.Set, rowOf(row.Set)))],
+            [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
+            KeyTable.More(sets.Count - All.Length / result.Conditions.Count, "set"));
+    }
+
+    private static int MostSets(ScenarioResult result) => Math.Max(3, KeyTable.MostRows / result.Conditions.Count);
+
+    private KeyRow Marked(string set, KeyRow row) =>
+        result.IsInFlowGo(set) ? row : row with { Label = row.Label + ArmLabels.NotInFlowGo };
+
+    private string Label(string set, string condition) => result.Conditions is [JudgedThere.Calm] ? ""
+        : Digits.Heading(condition) + (result.Cancelled.Any(one => (one.Set, one.Variant) == (set, condition))
+            ? $" ({OverrideText.NotTested})"
+            : result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
+                ? $" ({DowntimeText.Percent(weight.Chance)})"
+                : "");
+
+    /// <summary>The runs with each harm. An upgrade always lists halts.</summary>
+    private IEnumerable<KeyColumn> Harms() =>
+        from harm in Harm.All.OrderBy(one => one != Harm.Halt)
+        let found = statement.Diagnostics.FirstOrDefault(one => Same(one.Code, harm.Code))
+        where found is null ? harm == Harm.Halt && result.Divergence is not null : All.Length > 1
+        let column = Column(harm == Harm.Halt ? "halted" : harm.Code.Replace('-', ' '),
+            (set, condition) => Counts(harm, found?.Occurrences ?? [], (set, condition)))
+        select column with { Code = Covered(harm.Code) };
+
+    /// <summary>A row's counts as its warning gives them or, if that does not name the row, from its runs.</summary>
+    private KeyCell Counts(Harm harm, IReadOnlyList<Occurrence> all, (string, string) row)
+    {
+        Measurement[] runs = [.. result.Samples.Where(one => RowOf(one.Scope) == row).SelectMany(one => one.Runs)];
+        FindingEvidence[] own = [.. all.Where(one => RowOf(one.Scope) == row).Select(one => one.Evidence)];
+        int affected = own.Length > 0 ? own.Sum(one => one.Runs ?? 0) : harm.In(runs).Count();
+        int total = own.FirstOrDefault()?.OfRuns ?? runs.Length;
+        return new KeyCell(total == 0 ? "-" : Invariant($"{affected}/{total}"), affected > 0 ? Tone.Bad : Tone.Plain);
+    }
+
+    private (string, string) RowOf(FindingScope scope) => (scope.Set ?? "", scope.Condition ?? result.Conditions[0]);
+
+    /// <summary>A set's rank, unless it is merely beaten, or nothing is decided.</summary>
+    private KeyCell Standing(string set)
+    {
+        if (result.Committees?.FirstOrDefault(one => Same(one.Set, set)) is { } size)
+            return new KeyCell(CommitteeText.Standing(size), CommitteeText.ToneOf(size));
+        return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set))?.Place switch
+        {
+            null or SetPlace.Beaten => new KeyCell(""),
+            // These conclusions have a ranking of their own: of proposals, or of the sets that flow-go supports.
+            <= SetPlace.Unbeaten when result.Tune is not null || statement.Changes is not null
+                || result.Decision!.Ranking.All(one => one.Place is SetPlace.Unbeaten) => new KeyCell(""),
+            var place => new KeyCell(ResultTables.PlaceText(result, set), place >= SetPlace.BreaksLimit ? Tone.Bad
+                : result.Decision!.IsHarmlessBest(set) ? Tone.Good : Tone.Plain),
+        };
+    }
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+}

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A formatted value of a <see cref="KeyTable"/>.</summary>
+internal sealed record KeyCell(string Text, Tone Tone = Tone.Plain)
+{
+    /// <summary>The value that a bar shows, on its column's scale from zero; null for no bar.</summary>
+    public double? Bar { get; init; }
+}
+
+/// <summary>A column of a <see cref="KeyTable"/>, with a cell for each row.</summary>
+internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
+{
+    /// <summary>The code of the finding whose runs it counts; null for other columns.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>Whether a narrow layout may leave it out.</summary>
+    public bool IsOptional { get; init; }
+}
+
+/// <summary>A row of a <see cref="KeyTable"/>. The rows of one set's conditions have the same label.</summary>
+/// <param name="Description">What the set stands for; null for nothing.</param>
+internal sealed record KeyRow(string Label, string? Description);
+
+/// <summary>The small table that supports a result's conclusion, independent of any layout.</summary>
+/// <param name="Caption">The size of the study, and what the cells are.</param>
+/// <param name="Notes">What is needed to read the cells, or what the table leaves out.</param>
+internal sealed record KeyTable(
+    string Caption, IReadOnlyList<KeyRow> Rows, IReadOnlyList<KeyColumn> Columns, IReadOnlyList<string> Notes)
+{
+    public const int MostRows = 12;
+
+    /// <summary>The heading of the labels; empty for none.</summary>
+    public string Corner { get; init; } = "";
+
+    /// <summary>The table of any kind of result; null if it has no values.</summary>
+    /// <param name="statement">The result's summary. A study that does not rank sets shows its first table.</param>
+    public static KeyTable? Of(ScenarioResult result, Statement statement)
+    {
+        if (statement.Tables.Count == 0) return null;
+        ScenarioResult labelled = new ArmLabels(result).Labelled();
+        SetDescriptions descriptions = new(result);
+        return statement.Key is { } own ? Of(own, statement.Size, descriptions)
+            : ResultText.AsksForDivergence(result) ? new UpgradeColumns(labelled, statement).Table(descriptions)
+            : result is { Estimates.Count: > 0, Kind: StudyKind.Single or StudyKind.Comparison or StudyKind.Tune }
+                ? new MetricColumns(labelled, statement).Table(descriptions)
+            : Of(statement.Tables[0], statement.Size, descriptions);
+    }
+
+    /// <summary>A note on omitted rows; none if there are none.</summary>
+    public static string[] More(int count, string what) =>
+        count > 0 ? [$"The report has {DivergenceText.Count(count, $"more {what}")}."] : [];
+
+    private static KeyTable Of(SummaryTable table, string size, SetDescriptions descriptions)
+    {
+        int[] rows = [.. Enumerable.Range(0, table.Rows.Count)
+            .Where(i => i < MostRows || table.ToneOf(i) is Tone.Bad)];
+        return new KeyTable(table.Title is "" ? size : $"{size}. {table.Title}",
+            [.. rows.Select(i => new KeyRow(table.Rows[i][0], null))],
+            [.. table.Header.Index().Skip(1).Select(column => new KeyColumn(column.Item,
+                [.. rows.Select(i => new KeyCell(table.Rows[i][column.Index],
+                    column.Index == table.Header.Count - 1 ? table.ToneOf(i) : Tone.Plain))]))],
+            [
+                .. descriptions.Noted([table])[0].Notes.Distinct(StringComparer.Ordinal),
+                .. More(table.Rows.Count - rows.Length, "row"),
+            ])
+        { Corner = table.Header[0] };
+    }
+}

@@ -1,0 +1,125 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Lays out a key table for a terminal.</summary>
+internal static class KeyTableWriter
+{
+    private const int Gap = 2, LongestBar = 10, ShortestBar = 4, LongestCorner = 36;
+
+    /// <summary>Writes the richest layout that fits. It first narrows the headings, then moves the descriptions below
+    /// the table, then omits optional columns, and at last splits the table into blocks.</summary>
+    /// <param name="hasBars">Whether spare room is used for bars.</param>
+    public static void Write(TextWriter text, KeyTable table, int width, bool hasBars)
+    {
+        Layout[] layouts =
+        [
+            .. from omitted in Enumerable.Range(0, table.Columns.Count(column => column.IsOptional) + 1)
+               let columns = table.Columns.Except(table.Columns.Where(one => one.IsOptional).TakeLast(omitted))
+               from isDescribed in new[] { true, false }
+               from lines in new[] { 1, 2 }
+               select new Layout(table with { Columns = [.. columns] }, isDescribed, lines),
+        ];
+        Layout layout = layouts.FirstOrDefault(one => one.Width <= width, layouts[^1]);
+        if (hasBars) layout = layout.WithBars(width) ?? (layout with { HeadingLines = 2 }).WithBars(width) ?? layout;
+        if (!layout.HasCorner) Line(table.Caption);
+        KeyCell[][] all = layout.Columns();
+        for (int next = 1; next < all.Length;)
+        {
+            List<KeyCell[]> block = [all[0], all[next++]];
+            while (next < all.Length && block.Append(all[next]).Sum(WidthOf) <= width) block.Add(all[next++]);
+            WriteBlock(text, block);
+        }
+
+        foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
+            Line($"{row.Label}: {row.Description}");
+        foreach (string note in table.Notes) Line(note);
+
+        void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
+    }
+
+    private static int WidthOf(KeyCell[] column) => Gap + column.Max(cell => cell.Text.Length);
+
+    private static void WriteBlock(TextWriter text, List<KeyCell[]> columns)
+    {
+        foreach (int line in Enumerable.Range(0, columns[0].Length)
+            .Where(line => columns.Exists(column => column[line].Text.Length > 0)))
+        {
+            int spaces = Gap;
+            foreach (KeyCell[] column in columns)
+            {
+                if (column[line] is { Text.Length: > 0 } cell)
+                {
+                    text.Write(new string(' ', spaces));
+                    StatementWriter.Write(text, cell.Text, cell.Tone);
+                    spaces = -cell.Text.Length;
+                }
+
+                spaces += WidthOf(column);
+            }
+
+            text.Write("\n");
+        }
+    }
+
+    /// <summary>One way to print a table.</summary>
+    /// <param name="IsDescribed">Whether the labels include the descriptions.</param>
+    private sealed record Layout(KeyTable Table, bool IsDescribed, int HeadingLines, int BarWidth = 0)
+    {
+        public int Width => Columns().Sum(WidthOf);
+
+        /// <summary>Whether the caption is short enough to head the labels.</summary>
+        public bool HasCorner => Table.Corner is "" && Table.Caption.Length <= LongestCorner;
+
+        public Layout? WithBars(int width) => Enumerable.Range(ShortestBar, LongestBar - ShortestBar + 1)
+            .Select(bar => this with { BarWidth = bar }).LastOrDefault(one => one.Width <= width);
+
+        /// <summary>The labels and then each column, from its heading down.</summary>
+        public KeyCell[][] Columns() =>
+        [
+            Headed(HasCorner ? Table.Caption : Table.Corner,
+                [.. Table.Rows.Select((_, i) => new KeyCell(Label(i)))]),
+            .. Table.Columns.Select(column => Headed(column.Heading, Barred(column.Cells))),
+        ];
+
+        /// <summary>A set with several rows has its name in the first, and its description in the second.</summary>
+        private string Label(int i)
+        {
+            KeyRow row = Table.Rows[i];
+            string description = IsDescribed && row.Description is { } text ? $" ({text})" : "";
+            return Repeats(-1) ? (Repeats(-2) ? "" : description) : row.Label + (Repeats(1) ? "" : description);
+
+            bool Repeats(int offset) => Table.Rows.ElementAtOrDefault(i + offset) == row;
+        }
+
+        private KeyCell[] Barred(IReadOnlyList<KeyCell> cells)
+        {
+            if (BarWidth == 0 || cells.Any(cell => cell.Bar < 0) || cells.Count(cell => cell.Bar is not null) < 2
+                || cells.Max(cell => cell.Bar) is not (> 0 and var most)) return [.. cells];
+            int usual = cells.Where(cell => cell.Bar > 0).Max(cell => cell.Text.Length);
+            // A long text without a bar extends into the bars' room.
+            return [.. cells.Select(cell => cell with
+            {
+                Text = cell.Bar > 0 ? $"{Bar(cell.Bar.Value / most)} {cell.Text}"
+                    : cell.Text.PadRight(usual).PadLeft(BarWidth + 1 + usual).TrimEnd(),
+            })];
+        }
+
+        /// <summary>Uses whole and half blocks only, which every console font has.</summary>
+        private string Bar(double share)
+        {
+            int halves = Math.Max(1, (int)Math.Round(2 * BarWidth * share));
+            return (new string('█', halves / 2) + new string('▌', halves % 2)).PadRight(BarWidth);
+        }
+
+        private KeyCell[] Headed(string heading, KeyCell[] cells)
+        {
+            if (HeadingLines == 1) return [new(heading), .. cells];
+            int least = cells.Select(cell => cell.Text.Length).DefaultIfEmpty().Max();
+            int cut = Enumerable.Range(0, heading.Length + 1).Where(at => at == 0 || heading[at - 1] is ' ' or '-')
+                .MinBy(at => Math.Max(least, Math.Max(heading[..at].TrimEnd().Length, heading.Length - at))
+                    + Math.Sign(at));
+            return [new(heading[..cut].TrimEnd()), new(heading[cut..]), .. cells];
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The key table of parameter sets: a column for each metric that the scenario asks about.</summary>
+/// <param name="result">The result, with the labels of its arms.</param>
+internal sealed class MetricColumns(ScenarioResult result, Statement statement)
+{
+    private const int MostUnasked = 2;
+
+    private readonly KeyRows rows = new(result, statement,
+        result.Tune is { } tune ? [tune.Today, .. tune.Chosen.Select(one => one.Set)] : result.Sets);
+
+    public KeyTable Table(SetDescriptions descriptions)
+    {
+        string[] asked = [.. result.KeyMetrics];
+        string[] expected = [.. result.Expectations.Select(one => one.Metric).Except(asked, StringComparer.Ordinal)];
+        // Without a primary metric, the conclusion may name the metric that differs most.
+        string[] metrics = [.. asked.Concat(expected).Concat(asked.Length > 0 ? [] : result.DifferingMetrics().Take(1))
+            .Concat(asked.Select(name => name.Replace("-p50", "-p99", StringComparison.Ordinal)))
+            .Concat([ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name])
+            .Intersect(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
+            .Take(Math.Max(MostUnasked, asked.Length + expected.Length))];
+        string main = result.PrimaryMetrics.Concat(metrics).FirstOrDefault("");
+        return rows.Table(Caption(), set => new KeyRow(set, descriptions.Of(set) ?? Proposal(set)), [],
+            [.. metrics.SelectMany((metric, i) => (KeyColumn[])
+            [
+                Of(result, rows, metric, hasBar: metric.Equals(main, StringComparison.Ordinal))
+                    with { IsOptional = i >= Math.Max(1, asked.Length) && !IsSchedule(metric) },
+                .. i == 0 && asked.Length == 1 && result.Committees is null ? [Paired(metric)] : (KeyColumn[])[],
+            ])]);
+
+        string Caption() =>
+            (result is { Nodes: > 0, Committees: null } ? $"{DivergenceText.Count(result.Nodes, "node")}, " : "")
+            + (result.Seeds > 1 ? "medians of " : "") + DivergenceText.Count(result.Seeds, "seed")
+            + (result.Divergence is { } rates ? CompressionText.Size(rates) : "");
+    }
+
+    /// <summary>A metric's estimates.</summary>
+    public static KeyColumn Of(ScenarioResult result, KeyRows rows, string metric, bool hasBar)
+    {
+        MetricEstimate[] all = [.. rows.All.Select(row => result.Find(metric, row.Set, row.Condition))
+            .OfType<MetricEstimate>()];
+        // Errors of opposite signs cancel in a median, so sets are compared by absolute value.
+        bool isCompared = result.Sets.Count > 1;
+        double? step = all.Where(one => hasBar && one.VersusBaseline is { IsSignificant: true })
+            .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
+        Digits names = new(metric, []);
+        string heading = KeyMetricText.Heading(metric) ?? (isCompared ? names.ComparedLabel : names.Label);
+        if (IsSchedule(metric))
+        {
+            KeyColumn schedule = rows.Column(heading, (set, condition) =>
+                KeyMetricText.Schedule(result, set, condition) is var text && text is KeyMetricText.OnTime
+                    ? new KeyCell(text)
+                    : new KeyCell(text, Tone.Bad));
+            return schedule with { Code = rows.Covered(Harm.OffSchedule.Code) };
+        }
+
+        return rows.Column(heading + CompressionText.ClockOf(result, metric), (set, condition) =>
+        {
+            MetricEstimate? one = result.Find(metric, set, condition);
+            if ((isCompared ? ResultTables.AsCompared(one) : one) is not { Estimate: { } value } shown)
+                return new KeyCell(hasBar ? "-" : "");
+            // A rare harm to the primary metric shows in its mean.
+            return new KeyCell(ResultTables.Cell(result, new Digits(metric, [value.Value], step),
+                hasBar ? shown : shown with { SkewedMean = null }, hasInterval: false))
+            {
+                Bar = hasBar && value.Censoring is not Bound.InPart ? value.Value : null,
+            };
+        });
+    }
+
+    private static bool IsSchedule(string metric) => MetricCatalogue.Named(metric) == ScheduleDrift.Drift;
+
+    /// <summary>The values that a search proposes, unless the conclusion has them.</summary>
+    private string? Proposal(string set) =>
+        result.Tune?.Chosen.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
+        && !found.Changes.All(one => statement.Answer.Contains($"{one.Name} {one.Value}", StringComparison.Ordinal))
+            ? TuneText.Changes(found, hasToday: false)
+            : null;
+
+    /// <summary>The differences from the baseline, as the conclusion quotes them.</summary>
+    private KeyColumn Paired(string metric) => rows.Column(
+        "paired change" + (MetricCatalogue.Named(metric).IsOfWindow ? " (95% CI)" : ResultTables.Interval(result)),
+        (set, condition) => result.Find(metric, set, condition)?.VersusBaseline is { Difference: not null } change
+            ? new KeyCell(new Digits(change).CellWithInterval(change.Difference, isSigned: true)
+                + (change.Verdict is Claim.Better or Claim.Worse ? "" : $" {ContrastText.Word(change)}"),
+                ContrastText.ToneOf(change.Verdict))
+            : new KeyCell("")) with
+    { IsOptional = true };
+}

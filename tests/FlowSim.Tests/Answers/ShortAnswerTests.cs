@@ -1,0 +1,107 @@
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Scenarios;
+using static FlowSim.Tests.Answers.DecisionTests;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>An answer is a sentence, a small table or story, and every warning.</summary>
+public sealed class ShortAnswerTests
+{
+    private const string P50 = "wait-to-finality-p50";
+
+    private const string Study = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Who diverges?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            seeds: 1..3
+            upgrade-study:
+              strategies: [protocol-version, rolling]
+              change: { chunks-affected: 100% }
+              rollout: { waves: [50%, rest], over: 1m }
+        """;
+
+    /// <summary>Asserts that a result's short answer has its conclusion, and each warning with its causes and an
+    /// affected run.</summary>
+    internal static void AssertComplete(ScenarioResult result)
+    {
+        Statement statement = ResultText.Of(result);
+        string said = Flat(Printed(result));
+        Assert.That(said, Does.Contain(Flat(statement.Answer)));
+        foreach (Diagnostic warning in statement.Diagnostics.Where(one => !one.IsInAnswer))
+        {
+            Assert.That(said, Does.Match($@"\[{warning.Code}\]|more findings?:( \S+,)* {warning.Code}[,.]"));
+            if (warning.Severity is FindingSeverity.Critical)
+                Assert.That(said, Does.Contain(AffectedRuns.CauseSentence(warning.Code, warning.Occurrences)));
+            if (warning.Occurrences.SelectMany(one => one.Keys).Select(Command).ToArray() is [_, ..] commands)
+                Assert.That(commands.Any(one => said.Contains(one, StringComparison.Ordinal)), said);
+        }
+    }
+
+    /// <summary>Asserts that each scenario's answer in a command's output has at most 25 lines.</summary>
+    internal static void AssertFits(string output) =>
+        Assert.That(Wording.WithoutProgress(output).Split("\n\n").Select(answer => answer.Split('\n').Length),
+            Has.All.AtMost(25), output);
+
+    [Test]
+    public void The_table_repeats_the_paired_change_of_the_sentence_and_no_other_difference()
+    {
+        // The medians differ by 1 s, and the median pair by 2 s.
+        double[] before = [5, 5, 5, 5, 6, 6, 6, 8, 8, 8], after = [3, 3, 3, 3, 5, 5, 5, 6, 6, 6];
+        string said = Printed(SetEvaluation.Of(Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
+            Runs("new", 10, seed => [(P50, after[seed])]))));
+        Assert.That(said, Does.Contain("by 2.00 s").And.Match(@"new +5.00 s +-2.00 s \(").And.Not.Contain("1.00 s"));
+    }
+
+    [Test]
+    public void A_terminal_gets_bars_and_only_a_coloured_one_gets_escapes()
+    {
+        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 40)), Set("new", (P50, 20))));
+        using StringWriter coloured = new();
+        new AnswerWriter(new Coloured(coloured), 100).Write(result, ResultText.Of(result));
+        Assert.That(Printed(result), Does.Not.Contain("█"));
+        Assert.That(Printed(result, 100), Does.Match("today +█{10} ").And.Match("new +█{5} "));
+        Assert.That(coloured.ToString(), Does.Contain("[32mbest"));
+        Assert.That(Regex.Replace(coloured.ToString(), @"\e\[\d+m", ""), Is.EqualTo(Printed(result, 100)));
+    }
+
+    [Test]
+    public void Many_sets_and_long_descriptions_fit([Values(40, 80, 100)] int columns)
+    {
+        string text = string.Join(' ', Enumerable.Repeat("long", 30));
+        ScenarioResult result = SetEvaluation.Of(Judged([P50],
+            [.. Enumerable.Range(0, 15).Select(i => Runs($"s{(char)('a' + i)}", 20, _ => [(P50, 20 - i)]))]));
+        string said = Printed(
+            result with { Descriptions = new Dictionary<string, string>(StringComparer.Ordinal) { ["sa"] = text } },
+            columns);
+        Assert.That(said.Split('\n'), Has.All.Length.AtMost(columns));
+        Assert.That(Flat(said), Does.Contain($"sa: {text}").And.Contain("3 more sets").And.Not.Contain(" sb "));
+    }
+
+    [Test, Long]
+    public void One_run_tells_its_story_and_several_count_their_halts_in_a_column()
+    {
+        using Tiny tiny = new(Study);
+        string story = tiny.AsTyped("run", "--workers", "1", "--set", "rolling", "--seed", "1").Output;
+        Assert.That(story, Does.Match(@"\?\n\w+ stopped .* because .* block \d+")
+            .And.Match(@"\n +\d+ s  \w+-00\d.* at block \d+").And.Contain("[halt]"));
+        (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
+        Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0 by construction .* 0/3")
+            .And.Match(@"rolling \(node by node\) +≥?\d+% \(\d+-\d+\).* [1-3]/3")
+            .And.Contain("Assumed: 100% of chunks change.").And.Match(@"Warning: [A-Za-z ]+\. Causes?: "));
+        Assert.That(notes, Does.Not.Contain("not implemented"));
+    }
+
+    private static string Command(RunKey run) => $"explain {run}";
+
+    private static string Printed(ScenarioResult result, int? columns = null)
+    {
+        using StringWriter text = new();
+        new AnswerWriter(text, columns) { Explain = Command }.Write(result, ResultText.Of(result));
+        return text.ToString();
+    }
+
+    private static string Flat(string text) => Regex.Replace(text, @"\s+", " ");
+}
