@@ -59,12 +59,11 @@ internal static class HarmFindings
                     + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
         };
 
+    /// <summary>A table with the schedule has the median drift, so the pooled one would be a second number.</summary>
     public static string SayOffSchedule(FindingText text) =>
-        text is { IsCounted: true, All: [{ Evidence: { Value: { } drift, Cause: var side } } only] }
-            ? $"Epochs end {Digits.Percent(Math.Abs(drift))} {side}"
-                + (FindingText.NameOf(text.Result, only) is { } set ? $" with {set}" : "")
-                + $"{FindingText.Where(text.Result, only.Scope)}."
-            : text.InRuns("The target view time was not held");
+        (text.IsCounted && text.Result.KeyMetrics.Contains(ScheduleDrift.Drift.Name, StringComparer.Ordinal)
+            ? text.Of(text.All.Select(one => one.Evidence.Value is null ? one : one with { Detail = null }))
+            : text).InRuns("The target view time was not held");
 
     private static double DriftOf(Measurement run) => run[ScheduleDrift.Drift.Name] ?? 0;
 }

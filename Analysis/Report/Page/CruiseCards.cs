@@ -59,7 +59,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         return one.VersusBaseline is not { } contrast ? card : card with
         {
             Change = contrast.Verdict is Claim.Identical ? "="
-                : DigitsOf(one).Gap(contrast.Compared.Set, contrast.Compared.Reference),
+                : new Digits(contrast).Cell(contrast.Difference, isSigned: true),
             Tone = ContrastText.ToneOf(contrast.Verdict),
         };
     }
