@@ -23,6 +23,11 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
     /// <summary>How late those operators are.</summary>
     public SimDuration AbsentFor { get; init; }
 
+    /// <summary>How long after the window opens execution waits for verification nodes that could halt sealing. It ends
+    /// well before transactions expire, 600 blocks (8 min) after their sealed reference block.</summary>
+    public SimDuration LongestWait =>
+        SimDuration.Max(Window + Grace, SimDuration.Min(Deadline, SimDuration.FromSeconds(300)));
+
     /// <summary>The time from the last old seal until the last verification node stops.</summary>
     public SimDuration Length => Absent > 0 ? Window + AbsentFor : Window;
 }

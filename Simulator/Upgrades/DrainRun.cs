@@ -139,7 +139,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     {
         Report(now, why);
         (phase, graceEnd) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
-        deadline = SimTime.Max(graceEnd, now + drain.Deadline);
+        deadline = now + drain.LongestWait;
         (Luck.Purpose turns, ulong[] keys) = (luck.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
         foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
         {

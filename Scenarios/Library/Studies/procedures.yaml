@@ -63,7 +63,16 @@ scenarios:
 
   - <<: *usual
     name: absent
-    question: What if three verifiers' operators miss a drain's deadline of 15 min, and every chunk changes?
+    question: What if three verifiers' operators are 20 min late for a drain, and every chunk changes?
     seeds: 1..10
     upgrade-study: { <<: *hcu, change: { chunks-affected: 100% } }
     sets: [ { name: drain, upgrade-study: { drain: { absent-verifiers: 3, absent-for: 20m } } } ]
+
+  - <<: *usual
+    name: windows
+    question: What does a drain cost with the other procedures' operators, if every chunk changes?
+    seeds: 1..10
+    upgrade-study: { <<: *hcu, change: { chunks-affected: 100% } }
+    sets:
+      - { name: within-10s, upgrade-study: { drain: { window: 10s } } }
+      - { name: within-5m, upgrade-study: { drain: { window: 5m } } }

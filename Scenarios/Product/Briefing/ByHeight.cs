@@ -300,7 +300,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 + FormattableString.Invariant($"rules change {100 * share:0.####} % of chunks"),
             planned.Upgrade with { New = rules, Rollouts = RolloutsOf(order, height, behind) },
             order.Timing.Drains && behind.Length >= Preparations.PerChunk
-                ? VerifierTiming.DrainTimes.Deadline
+                ? VerifierTiming.DrainTimes.LongestWait
                 : SimDuration.Zero);
     }
 

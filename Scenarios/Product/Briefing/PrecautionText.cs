@@ -106,6 +106,8 @@ internal static class PrecautionText
             + "Set it well before the deadline for cancelling.");
         yield return (Lag, "Run this at a node that is up to date, shortly before that deadline and again until the "
             + Invariant($"height. More than {MostLag} unsealed blocks are a backlog."));
+        if (drains)
+            yield return ("Confirm the scripts", "Before that deadline, each verification node's script must run.");
         yield return ("To cancel", "Governance cancels, by the deadline, if sealing goes on with a backlog, or if "
             + "fewer than two execution nodes are ready. Follow the plan until the cancellation is sealed. Then turn "
             + $"off all restart scripts, and return upgraded nodes to {plan.Previous}."
@@ -120,13 +122,15 @@ internal static class PrecautionText
         yield return (drains ? "Give the signal" : "To end that drain", "Tell the execution nodes to upgrade once all "
             + $"old verification nodes are down, or {Words.Time(waits.Window + waits.Grace)} after the seal of the "
             + "last old block if at most two are old or offline. Three can halt sealing, so call their operators, and "
-            + $"wait until {Words.Time(waits.Deadline)} after that seal. If nothing is sealed for "
+            + $"wait until {Words.Time(waits.LongestWait)} after that seal, but no longer: transactions expire after "
+            + "about 8 min without a seal. If nothing is sealed for "
             + $"{Words.Time(waits.Deadline)} before that block, and you find no cause, have the verification nodes "
             + "restart anyway."
             + (drains ? "" : " An execution node upgrades only after its exit at the height, and drops that flag."));
         yield return ("If old verifiers meet new blocks", "They do if that wait runs out, or if an "
             + "execution node has already executed the height. With the signal, seal without approvals (see below), "
-            + "but only if the last old block is sealed. Keep the flag until the verification nodes are upgraded.");
+            + "but only if the last old block is sealed. Keep the flag until the verification nodes are upgraded. "
+            + "On several consensus nodes it acts sooner.");
     }
 
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>

@@ -18,8 +18,9 @@ internal static class DrainFormat
     private static readonly Field<SimDuration> Deadline = new("deadline",
         Scalars.Duration(SimDuration.FromSeconds(1), Longest),
         "If nothing is sealed for this long while an execution node waits at the height, the window opens anyway. "
-            + "This long after it opens, execution nodes upgrade even if old verification nodes could halt sealing, "
-            + "and one consensus node restarts with emergency sealing.", "15m");
+            + "This long after it opens, but at most 5 min so that no transactions expire, execution nodes upgrade "
+            + "even if old verification nodes could halt sealing, and one consensus node restarts with emergency "
+            + "sealing. A longer 'grace' extends that wait.", "15m");
 
     private static readonly Field<SimDuration> Grace = new("grace", Scalars.Duration(SimDuration.Zero, Longest),
         "This long after the window, execution nodes upgrade if too few verification nodes are old or offline to "

@@ -76,6 +76,10 @@ public sealed class DrainTests
         Has.Length.EqualTo(1));
 
     [Test, Long]
+    public void The_wait_ends_before_transactions_expire() => Assert.That(
+        Drain("absent-verifiers: 3, absent-for: 9m").Measured["execution-pause"], Is.InRange(300, 400));
+
+    [Test, Long]
     public void An_offline_verifier_counts_like_an_old_one() => Assert.That(
         Drain("absent-verifiers: 2, absent-for: 90s, grace: 5s",
             "faults: [ { crash: { nodes: [verification-001] }, during: 60s.. } ]").IsUpgraded);
