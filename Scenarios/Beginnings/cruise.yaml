@@ -9,7 +9,7 @@ scenarios:
     seeds: 1..10
     duration: { time: 380s }                           # flow-go's gains need most of this to recover
     conditions:                                        # every set also runs in the base case, a healthy network
-      - name: tenth-offline
+      - name: tenth-offline                            # try 21%, a region: shorter views tolerate less
         faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
       - name: outage                                   # no quorum for one minute
         faults: [ { crash: { role: consensus, share: 40% }, during: 20s..80s } ]

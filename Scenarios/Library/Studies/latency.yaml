@@ -71,6 +71,30 @@ scenarios:
     seeds: 101..103
     sets: *pair
 
+  - name: region-offline
+    question: Do 600 ms views hold the schedule with 20 of 94 nodes offline?
+    profile: mainnet-2026
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 10000, target-view-time: 800ms }
+    duration: { views: 2000 }
+    faults: [ { crash: { role: consensus, share: 21% }, during: 0s.. } ]
+    decides: [schedule-drift]
+    seeds: 11..13
+    sets: [ { name: shipped }, { name: views-600ms, epoch: *short } ]
+
+  - name: peak-load
+    question: Does execution keep up at 62 transactions per second?
+    profile: mainnet-2026
+    nodes: { access: 5 }
+    epoch: { views: 10000, target-view-time: 800ms }
+    duration: { time: 130s }
+    warmup-views: 30
+    pipeline: { workload: { rate: 62 } }
+    processing: { execute-block: 167ms }
+    decides: [tx-seal-p50]
+    seeds: 1..2
+    sets: *pair
+
   # For `flowsim sensitivity`, which repeats these runs under each alternative of the profile.
   - name: assumptions
     question: Does any assumption of the model reverse the gain?

@@ -101,7 +101,7 @@ internal sealed class StoredReports(
             (NotStored.Runs, own.Result.Runs + scenario.Violations < own.Result.PlannedRuns),
             (NotStored.ViolationCause, scenario.Violations > 0),
             (NotStored.BlockShares, own.Result is { SetsWithRules.Count: > 0, Divergence: null }
-                && runs.All(run => run[Analysis.Metrics.BlockShares.Min.Name] is null)),
+                && runs.All(run => run[Analysis.Metrics.BlockShares.Min.Name] is null && run.Disruptions is null)),
         ];
         NotStored[] gaps = [.. GapsOf(version.Runs, isPlanned: true)
             .Where(gap => own.Report is ReportKind.Summary || gap is not NotStored.Views)

@@ -41,11 +41,15 @@ public sealed class ChainQualityTests
     [Test]
     public void Chance_and_offline_nodes_are_no_shortfall([Range(1, 5)] int seed)
     {
-        RunSpec spec = Some.World(20, views: 120).Without(18, 19) with { Seed = (ulong)seed };
+        RunSpec spec = Some.World(20, views: 160).Without(18, 19) with { Seed = (ulong)seed };
         int[] blocks = [.. spec.Trace().FinalizedBy(0).CountBy(one => one.Block.Proposer).Select(one => one.Value)];
         Assert.That(blocks.Min() / blocks.Average(), Is.LessThan(0.7));
         Assert.That(spec.Measure()[Share], Is.EqualTo(1));
     }
+
+    [Test]
+    public void A_run_too_short_to_show_a_shortfall_claims_none() =>
+        Assert.That(Some.World(20, views: 60).Measure()[Share], Is.Null);
 
     /// <summary>Of four equal nodes, the last leads one view in <paramref name="period"/>.</summary>
     [TestCase(4, 1)]
