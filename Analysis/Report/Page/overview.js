@@ -136,14 +136,14 @@ const findingsOf = (scenarios, count) => {
  * A scenario's one chart. A single run with a harm is drawn as its nodes, at the key chapter.
  * @param {Scenario} scenario
  * @param {Run[]} runs
- * @returns {Pick<Tab, 'heading' | 'draw' | 'drawFitted'> | undefined}
+ * @returns {Pick<Tab, 'heading' | 'draw' | 'drawFitted'> & { answer?: string } | undefined}
  */
 const cardChartOf = (scenario, runs) => {
   const panel = scenario.overview?.card ?? scenario.overview?.charts[0], [run] = runs;
   if (runs.length !== 1 || !run.played || !run.harm || !scenario.isOneRun)
     return panel && kinds[panel.kind](panel, scenario)[0];
   const { at, time } = run.played.chapters[run.played.opens];
-  return { heading: `At ${time}`, draw: host => {
+  return { heading: `At ${time}`, answer: run.played.headline, draw: host => {
     const nodes = element('div', { class: 'nodes' }), still = { ...run, played: undefined };
     const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
     host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
@@ -172,7 +172,7 @@ const cardOf = scenario => {
         ...runs.slice(0, 1).map(run => button(() => { addressWindow().location.hash = addressOf(scenario, run); },
           { class: 'to-run', 'aria-label': `Run tab of ${scenario.name}` }, '▶ Run'))),
       element('p', { class: 'soft' }, scenario.question),
-      element('p', { class: 'said' }, ...unbroken(scenario.answer[0] ?? ''))),
+      element('p', { class: 'said' }, ...unbroken(chart?.answer ?? scenario.answer[0] ?? ''))),
     figure,
     more.length === 0 ? element('p', { class: 'card-foot' }, ...tags) : element('details', { class: 'card-foot' },
       element('summary', {}, ...tags.slice(0, 1), ` ${hidden}`), ...more.map(one => element('p', {}, one))));
