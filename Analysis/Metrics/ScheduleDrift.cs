@@ -22,7 +22,7 @@ internal sealed class ScheduleDrift
         "How much longer (positive) or shorter than the target views took while cruise control was saturated. It is 0 "
         + "unless the controller was saturated for the last 50 views, and lost over 1.25 s while saturated, apart from "
         + "the worst 25 views. Restarts and faults shorter than an hour count only if they cover 90% of the run, or "
-        + "50% with three or more faults in turn.",
+        + "50% with three or more faults in turn. It is not measured if under 100 views leave a loss undecided.",
         Absolute(Good.Zero, 0.01, MarginReasons.OnePercent), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Label = "schedule drift" };
 
@@ -119,7 +119,7 @@ internal sealed class ScheduleDrift
     public void Report(MetricSheet sheet)
     {
         double drift = Counted.Drift;
-        sheet.Put(Drift, drift);
+        if (drift != 0 || periods[0].Views >= JudgedViews || !Counted.Late.IsLosing) sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }
 
@@ -198,6 +198,9 @@ internal sealed class ScheduleDrift
         public double? Drift => consecutive >= Recovery.HoldViews && lost - largestLoss > Recovery.BandSeconds
             ? sign * lost / planned
             : null;
+
+        /// <summary>Whether the controller is still saturated, and has lost time in that state.</summary>
+        public bool IsLosing => consecutive > 0 && lost > Recovery.BandSeconds;
 
         public SaturatedViews Total => new((long)Math.Round(1e3 * planned), (long)Math.Round(1e3 * sign * lost));
 

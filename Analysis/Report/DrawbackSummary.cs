@@ -4,25 +4,26 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The drawbacks of the sets that the report's conclusion recommends, in one line.</summary>
+/// <summary>The drawbacks of the sets that the report's conclusion recommends, or else of any, in one line.</summary>
 internal static class DrawbackSummary
 {
-    private const double SmallShare = 0.1;
+    private const double LargeShare = 0.5;
 
     /// <summary>As many drawbacks as fit the width (at least one), and a count of the rest; null for none.</summary>
     public static string? Of(ScenarioResult result, int width) => Of(result, width, _ => true);
 
-    /// <summary>The same without small or inconclusive losses. Failures and rare harms always count.</summary>
+    /// <summary>The same without small, inconclusive losses. Failures and rare harms always count.</summary>
     public static string? BesideTable(ScenarioResult result, int width) => Of(result, width, one =>
         one.IsSerious || one.Kind is DrawbackKind.RareHarm || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
-        || (one is { Kind: DrawbackKind.Worse, Contrast: var loss }
-            && Math.Abs(loss.Difference!.Value) >= SmallShare * Math.Abs(loss.ReferenceValue ?? 0)));
+        || one.Kind is DrawbackKind.Worse
+        || Math.Abs(one.Contrast.Difference?.Value ?? 0) > LargeShare * Math.Abs(one.Contrast.ReferenceValue ?? 0));
 
     private static string? Of(ScenarioResult result, int width, Predicate<Drawback> isShown)
     {
         result = result with { Drawbacks = [.. result.Drawbacks.Where(isShown.Invoke)] };
         if (result.Decision is not { } decision) return null;
-        string[] sets = DecisionText.Recommended(result, decision);
+        string[] sets = DecisionText.Recommended(result, decision) is [_, ..] recommended ? recommended
+            : [.. result.Drawbacks.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)];
         // List every set's worst drawback before any set's second.
         (int Rank, string Set, string Text)[] all =
             [.. sets.SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text))).OrderBy(one => one.i)];

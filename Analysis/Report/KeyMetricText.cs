@@ -27,6 +27,8 @@ internal static class KeyMetricText
     {
         Measurement[] runs = RunsOf(result, set, condition);
         if (runs.Count(Harm.EndsHalted) is > 0 and var halted) return Invariant($"halts in {halted} of {runs.Length}");
+        if (runs.Any(run => run[ScheduleDrift.Drift.Name] is null && run[ScheduleDrift.OffSchedule.Name] is not null))
+            return "run too short";
         if (result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate is not { Value: var median }) return "-";
         if (median != 0) return $"{Digits.Percent(Math.Abs(median))} {Side(median)}";
         return ScheduleDrift.Of(runs) is { } drift

@@ -19,9 +19,11 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             .SelectMany(_ => result.Conditions, (set, condition) => (set, condition)),
     ];
 
-    /// <summary>The sentences on a decision that the table's ranks replace.</summary>
+    /// <summary>The sentences on a decision that the table's ranks replace. A rank names no limit.</summary>
     public static string[] Repeated(ScenarioResult result, Decision decision, bool isShort) =>
         result.Sets.Count > MostSets(result) ? []
+        : result.Limits.DistinctBy(limit => limit.Metric, StringComparer.Ordinal).Skip(1).Any()
+            ? [.. DecisionText.Contention(result, decision)]
         : [.. DecisionText.Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking, isShort)];
 
     public KeyColumn Column(string heading, Func<string, string, KeyCell> cell) =>
