@@ -63,7 +63,8 @@ internal static class QuestionRules
         Scenario scenario = runs[0].Scenario;
         foreach (YamlScalar decides in scenario.Decides)
             RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs,
-                scenario.Conditions.Count == 0 ? OtherMetric : $"{OtherMetric}, or limit it where it can: "
+                scenario.Conditions.Count == 0 ? OtherMetric : $"move what it requires from a condition to the "
+                    + $"scenario, {OtherMetric}, or limit it where it can: "
                     + $"'limits: [ {{ metric: {decides.Text}, max: VALUE, in: [CONDITION] }} ]'");
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
             RefuseUnmeasured(limit.At, limit.Limit.Metric, runs, scenario.Conditions.Count == 0 ? OtherMetric
