@@ -1,8 +1,8 @@
 # Example scenarios. `flowsim run scenarios.yaml --tag main` runs the first three, `--scenario NAME` runs one,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
-# Not in flow-go: except in the sets guide, spread, at-height, drain, hcu-today and hcu-2024, verification nodes stop at
-# the height of a height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and
-# 'memory-only' are hypothetical too.
+# Not in flow-go: unless a scenario or set writes 'by-operator', verification nodes stop at the height of a
+# height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
+# hypothetical too.
 format: 2
 scenarios:
   # `flowsim new cruise` also compares sets on a healthy network and after an outage.
