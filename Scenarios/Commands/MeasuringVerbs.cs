@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text;
 using FlowSim.Scenarios.Evidence.Benching;
 using FlowSim.Scenarios.Evidence.Validation;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;

@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using FlowSim.Scenarios.Checking;
 using FlowSim.Scenarios.Evidence.Benching;
 using FlowSim.Scenarios.Evidence.Validation;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;
 using FlowSim.Scenarios.Watching;
