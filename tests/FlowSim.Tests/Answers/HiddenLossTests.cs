@@ -18,7 +18,7 @@ public sealed class HiddenLossTests
             "faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]",
             "sets: [ { name: shipped }, "
                 + "{ name: slow, epoch: { target-view-time: 500ms }, hotstuff-min-timeout: 8s } ]"),
-        Does.Match("shipped +on time").And.Match("slow +run too short").And.Not.Contain("slow meet"));
+        Does.Match("shipped +on time").And.Match("slow +run too short").And.Contain("slow may break"));
 
     private static string Answer(params string[] keys)
     {
@@ -32,6 +32,6 @@ public sealed class HiddenLossTests
                 epoch: { views: 10000, target-view-time: 800ms }
                 {{string.Join("\n    ", keys)}}
             """);
-        return tiny.Run().Output;
+        return tiny.AsTyped("run", "--workers", "1").Output;
     }
 }
