@@ -10,6 +10,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="sets">The sets that may be shown, the baseline first.</param>
 internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadOnlyList<string> sets)
 {
+    private const string Halted = "halted";
+
     /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, and the best.</summary>
     public (string Set, string Condition)[] All => field ??=
     [
@@ -55,13 +57,40 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             KeyTable.More(sets.Count - All.Length / result.Conditions.Count, "set"));
     }
 
+    /// <summary>A table of values that hold under all conditions: a row per set, and its harms by condition.</summary>
+    public KeyTable Overall(string caption, Func<string, KeyRow> rowOf, KeyColumn[] overall)
+    {
+        KeyTable whole = Table(caption, rowOf, overall, []);
+        IEnumerable<KeyColumn> harms =
+            from harm in Harms()
+            from condition in result.Conditions
+            let cells = Under(condition, harm.Cells.Select((cell, i) => IsCancelled(All[i].Set, condition)
+                ? cell with { Text = $"{cell.Text} ({OverrideText.NotTested})" } : cell))
+            where harm.Heading is Halted || cells.Any(cell => cell.Tone is Tone.Bad)
+            select harm with { Heading = $"{harm.Heading}: {Label("", condition)}", Cells = cells };
+        KeyColumn[] columns = [.. overall.Select(Once), .. harms, Once(Column("", Standing))];
+        return whole with
+        {
+            Rows = Under(result.Conditions[0], whole.Rows),
+            Columns = [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
+        };
+
+        KeyColumn Once(KeyColumn column) => column with { Cells = Under(result.Conditions[0], column.Cells) };
+    }
+
+    private T[] Under<T>(string condition, IEnumerable<T> byRow) =>
+        [.. byRow.Where((_, i) => Same(All[i].Condition, condition))];
+
+    private bool IsCancelled(string set, string condition) =>
+        result.Cancelled.Any(one => (one.Set, one.Variant) == (set, condition));
+
     private static int MostSets(ScenarioResult result) => Math.Max(3, KeyTable.MostRows / result.Conditions.Count);
 
     private KeyRow Marked(string set, KeyRow row) =>
         result.IsInFlowGo(set) ? row : row with { Label = row.Label + ArmLabels.NotInFlowGo };
 
     private string Label(string set, string condition) => result.Conditions is [JudgedThere.Calm] ? ""
-        : Digits.Heading(condition) + (result.Cancelled.Any(one => (one.Set, one.Variant) == (set, condition))
+        : Digits.Heading(condition) + (IsCancelled(set, condition)
             ? $" ({OverrideText.NotTested})"
             : result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
                 ? $" ({DowntimeText.Percent(weight.Chance)})"
@@ -72,7 +101,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         from harm in Harm.All.OrderBy(one => one != Harm.Halt)
         let found = statement.Diagnostics.FirstOrDefault(one => Same(one.Code, harm.Code))
         where found is null ? harm == Harm.Halt && result.Divergence is not null : All.Length > 1
-        let column = Column(harm == Harm.Halt ? "halted" : harm.Code.Replace('-', ' '),
+        let column = Column(harm == Harm.Halt ? Halted : harm.Code.Replace('-', ' '),
             (set, condition) => Counts(harm, found?.Occurrences ?? [], (set, condition)))
         select column with { Code = Covered(harm.Code) };
 

@@ -28,10 +28,13 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             .Except([WindowMetrics.Diverged, WindowMetrics.Halted])
             .ToLookup(metric => Digits.IsWeighted(result, metric.Name));
         KeyColumn nodes = Column($"diverged {NodesOf(rates.MainRole)}", arm => Nodes(arm, hasBar: isMain));
-        return rows.Table(
-            $"{Count(rates.Nodes, "node")}, {Count(result.Seeds, "seed")}{CompressionText.Size(rates)}"
-                + (HasRates(rates) ? " (95% CI)" : ""),
-            RowOf, weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null))),
+        string caption = $"{Count(rates.Nodes, "node")}, {Count(result.Seeds, "seed")}{CompressionText.Size(rates)}"
+            + (HasRates(rates) ? " (95% CI)" : "");
+        KeyColumn[] overall =
+            [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
+        if (result.PrimaryMetrics is [var only] && Digits.IsWeighted(result, only) && result.Limits.Count == 0)
+            return rows.Overall(caption, RowOf, overall);
+        return rows.Table(caption, RowOf, overall,
             isMain ? [nodes, .. Causes(), .. weighted[false].Select(Column)]
                 : [.. weighted[false].Select(Column), nodes with { IsOptional = true }]);
 
