@@ -51,7 +51,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
 
     /// <summary>How to read its times; null without time compression.</summary>
     public string? TimeNote => Compression is { Factor: var factor }
-        ? Invariant($"Time is compressed {factor}x: timestamps are real; durations and blocks simulated.")
+        ? Invariant($"Time is compressed {factor}x: timestamps are scaled up by that; durations and blocks are not.")
         : null;
 
     /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>

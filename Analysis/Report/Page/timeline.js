@@ -141,7 +141,7 @@ const layerRow = (run, layer, isWithheld) => {
         .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
       const text = [long, short].find(one => widthOf(one, 13) + 12 < gap.to - gap.from) ?? (isNarrow() ? '' : short);
       const isBefore = gap.isBefore && widthOf(text, 13) + 12 < gap.to - x.from;
-      const isInside = isOpen && widthOf(text, 13) + 12 < x.to - x.at(start);
+      const isInside = isOpen && tall >= 18 && widthOf(text, 13) + 12 < x.to - x.at(start);
       return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
         ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
         shape('text', { y: y + tall / 2 + 4,

@@ -59,6 +59,7 @@ internal static class StudyText
             Clause("{0} system chunks change", one => one.Change.ChangesSystemChunk ? "all" : null),
             Clause("a bug affects {0}", one => one.Change.Bug is { } bug ? Share(bug.ChunksAffected) : null),
             perNode.Any(one => one is not null) ? $"nodes {string.Join(" and ", perNode.OfType<string>())}" : null,
+            Clause("{0} nodes join", one => one.Joiners is { Share: > 0 } ? "new" : null),
         ];
         return $"Assumed: {string.Join("; ", clauses.OfType<string>())}.";
 
