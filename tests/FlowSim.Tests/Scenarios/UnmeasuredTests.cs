@@ -93,7 +93,7 @@ public sealed class UnmeasuredTests
 
     [TestCase("limits: [ { metric: recovery-time, max: 100 } ]", "in the base case ('calm')", "list under 'in'")]
     [TestCase("limits: [ { metric: recovery-time, max: 9, in: [outage, late] } ]", "under 'late'", "list under 'in'")]
-    [TestCase("decides: [recovery-time]", "in the base case ('calm')", "name another metric")]
+    [TestCase("decides: [recovery-time]", "in the base case ('calm')", "move what it requires")]
     public void A_refusal_names_the_condition_that_lacks_the_metric(string line, string where, string fix) =>
         Assert.That(() => Plan.Of(Written.Load($"{Outage}{Sweep}    {line}\n")), Throws.TypeOf<ScenarioException>()
             .With.Message.Contains($"recovery-time cannot be measured {where}, ").And.Message.Contains($"; {fix}"));
