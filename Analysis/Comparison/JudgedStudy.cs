@@ -136,8 +136,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
-        Family family = new([.. differences.Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
-        JudgedMetric[] judged = [.. metrics.Select((metric, i) => Judge(metric, differences[i], family, criteria))];
+        (Family family, Family whole) = (FamilyOf(i => !IsAdded(i)), FamilyOf(_ => true));
+        JudgedMetric[] judged =
+            [.. metrics.Select((metric, i) => Judge(metric, differences[i], IsAdded(i) ? whole : family, criteria))];
         return new JudgedStudy(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
             SequentialTest.Fewest(family.LeastEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
@@ -146,6 +147,11 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             Groups = sets,
             Criteria = criteria,
         };
+
+        bool IsAdded(int i) => i >= decisive && MetricCatalogue.After040.Contains(metrics[i].Metric);
+
+        Family FamilyOf(Predicate<int> has) => new([.. differences.Where((_, i) => has(i))
+            .Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
 
         bool Decides(MetricComparison metric) => criteria.Decides.Contains(metric.Metric.Name, StringComparer.Ordinal);
     }

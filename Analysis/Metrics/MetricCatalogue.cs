@@ -32,6 +32,15 @@ public static class MetricCatalogue
     /// <summary>The metrics that a scenario can name: per-run metrics and <see cref="WindowMetrics"/>.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Known = [.. All, .. WindowMetrics.All];
 
+    /// <summary>The metrics that release 0.4.0 lacks. A new metric goes at the end, so that it changes neither the
+    /// positions of released columns nor the p-values of released metrics.</summary>
+    internal static readonly IReadOnlyList<MetricDefinition> After040 =
+    [
+        ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
+        ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
+        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min,
+    ];
+
     /// <summary>The first precondition for measuring a metric that the run lacks; null for none.</summary>
     public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
         [Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs])

@@ -19,16 +19,12 @@ public static class RunsCsv
         new("digest", "The hash of the run's trace: equal digests mean equal runs.", run => run.Digest),
     ];
 
-    /// <summary>Metrics whose columns follow all others, so that released columns keep their positions. A new metric
-    /// goes at the end of this list.</summary>
+    /// <summary>Metrics whose columns follow all others, so that released columns keep their positions.</summary>
     private static readonly MetricDefinition[] Appended =
     [
         DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
         UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All, PipelineMetrics.MessagesOf(MessageKind.Certificate),
-        LeaderDispute.Kind.Metric,
-        ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
-        ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
-        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min,
+        LeaderDispute.Kind.Metric, .. MetricCatalogue.After040,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
@@ -36,7 +32,7 @@ public static class RunsCsv
         .. First,
         .. MetricCatalogue.All.Except(Appended).Concat(Appended).Select(metric =>
             new Column<Measurement>(metric.Heading, metric.Meaning, run => run.Find(metric.Name))
-            { IsAfter040 = Array.IndexOf(Appended, metric) > Array.IndexOf(Appended, LeaderDispute.Kind.Metric) }),
+            { IsAfter040 = MetricCatalogue.After040.Contains(metric) }),
     ];
 
     /// <summary>How many columns precede <c>file</c> and <c>program</c>. Newer metrics follow those two.</summary>

@@ -158,7 +158,7 @@ public sealed class ShellQuotingTests
 
         Assert.That(Call("new", "compare", file), Does.EndWith($" flowsim run \"{file}\"\n"));
         files.With(file, Tiny.Text);
-        Assert.That(Call("run", file, "--out", "1d", "--workers", "1"),
+        Assert.That(Call("run", file, "--out", "1d", "--workers", "1", "--details"),
             Does.Contain($"flowsim explain \"{file}\" --scenario tiny").And.Contain(" --out \"1d\"\n"));
         Assert.That(File.ReadAllText(files.PathOf("1d/s.html")),
             Does.Contain(WebUtility.HtmlEncode(PageJson.Of(ShellQuoting.Cmd))));
