@@ -22,7 +22,8 @@ public sealed class DecidingKeysTests
         "scenarios[]/grid/cases[]/name", "scenarios[]/grid/cases[]/class", "scenarios[]/grid/cases[]/of",
         "scenarios[]/grid/scoreboard", "scenarios[]/tune", "scenarios[]/upgrade-study/rare-cause/seeds-without",
         "scenarios[]/compressed/downtimes", "scenarios[]/compressed/beyond-rule",
-        "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance",
+        "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance", "scenarios[]/tags",
+        "scenarios[]/sets[]/description",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
