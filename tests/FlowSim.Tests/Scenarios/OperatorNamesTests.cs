@@ -205,7 +205,7 @@ public sealed class OperatorNamesTests
                     .Select(option => option.Name),
                 .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
                 // Placeholders for the operator's values.
-                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR",
+                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR", "HEIGHT_MINUS_1",
             ], StringComparer.Ordinal),
     ];
 
