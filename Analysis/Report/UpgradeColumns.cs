@@ -51,6 +51,9 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     {
         yield return Cases("per rejoin", CaseKind.Restart, CaseKind.Restore, CaseKind.Copy, CaseKind.Join);
         yield return Cases("per node upgrade", CaseKind.Upgrade);
+        CaseRow outdated = new(rates.MainRole, [CaseKind.OldVersion], []);
+        if (rates.Arms.Any(arm => arm.Of(rates.MainRole) is not null && outdated.In(arm)?.Diverged.Events > 0))
+            yield return Cases("per outdated node", CaseKind.OldVersion);
         // Without this column, a row of zeros would read as no divergence.
         if (rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0 && Leading(rates, arm).Role != rates.MainRole))
         {

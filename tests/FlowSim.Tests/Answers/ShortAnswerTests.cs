@@ -94,6 +94,14 @@ public sealed class ShortAnswerTests
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
 
+    [Test, Long]
+    public void A_node_that_diverges_on_the_old_version_is_in_a_column()
+    {
+        using Tiny tiny = new(Tidy.Repository.Text("scenarios.yaml"));
+        Assert.That(tiny.AsTyped("run", "--workers", "1", "--scenario", "joiner-memory-only").Output,
+            Does.Contain("outdated").And.Match(@"\n  base +2/8 +0/2 +0/6 +2/\d"));
+    }
+
     private static string Command(RunKey run) => $"explain {run}";
 
     private static string Printed(ScenarioResult result, int? columns = null)
