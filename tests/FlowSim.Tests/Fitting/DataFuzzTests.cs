@@ -12,7 +12,7 @@ public sealed class DataFuzzTests
         "#", "=", "'", "é", "//", ";",
     ];
 
-    [Test]
+    [Test, Long]
     public void Mutated_files_are_read_or_refused()
     {
         int[] heights = [.. Enumerable.Range(130_000_500, 12)];

@@ -45,7 +45,7 @@ public sealed class FitTests
         Assert.That(mine.Assumed, Is.Empty, "nothing is left open");
     }
 
-    [Test]
+    [Test, Long]
     public void The_profile_gets_flags_that_allow_the_measured_view_time_or_is_marked()
     {
         using Written files = Network("epoch: { target-view-time: 1s }",

@@ -98,7 +98,7 @@ public sealed class ReliveTests
     }
 
     /// <summary>Views of 2.4 s are more than the controller of the simulated days asks for.</summary>
-    [Test]
+    [Test, Long]
     public void Days_that_do_not_fit_are_called_so()
     {
         using Written files = new Written().With("slow.csv", Headers(2.4, Range(1, 300)));

@@ -42,7 +42,7 @@ public sealed class ReleasedTests
         Assert.That(released.Except(Surface.Lines(), StringComparer.Ordinal), Is.Empty);
     }
 
-    [Test]
+    [Test, Long]
     public void A_file_of_format_1_gets_the_files_and_columns_of_then()
     {
         using Release then = new(Release.First);
@@ -78,7 +78,7 @@ public sealed class ReleasedTests
         }
     }
 
-    [Test]
+    [Test, Long]
     public void A_file_of_format_2_gets_the_files_columns_and_fields_of_then()
     {
         using Release then = new(Release.Second);

@@ -61,7 +61,7 @@ public sealed class CheckEdgeTests : AcceptedNight
         Assert.That(Read().Accepted, Has.Count.EqualTo(1));
     }
 
-    [Test]
+    [Test, Long]
     public void New_seeds_that_were_not_tried_are_never_green_also_if_the_rest_is_accepted()
     {
         Edit(Night.Scenario, "hotstuff-min-timeout: 3s", "hotstuff-min-timeout: 900ms");

@@ -129,7 +129,7 @@ public sealed class CompareCommandTests
     }
 
     /// <summary>A chain that stopped leaves the verdict open for good, and the plan's note was to say why.</summary>
-    [Test]
+    [Test, Long]
     public void It_does_not_call_decided_what_runs_did_not_finish()
     {
         using Tiny tiny = new(Tiny.Text.Replace("expect:", "may-halt: true", StringComparison.Ordinal).Replace(

@@ -56,7 +56,7 @@ public sealed class ConditionTests
             + "tiny@behind: the same sets, 4 runs\n    behind schedule by 5 s\n12 runs"));
     }
 
-    [Test]
+    [Test, Long]
     public void A_note_on_a_condition_is_told_once()
     {
         using Tiny tiny = new(Text.Replace("during: 0s..", "during: 100s..", StringComparison.Ordinal));
@@ -65,7 +65,7 @@ public sealed class ConditionTests
         Assert.That(notes, Has.Length.EqualTo(1).And.All.StartsWith("tiny@one-away: note: "));
     }
 
-    [Test]
+    [Test, Long]
     public void A_run_and_a_comparison_say_what_they_cost()
     {
         using Tiny tiny = new(Text);

@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The option <c>--engine simsharp</c> repeats runs on the second engine and compares digests.</summary>
 public sealed class EngineOptionTests
 {
-    [Test]
+    [Test, Long]
     public void Runs_on_record_and_new_ones_are_repeated_and_agree()
     {
         using Tiny tiny = new();

@@ -37,7 +37,7 @@ public sealed class ProcessTests
             sigprocmask(SIG_SETMASK, POSIX::SigSet->new); exec @ARGV' "$@"
         """;
 
-    [Test]
+    [Test, Long]
     public void Another_process_makes_the_same_bytes()
     {
         using Tiny here = new();
@@ -54,6 +54,7 @@ public sealed class ProcessTests
     [TestCase("TERM", 1)]
     [TestCase("INT", 2)]
     [TestCase("TERM", 2)]
+    [Long]
     public void A_signal_ends_it_orderly(string signal, int workers)
     {
         using Tiny tiny = new(Endless);
@@ -76,6 +77,7 @@ public sealed class ProcessTests
     /// <remarks>As under nohup. Had it handled one of the first two signals, the third would have killed it.</remarks>
     [Test]
     [Platform("Linux")]
+    [Long]
     public void A_background_job_keeps_ignoring_signals_and_needs_no_input()
     {
         using Tiny tiny = new(Endless);
@@ -199,6 +201,7 @@ public sealed class ProcessTests
 
     [Test]
     [Platform("Linux")]
+    [Long]
     public void No_worker_outlives_whoever_started_it()
     {
         using Tiny tiny = new(Endless);
@@ -307,7 +310,7 @@ public sealed class ProcessTests
     }
 
     /// <inheritdoc cref="Reports_that_do_not_fit_cost_the_exit_code"/>
-    [Test]
+    [Test, Long]
     public void A_night_on_a_full_disk_is_not_quiet()
     {
         using Tiny tiny = new();

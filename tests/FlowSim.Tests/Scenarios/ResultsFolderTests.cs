@@ -46,7 +46,7 @@ public sealed class ResultsFolderTests
         Assert.That(nights, Is.Unique);
     }
 
-    [Test]
+    [Test, Long]
     public void Figures_that_were_drawn_are_drawn_anew()
     {
         using Tiny tiny = new();

@@ -41,7 +41,7 @@ public sealed class ReuseTests
             Is.EqualTo(before.Select(line => line.Replace("base", "shipped", StringComparison.Ordinal))));
     }
 
-    [Test]
+    [Test, Long]
     public void Equal_sets_share_their_runs()
     {
         using Tiny tiny = new(Tiny.Text.Replace("- name: base", "- name: base\n      - name: same",

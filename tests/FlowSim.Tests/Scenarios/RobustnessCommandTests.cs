@@ -27,6 +27,7 @@ public sealed class RobustnessCommandTests
 
     [Test]
     [Category(Wording.Category)]
+    [Long]
     public void Every_set_meets_every_condition_with_every_assumption()
     {
         using Tiny tiny = new(Text);
@@ -49,7 +50,7 @@ public sealed class RobustnessCommandTests
     }
 
     /// <summary>A limit on what decides, which the world as assumed keeps to and another does not.</summary>
-    [Test]
+    [Test, Long]
     public void A_world_that_turns_the_answer_is_named()
     {
         using Tiny tiny = new(Text.Replace("{ name: fast, epoch: { target-view-time: 200ms } }",
@@ -66,7 +67,7 @@ public sealed class RobustnessCommandTests
     }
 
     /// <summary>The sets are identical in finality latency, and differ in local timeouts.</summary>
-    [Test]
+    [Test, Long]
     public void Every_primary_metric_counts_in_any_order()
     {
         foreach (string decides in (string[])

@@ -131,7 +131,7 @@ public sealed class RunCommandTests
         Assert.That(tiny.Records(), Is.EqualTo(records));
     }
 
-    [Test]
+    [Test, Long]
     public void The_number_of_workers_changes_no_byte()
     {
         using Tiny one = new();
@@ -268,6 +268,7 @@ public sealed class RunCommandTests
 
     [TestCase(300, 100)]
     [TestCase(60, 60)]
+    [Long]
     public void A_terminal_gets_what_fits(int columns, int widest)
     {
         using Tiny tiny = new();

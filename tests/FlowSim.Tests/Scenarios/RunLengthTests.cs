@@ -42,6 +42,7 @@ public sealed class RunLengthTests
     /// <remarks>Before, a run was green if its expectations held of the time until then.</remarks>
     [TestCase(Cut, 1000)]
     [TestCase(Cut + "100000h", 90_000)]
+    [Long]
     public void A_chain_that_stands_still_for_good_does_not(string fault, double atMostSeconds)
     {
         using Tiny tiny = new(With(fault, "hotstuff-min-timeout: 1045ms"));

@@ -109,7 +109,7 @@ public sealed class SnapshotReaderTests
         () => SnapshotReader.Read(Of(SomeSnapshot.Testnet.Json.Replace(from, to, StringComparison.Ordinal))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
 
-    [Test]
+    [Test, Long]
     public void A_snapshot_may_be_larger_than_other_inputs()
     {
         string padding = $",\"Padding\":\"{new string('a', 17 << 20)}\"}}";
@@ -125,7 +125,7 @@ public sealed class SnapshotReaderTests
 
     /// <summary>Replaces one or two values, or cuts the file, and gives the result to everything that takes a snapshot.
     /// </summary>
-    [Test]
+    [Test, Long]
     public void A_mutated_snapshot_is_read_or_refused()
     {
         string[] values =

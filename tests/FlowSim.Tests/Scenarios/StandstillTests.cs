@@ -25,7 +25,7 @@ public sealed class StandstillTests
         """;
 
     /// <summary>Five seeds, of which none may meet what is rare.</summary>
-    [Test]
+    [Test, Long]
     public void A_few_seeds_call_nothing_equivalent()
     {
         using Tiny tiny = new(Text.Replace("1..20", "1..5", StringComparison.Ordinal));
@@ -106,6 +106,7 @@ public sealed class StandstillTests
     [TestCase("0s..", "time: 200s")]
     [TestCase("30s..", "time: 200s")]
     [TestCase("30s..", "epochs: 1")]
+    [Long]
     public void A_map_counts_what_a_dead_chain_is_certain_to_meet(string during, string duration)
     {
         using Tiny tiny = new(Dead.Replace("time: 110s", duration, StringComparison.Ordinal) + $"""
@@ -124,7 +125,7 @@ public sealed class StandstillTests
     }
 
     /// <summary>With the steep back-off the longest gap is three times as long, and fewer views are lost.</summary>
-    [Test]
+    [Test, Long]
     public void The_back_off_that_stops_the_network_longer_is_worse()
     {
         using Tiny tiny = new(Text);

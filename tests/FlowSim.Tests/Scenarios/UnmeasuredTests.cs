@@ -78,7 +78,7 @@ public sealed class UnmeasuredTests
             Is.EqualTo(new[] { (!isBroken, isBroken), (!isBroken, isBroken) }));
     }
 
-    [Test]
+    [Test, Long]
     public void A_search_runs_with_a_limit_in_a_condition()
     {
         using Tiny tiny = new(Outage + """

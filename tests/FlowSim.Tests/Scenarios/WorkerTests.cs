@@ -15,6 +15,7 @@ public sealed class WorkerTests
 
     [TestCase(true)]
     [TestCase(false)]
+    [Long]
     public void A_worker_makes_the_same_record_from_files_that_are_gone(bool isWatched)
     {
         using Tiny tiny = new(Mentioning);
@@ -51,6 +52,7 @@ public sealed class WorkerTests
 
     [Test]
     [Platform("Linux")]
+    [Long]
     public void A_worker_ends_with_its_input_in_the_middle_of_a_run()
     {
         using Tiny tiny = new(Tiny.Text.Replace("views: 60", "views: 10000000", StringComparison.Ordinal));
@@ -86,7 +88,7 @@ public sealed class WorkerTests
         Assert.That(() => asked.GetAwaiter().GetResult(), Throws.InstanceOf<OperationCanceledException>());
     }
 
-    [Test]
+    [Test, Long]
     public void A_worker_stays_on_the_core_it_is_kept_to()
     {
         if (!OperatingSystem.IsLinux() && !OperatingSystem.IsWindows())
@@ -170,7 +172,7 @@ public sealed class WorkerTests
         Assert.That(done, Is.LessThan(1000));
     }
 
-    [Test]
+    [Test, Long]
     public void A_worker_does_any_run_of_a_family_of_figures()
     {
         Workbench here = new();

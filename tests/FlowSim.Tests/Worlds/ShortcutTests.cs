@@ -23,7 +23,7 @@ public sealed class ShortcutTests
         Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
     }
 
-    [Test]
+    [Test, Long]
     public void Drawn_epochs_go_the_same_way([Values] bool gossip)
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");

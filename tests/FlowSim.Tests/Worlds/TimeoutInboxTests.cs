@@ -20,7 +20,7 @@ public sealed class TimeoutInboxTests
         let world = World(members, seed, oneWay, jitter, cores, check, weights, off, troubles)
         select persistsAtOnce ? AtOnce(world) : world;
 
-    [Test]
+    [Test, Long]
     public void Objects_that_are_counted_late_change_nothing_that_is_seen_of_a_run()
     {
         PCG chance = PCG.Parse("0N0XIzNsQ0O2");
@@ -54,7 +54,7 @@ public sealed class TimeoutInboxTests
         Assert.That(Compare(AtOnce(World(4, 1, 80, 0, 4, Quantiles.Constant(1_000_000), 0, 1, [1])), 0), Is.EqualTo(1));
 
     /// <summary>A slow node gets the same objects again and again until its queue is full.</summary>
-    [Test]
+    [Test, Long]
     public void Full_queues_drop_the_same_objects()
     {
         RunSpec world = World(13, 3, 20, 100_000, 1, Quantiles.Constant(40_000_000), 0, 4, []);

@@ -82,7 +82,7 @@ public sealed class StudyArmTests
             .Select(run => (run.Set.Name, run.Asked)), Is.EqualTo(runs.Select(run => (run.Set.Name, run.Asked))));
     }
 
-    [Test]
+    [Test, Long]
     public void Arms_meet_the_same_events([Values("3m", "24h")] string over)
     {
         IReadOnlyList<PlannedRun> runs = Runs(
