@@ -28,7 +28,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition);
         bool isOnTime = text is KeyMetricText.OnTime;
-        string? where = isOnTime && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
+        bool isAlways = result.Conditions.All(one => KeyMetricText.Schedule(result, set, one) is KeyMetricText.OnTime);
+        string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
         KeyNumber card =
             Card(worst, text, where, worst.Estimate!.Value == 0 ? null : "median of runs", Limit(worst.Metric));
         return card with { Tone = isOnTime ? Tone.Good : Tone.Bad };
