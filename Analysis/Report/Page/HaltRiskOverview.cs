@@ -49,7 +49,8 @@ internal static class HaltRiskOverview
                     new Facet(result.Conditions.Count > 1 ? Digits.Heading(there.Key) : "", amounts.Axis,
                         [.. there.GroupBy(point => point.Share)
                             .Select(level => new ChartRow(Percent(level.Key), "", [.. level.Select(MarkOf)]))])),
-            ]);
+            ])
+        { EndsInTotal = points[^1].Arm.Condition is ArmHaltRisk.ByChance };
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, amounts.Scale,
             $"{at.Arm.Set}, if {Percent(at.Share)} of chunks change: estimated {called} {text(at.Mean.Value)} "

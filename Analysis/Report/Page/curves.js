@@ -1,13 +1,14 @@
 // Estimates against the levels of a swept factor: a line per series, and a panel per level of the second factor.
 
 /**
- * @param {{ name: string, title: string, factor: string, series: Series[], facets: Facet[] }} panel
+ * @param {{ name: string, title: string, factor: string, series: Series[], facets: Facet[],
+ *   endsInTotal?: boolean }} panel
  * @param {Scenario} scenario
  */
 kinds.curves = (panel, scenario) => {
   const left = 50, gap = 14, titleHeight = panel.facets[0].title ? 21 : 0;
-  const values = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks)
-    .flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value]);
+  const marks = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks);
+  const values = marks.flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value]);
 
   /**
    * Levels are evenly spaced. A level's marks are offset so that equal values stay visible.
@@ -33,7 +34,8 @@ kinds.curves = (panel, scenario) => {
           .map(({ mark, x }, k) => `${k === 0 ? 'M' : 'L'}${x} ${y.at(mark.value)}`).join('') })),
       ...points.map(({ mark, x }) => {
         const { colour } = panel.series[mark.series], hasInterval = mark.low !== null || mark.high !== null;
-        return pressable(colourClass(colour), mark.story, () => tell(mark.story, commandOf(scenario, mark.set ?? '')),
+        return pressable(colourClass(colour), mark.story,
+          () => tell(mark.story, mark.set ? commandOf(scenario, mark.set) : ''),
           shape('rect', { x: x - aside / 2, y: y.to, width: aside, height: y.from - y.to, class: 'field' }),
           ...hasInterval ? [shape('path', { class: 'whisker light',
             d: `M${x - 3} ${y.at(mark.low ?? -Infinity)}h6m-3 0V${y.at(mark.high ?? Infinity)}m-3 0h6` })] : [],
@@ -53,7 +55,7 @@ kinds.curves = (panel, scenario) => {
     // Reserve scrollbar width.
     const total = legend.height + each * lines, width = total > height + 1 ? whole - 16 : whole;
     const column = (width - left + gap) / across, chart = chartOf(width, total, panel.title);
-    chart.append(legend.group, ...panel.facets.map((facet, i) => {
+    chart.append(legend.group, ...facets.map((facet, i) => {
       const from = left + (i % across) * column, top = legend.height + Math.floor(i / across) * each;
       return drawFacet(facet, { from, to: from + column - gap, top, bottom: top + each - axisHeight });
     }));
@@ -61,6 +63,7 @@ kinds.curves = (panel, scenario) => {
   };
 
   // The overview has little room below its key numbers, so the chart gets a tab too.
-  return [{ title: panel.name, heading: panel.title, draw, drawFitted: draw,
-    hint: 'Click a mark for its value and the command that repeats it.' }];
+  return [{ title: panel.name, heading: panel.title, draw,
+    drawFitted: host => draw(host, panel.facets.slice(panel.endsInTotal ? -1 : 0)),
+    hint: `Click a mark for its value${marks.some(mark => mark.set) ? ' and the command that repeats it' : ''}.` }];
 };

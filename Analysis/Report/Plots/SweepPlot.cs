@@ -121,7 +121,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
                let digits = new Digits(panel.Metric, [])
                let all = shown.Where(other => other.Metric.Equals(panel.Metric, StringComparison.Ordinal))
                    .SelectMany(other => other.Marks).Select(mark => mark.Estimate)
-               select new SweepPanel((panel.Levels + Digits.Under(panel.Condition, Result, panel.Metric)).Trim(),
+               select new SweepPanel(panel.Condition is ArmHaltRisk.ByChance ? panel.Condition
+                       : (panel.Levels + Digits.Under(panel.Condition, Result, panel.Metric)).Trim(),
                    Digits.Capitalized(digits.Axis) + CompressionText.ClockOf(Result, panel.Metric),
                    new MetricAxis(digits, all), panel.Marks),
         ];
