@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -10,17 +11,30 @@ internal sealed class SetDescriptions(ScenarioResult result)
 
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
         .SelectMany(one => result.Arms.Where(arm => arm.Set.Equals(one.Key, StringComparison.Ordinal))
-            .SelectMany(arm => new[] { arm.Label, arm.Series }).Prepend(one.Key), (one, name) => (name, one.Value))
+            .SelectMany(arm => new[] { arm.Label, arm.Series })
+            .Concat(from sample in result.RareCause?.Samples ?? []
+                    from arm in sample.Result.Arms
+                    where arm.Set.Equals(one.Key, StringComparison.Ordinal)
+                    select arm.Name)
+            .Prepend(one.Key), (one, name) => (name, one.Value))
         .DistinctBy(one => one.name, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
     public string? Of(string label) => ByName.GetValueOrDefault(NameIn(label));
 
-    /// <summary>A label with the description after the set's name: <c>low: gain 0.06 (2 halts)</c>.</summary>
-    public string InLegend(string label) => Of(label) is not { } text ? label : label.Insert(NameIn(label).Length,
-        ": " + (new StringInfo(text) is { LengthInTextElements: > MostInLegend } letters
-            ? letters.SubstringByTextElements(0, MostInLegend - 1) + "…"
-            : text));
+    /// <summary>A label with a short description after the set's name: <c>low: gain 0.06 (2 halts)</c>.</summary>
+    public string InLegend(string label) =>
+        Of(label) is { Length: <= MostInLegend } text ? label.Insert(NameIn(label).Length, $": {text}") : label;
+
+    /// <summary>The descriptions of the sets that a plot's labels name but do not describe. A series stands for all its
+    /// arms.</summary>
+    public IEnumerable<string> Caption(string labels) =>
+        from same in ByName.Keys.Where(name => HasName(labels, name))
+            .GroupBy(name => ByName[name], StringComparer.Ordinal)
+        let names = same.Where(name =>
+            !HasName(labels, $"{name}: {same.Key}") && same.Count(other => HasName(name, other)) == 1)
+        where names.Any()
+        select $"{string.Join(", ", names)}: {same.Key}";
 
     /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
     public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables) => tables.Count == 0 ? [] :
@@ -37,6 +51,9 @@ internal sealed class SetDescriptions(ScenarioResult result)
         },
         .. tables.Skip(1),
     ];
+
+    private static bool HasName(string text, string name) =>
+        name.Length > 0 && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w-])");
 
     private static string NameIn(string label) => label.Split([" (", ", "], StringSplitOptions.None)[0];
 }

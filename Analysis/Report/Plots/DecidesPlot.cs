@@ -34,7 +34,7 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
             if (Worlds.Count > 1) AddText(plot, there.Condition, 0, y--);
             for (int set = 0; set < Sets.Count; set++, y--)
             {
-                ticks.AddMajor(y, Described(Sets[set]));
+                ticks.AddMajor(y, Sets[set]);
                 if (SetThere.Of(Judged.Study.Sets[set], Metric, there)?.Figure.Estimate is not { } of) continue;
                 Estimate figure = Metric.Reported(of);
                 double end = figure.HasInterval && double.IsFinite(figure.High) ? figure.High : figure.Value;

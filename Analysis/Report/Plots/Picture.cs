@@ -1,4 +1,5 @@
 using System.IO;
+using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Threading;
@@ -21,13 +22,13 @@ public abstract record Picture
     public void WritePng(Stream stream)
     {
         using Plot plot = Draw(isSvg: false);
-        stream.Write(plot.GetImage(Width, Height).GetImageBytes(ImageFormat.Png));
+        stream.Write(new CaptionedPlot(plot, Height, Caption()).Png());
     }
 
     public void WriteSvg(Stream stream)
     {
         using Plot plot = Draw(isSvg: true);
-        stream.Write(Encoding.UTF8.GetBytes(Mended(SvgIds.Renumber(plot.GetSvgXml(Width, Height)))));
+        stream.Write(Encoding.UTF8.GetBytes(Mended(SvgIds.Renumber(new CaptionedPlot(plot, Height, Caption()).Svg()))));
     }
 
     /// <summary>Draws the plot. SVG output loses line patterns, which <see cref="Mended"/> restores.</summary>
@@ -37,6 +38,14 @@ public abstract record Picture
 
     /// <inheritdoc cref="SetDescriptions.InLegend"/>
     private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
+
+    /// <inheritdoc cref="SetDescriptions.Caption"/>
+    private IEnumerable<string> Caption()
+    {
+        if (Descriptions is not { ByName.Count: > 0 }) return [];
+        using Plot trial = Draw(isSvg: true);
+        return Descriptions.Caption(WebUtility.HtmlDecode(Regex.Replace(trial.GetSvgXml(Width, Height), "<.*?>", "")));
+    }
 }
 
 /// <summary>Renumbers SVG ids, whose counter the drawing library shares across plots.</summary>
@@ -94,9 +103,11 @@ public sealed class EmbeddedFont : IFontResolver
     /// <summary>The width of a line of text, in pixels.</summary>
     internal static double WidthOf(string text, float size)
     {
-        using SKFont font = new(Measured, size);
+        using SKFont font = At(size);
         return font.MeasureText(text);
     }
+
+    internal static SKFont At(float size) => new(Measured, size);
 
     private static SKTypeface? Resolve(string name) =>
         string.Equals(name, Family, StringComparison.Ordinal) ? SKTypeface.FromData(File) : null;
