@@ -44,12 +44,12 @@ kinds.curves = (panel, scenario) => {
   };
 
   /** @param {HTMLElement} host */
-  const draw = host => {
-    const { width: whole, height } = roomIn(host), count = panel.facets.length;
-    const narrowest = Math.max(110, ...panel.facets.map(facet => widthOf(facet.title, 14, true))) + gap;
+  const draw = (host, facets = panel.facets) => {
+    const { width: whole, height } = roomIn(host), count = facets.length;
+    const narrowest = Math.max(110, ...facets.map(facet => widthOf(facet.title, 14, true))) + gap;
     const lines = Math.ceil(count / Math.max(1, Math.floor((whole - left + gap) / narrowest)));
     const across = Math.ceil(count / lines), legend = legendOf(panel.series.map(({ name, colour }) => ({
-      text: described(scenario, name),
+      text: described(scenario, name, whole - 38),
       symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })), whole - 16);
     const each = Math.max((lines > 1 ? 130 : 75) + titleHeight, Math.floor((height - legend.height) / lines));
     // Reserve scrollbar width.

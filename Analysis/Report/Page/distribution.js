@@ -19,7 +19,7 @@ kinds.distribution = (panel, scenario) => {
   const draw = host => {
     const { width, height } = roomIn(host), bottom = height - axisHeight;
     const legend = legendOf(panel.curves.map(({ series, seconds }) => ({
-      text: described(scenario, series.name) + (seconds.length < panel.shares.length ? ' (censored)' : ''),
+      text: described(scenario, series.name + (seconds.length < panel.shares.length ? ' (censored)' : ''), width - 32),
       symbol: (x, y) => shape('path', { d: `M${x - 14} ${y}h28`, class: `curve ${colourClass(series.colour)}`,
         'stroke-dasharray': dash(series.colour) }),
     })), width, 28);

@@ -92,14 +92,16 @@ const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario
  * Draws tabs as cards side by side. A card with a chart gets a button that downloads it.
  * @param {HTMLElement} host
  * @param {Tab[]} tabs
+ * @param {SetNote[][]} [notes] Each card's caption, once a first drawing has shown which sets it names.
  */
-const drawCards = (host, tabs) => {
-  const cards = tabs.map(tab => {
+const drawCards = (host, tabs, notes) => {
+  const cards = tabs.map((tab, i) => {
     const heading = tab.heading ?? tab.title, plot = element('div', { class: 'plot' });
     const save = button(() => download(plot, heading),
       { class: 'download', 'aria-label': `Download SVG: ${heading}` }, '↓ SVG');
     host.append(element('section', { class: 'panel card' },
-      element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot));
+      element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot,
+      ...captionOf(notes?.[i] ?? [])));
     return { tab, plot, save, heading };
   });
   // Charts take the size of their card, so all cards must be in place first.
@@ -111,10 +113,15 @@ const drawCards = (host, tabs) => {
     if (isLong || plot.scrollWidth > plot.clientWidth + 1)
       fill(plot, { tabindex: 0, role: 'group', 'aria-label': heading }, []);
   }
+  const lacking = notes ? [] : cards.map(({ plot, heading }) =>
+    setNotes(`${heading}\n${labelsIn(plot)}`, page.scenarios));
+  if (lacking.flat().length === 0) return;
+  for (const { plot } of cards) plot.parentElement?.remove();
+  drawCards(host, tabs, lacking);
 };
 
 /**
- * Downloads a card's chart as a standalone SVG, with its title and on-screen colours.
+ * Downloads a card's chart as a standalone SVG, with its title, caption and on-screen colours.
  * @param {HTMLElement} plot
  * @param {string} title
  */
@@ -132,11 +139,14 @@ const download = (plot, title) => {
   const card = getComputedStyle(/** @type {Element} */ (plot.parentElement)), edge = 16, top = 42;
   const heading = [title, chart.dataset.subject].filter(Boolean).join(': ');
   const width = Math.max(chart.viewBox.baseVal.width, widthOf(heading, 15, true)) + 2 * edge;
-  const height = chart.viewBox.baseVal.height + top + edge;
+  const notes = setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios), line = 18;
+  const bottom = top + chart.viewBox.baseVal.height, height = bottom + line * notes.length + edge;
   const file = shape('svg', { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': card.fontFamily },
     shape('title', {}, heading), shape('rect', { width, height, fill: card.backgroundColor }),
     shape('text', { x: edge, y: 28, 'font-size': 15, 'font-weight': 700, fill: card.color }, heading),
-    shape('g', { transform: `translate(${edge} ${top})` }, ...copy.childNodes));
+    shape('g', { transform: `translate(${edge} ${top})` }, ...copy.childNodes),
+    ...notes.map(({ names, text }, i) => clipped({ x: edge, y: bottom + line * (i + 1), 'font-size': 13,
+      fill: card.color }, `${names}: ${text}`, width - 2 * edge, 13)));
   const href = URL.createObjectURL(new Blob([new XMLSerializer().serializeToString(file)], { type: 'image/svg+xml' }));
   const name = `${page.name || 'check'} ${title}`.toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 60);
   element('a', { href, download: `${name.replace(/-$/, '')}.svg` }).click();

@@ -25,9 +25,9 @@ kinds.intervals = (panel, scenario) => {
     return tell(mark.story, mark.set === null ? '' : commandOf(of, mark.set));
   };
 
-  /** @returns {Key[]} */
-  const keys = () => [
-    ...(mostMarks === 1 ? [] : panel.series).map(({ name, colour }) => ({ text: described(scenario, name),
+  /** @param {number} width @returns {Key[]} */
+  const keys = width => [
+    ...(mostMarks === 1 ? [] : panel.series).map(({ name, colour }) => ({ text: described(scenario, name, width - 22),
       symbol: (/** @type {number} */ x, /** @type {number} */ y) =>
         shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })),
     ...[...new Map(panel.facets.flatMap(facet => facet.band ? [[facet.band.label, facet.isDifference]] : []))]
@@ -113,7 +113,7 @@ kinds.intervals = (panel, scenario) => {
         const room = isAbove ? right - left - 6 - textWidth(row) : labels - 10;
         group.append(clipped({ x: isAbove ? left + 10 : left + labels - 10, y: line,
           'text-anchor': isAbove ? 'start' : 'end',
-          class: row.isTotal ? 'strong' : 'label' }, described(scenario, row.label), room, 14, row.isTotal));
+          class: row.isTotal ? 'strong' : 'label' }, described(scenario, row.label, room), room, 14, row.isTotal));
       }
       const isNone = panel.isRates && row.marks[0]?.value === 0;
       const said = shape('text', { y: line, x: isAbove ? right : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start' },
@@ -141,10 +141,10 @@ kinds.intervals = (panel, scenario) => {
   const draw = (host, mustFit = false) => {
     const { width: whole, height: room } = roomIn(host), count = panel.facets.length;
     const labels = Math.min(whole * 0.4,
-      12 + Math.max(0, ...rows.map(row => widthOf(described(scenario, row.label), 14, row.isTotal))));
-    const texts = Math.min(whole * 0.45, Math.max(14, ...rows.map(textWidth)));
+      12 + Math.max(0, ...rows.map(row => widthOf(described(scenario, row.label, whole * 0.4 - 12), 14, row.isTotal))));
+    const texts = Math.max(14, ...rows.map(textWidth));
     const isAcross = panel.isRates && (whole - labels) / count - texts >= 80;
-    const isAbove = !isAcross && whole - labels - texts < 140, legend = legendOf(keys(), whole);
+    const isAbove = !isAcross && whole - labels - texts < 140, legend = legendOf(keys(whole), whole);
     const least = Math.max(17, mostMarks * 7 + 4) + (isAbove ? 18 : 0);
     /** @param {Facet[]} some */
     const sizeOf = some => some.slice(0, isAcross ? 1 : count).reduce(({ fixed, lines }, facet) => ({

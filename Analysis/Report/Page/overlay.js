@@ -31,7 +31,7 @@ kinds.overlay = (panel, scenario) => {
     const key = (text, style) => ({ text, symbol: (x, y) => shape('path',
       { d: style === 'fault' ? `M${x - 9} ${y - 6}h18v12h-18z` : `M${x - 9} ${y}h18`, class: style }) });
     const legend = legendOf([
-      ...sets.map(one => key(described(scenario, one.set) + (one.halts && ` (${one.halts})`),
+      ...sets.map(one => key(described(scenario, one.set + (one.halts && ` (${one.halts})`), room.width - 22),
         `curve ${colourOf(scenario, one.set)}`)),
       key('target', 'target'), ...faults.length > 0 ? [key('fault', 'fault')] : []], room.width);
     const width = isNarrow() ? room.width : room.width / 2;

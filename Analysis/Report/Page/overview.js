@@ -176,7 +176,12 @@ const cardOf = scenario => {
     figure,
     more.length === 0 ? element('p', { class: 'card-foot' }, ...tags) : element('details', { class: 'card-foot' },
       element('summary', {}, ...tags.slice(0, 1), ` ${hidden}`), ...more.map(one => element('p', {}, one))));
-  return { card, draw: () => (chart?.drawFitted ?? chart?.draw)?.(plot) };
+  return { card, draw: () => {
+    (chart?.drawFitted ?? chart?.draw)?.(plot);
+    // The chart took its size from the figure, which now takes the chart's.
+    figure.classList.toggle('drawn', !plot.querySelector('.nodes'));
+    figure.append(...captionOf(setNotes(`${chart?.heading}\n${labelsIn(plot)}`, [scenario])));
+  } };
 };
 
 /**
@@ -193,7 +198,7 @@ const showFile = (scenarios, check) => {
   showHeader(byId('file').textContent ?? '', news ? count : '', { errors: [], first: [], more: 0 },
     news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
   if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
-  const none = { ...scenarios[0], details: null, against: null };
+  const none = { ...scenarios[0], details: null, against: null, descriptions: {} };
   const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
   showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
     title: 'Scenarios', hint: '', isBare: true,

@@ -48,6 +48,7 @@ const mostLanes = 4;
 const page = {
   /** @type {Block[]} */ blocks: [],
   /** @type {Tab[]} */ tabs: [],
+  /** @type {Scenario[]} Those on the screen. */ scenarios: [],
   /** The scenario on the screen; '' for the overview of the file, and null before the first data. */
   name: /** @type {string | null} */ (null),
   tab: '',
@@ -96,16 +97,6 @@ const commandOf = (scenario, set, verb = 'run', seed = null, view = null, node =
   'flowsim', verb, scenario.repeat.file, ...(view === null ? [] : [view]), '--scenario', quoted(scenario.name),
   '--set', quoted(set), ...(seed === null ? [] : ['--seed', seed]), ...(node === null ? [] : ['--node', quoted(node)]),
 ].join(' ') + scenario.repeat.options;
-
-/**
- * A label with the description of the set whose name begins it.
- * @param {Scenario} scenario
- * @param {string} label
- */
-const described = ({ descriptions = {} }, label) => {
-  const [name] = label.split(/ \(|, /);
-  return Object.hasOwn(descriptions, name) ? `${name}: ${descriptions[name]}${label.slice(name.length)}` : label;
-};
 
 /** @param {string} data */
 const unpack = data => {
@@ -251,6 +242,7 @@ const showScenario = async (name, query = '') => {
   const [news, ...scenarios] = await Promise.all([check && !block ? unpack(check.textContent ?? '') : null,
     ...(block ? [block] : page.blocks).map(scenarioOf)]);
   if (turn !== page.turn) return;
+  page.scenarios = scenarios;
   /** @type {HTMLSelectElement} */ (byId('choice')).value = name;
   byId('of-check').hidden = Boolean(block);
   if (block) {

@@ -170,7 +170,10 @@ kinds.software = (panel, scenario) => {
       stages.at(-1)?.box.firstElementChild?.append(button(() => download(plot, 'Node timeline'),
         { class: 'download', 'aria-label': 'Download SVG: Node timeline' }, '↓ SVG'));
     } else row.after(stageLegend(runs, row.clientWidth));
-    const room = only ? card.clientHeight - row.offsetHeight - tools.offsetHeight - 24 : 0.33 * card.clientHeight;
+    const caption = captionOf(setNotes(runs.map(one => one.set).join('\n'), [scenario]));
+    row.before(...caption);
+    const height = card.clientHeight - (caption[0]?.offsetHeight ?? 0);
+    const room = only ? height - row.offsetHeight - tools.offsetHeight - 24 : 0.33 * height;
     const markTimeline = only === 'nodes' ? null : drawTimeline(plot, scenario, run, seconds, room, now, seek);
     let markList = drawLists(lists, scenario, runs, seek);
     const painters = stages.map((stage, side) => stage.start(side > 0, node => {
