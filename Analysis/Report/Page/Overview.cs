@@ -97,9 +97,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         };
         Panel?[] more =
             [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), isImpact ? null : rates?.Impact()];
-        Intervals? card = result switch
+        Panel? card = result switch
         {
-            { RareCause: not null } or { Limitations: not null } or { Map: not null } => null,
+            { RareCause: not null } or { Limitations: not null } or { Map: not null } => own.Card,
             { Sensitivity: not null } or { Robustness: not null } => null,
             _ when isImpact || result.Arms is [{ Factors: [_, ..] }, ..] => null,
             { Arms.Count: > 0, Decision: not null } when rates is not null

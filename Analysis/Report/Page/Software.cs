@@ -115,6 +115,9 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     [JsonInclude]
     internal string Note { get; init; } = "";
 
+    [JsonInclude]
+    internal bool IsInFlowGo { get; init; } = true;
+
     /// <summary>Real seconds per simulated second.</summary>
     [JsonInclude]
     internal int Factor { get; init; }
@@ -140,6 +143,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
             Played = Playback.Of(played),
             Harm = RunGravity.Label(run),
             Note = $"{(played.IsInFlowGo ? "" : "This set is not in flow-go.")} {played.Story?.TimeNote}".Trim(),
+            IsInFlowGo = played.IsInFlowGo,
             Factor = played.Compression?.Factor ?? 1,
         };
     }

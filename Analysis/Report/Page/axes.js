@@ -106,7 +106,9 @@ const axisHeight = 36;
 const xAxis = (x, top, bottom, label, width) => {
   const half = Math.min(widthOf(label, 13), width) / 2;
   const middle = Math.max(half, Math.min(width - half, (x.from + x.to) / 2));
-  return shape('g', { class: 'axis' }, ...ticks(x.low, x.high, Math.max(3, (x.to - x.from) / 55)).flatMap(tick => [
+  const roomy = ticks(x.low, x.high, Math.max(3, (x.to - x.from) / 55));
+  // One tick gives no scale.
+  return shape('g', { class: 'axis' }, ...(roomy.length > 1 ? roomy : ticks(x.low, x.high, 5)).flatMap(tick => [
     shape('path', { d: `M${x.at(tick)} ${top}V${bottom}`, class: 'grid' }),
     shape('text', { x: x.at(tick), y: bottom + 14, 'text-anchor': 'middle' }, tickText(tick))]),
   clipped({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, label, width, 13));

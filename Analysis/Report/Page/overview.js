@@ -143,7 +143,8 @@ const cardChartOf = (scenario, runs) => {
   if (runs.length !== 1 || !run.played || !run.harm || !scenario.isOneRun)
     return panel && kinds[panel.kind](panel, scenario)[0];
   const { at } = run.played.chapters[run.played.opens];
-  return { heading: `At ${clockText(run, at)}`, answer: run.played.headline, draw: host => {
+  const answer = run.played.headline + (run.isInFlowGo === false ? ' (not in flow-go)' : '');
+  return { heading: `At ${clockText(run, at)}`, answer, draw: host => {
     const nodes = element('div', { class: 'nodes' }), still = { ...run, played: undefined };
     const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
     host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));

@@ -46,6 +46,44 @@ public sealed class FileOverviewTests
         }
     }
 
+    [Test]
+    public async Task Cards_are_whole_and_mark_what_flow_go_lacks()
+    {
+        using Tiny tiny = new("""
+            format: 2
+            scenarios:
+              - &table
+                name: table
+                question: Why?
+                profile: mainnet-2025
+                seeds: [1]
+                upgrade-study: { strategies: [hcu], max-version: exact, orderings: all }
+              - <<: *table
+                name: story
+                nodes: &few { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+                upgrade-study:
+                  strategies: [hcu]
+                  max-version: exact
+                  change: { bug: { chunks-affected: 100% } }
+                  rollout: { over: 1m }
+              - <<: *table
+                name: rates
+                nodes: *few
+                seeds: 1..3
+                upgrade-study: { strategies: [hcu, rolling], change: { chunks-affected: 100% }, rollout: { over: 1m } }
+            """);
+        tiny.Run();
+        await using IBrowser browser = await Chromium.Start();
+        await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
+        Assert.That(await report.Text(".card:has(.nodes) .said"), Does.EndWith("(not in flow-go)"));
+        Assert.That(await report.Text(".figure:has(table)"), Does.Contain("(not in flow-go)").And.Not.Contain("click"));
+        Assert.That(await report.Scrolling(".figure .plot"), Is.Empty);
+        Assert.That(await report.Value<double[]>("""
+            [...document.querySelectorAll('.figure tspan.bad')]
+              .map(one => one.ownerSVGElement.getBoundingClientRect().right - one.getBoundingClientRect().right)
+            """), Is.Not.Empty.And.All.GreaterThan(-1));
+    }
+
     private static string Halting(string name, string mayHalt) => $$"""
           - name: {{name}}
             question: Does it halt?
