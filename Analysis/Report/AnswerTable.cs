@@ -28,7 +28,7 @@ public static class StackedTable
         JudgedMetric[] shown = [.. judged.Metrics.Where(metric => isShown(metric.Metric))];
         List<IReadOnlyList<string>> rows = [.. shown.SelectMany(metric => RowsOf(metric, seeds))];
         string statistic = FormattableString.Invariant($"{Statistic(shown)}, n={seeds}");
-        string[] header = ["metric", statistic, "difference", "paired", "verdict"];
+        string[] header = ["metric", statistic, ResultTables.Change, "verdict"];
         string[] far = shown.Any(metric => metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
             .Any(figure => figure.Any is null && SummaryTable.FarOff(figure, metric.Metric) is not null))
             ? ["*: the worst run lies far outside the CI; see compare.md"]
@@ -57,15 +57,14 @@ public static class StackedTable
     private static IEnumerable<IReadOnlyList<string>> RowsOf(JudgedMetric metric, int seeds)
     {
         MetricDefinition of = metric.Metric;
-        yield return [of.Name, (metric.Baseline.Absolute is null ? "" : "absolute, ") + of.Unit, "",
+        yield return [of.Name, (metric.Baseline.Absolute is null ? "" : "absolute, ") + of.Unit,
             metric.Criterion.Margin.Text(of.Unit), metric.Criterion.Direction];
-        yield return [NameOf(metric.Baseline), FigureText(metric.Baseline, of, seeds), "", "", ""];
+        yield return [NameOf(metric.Baseline), FigureText(metric.Baseline, of, seeds), "", ""];
         foreach (Judged other in metric.Others)
         {
             yield return
             [
                 NameOf(other.Figure), FigureText(other.Figure, of, seeds),
-                Digits.Gap(other.Figure.Compared, metric.Baseline.Compared, of.Decimals),
                 DifferenceText(other, of, seeds), VerdictText(other),
             ];
         }

@@ -101,27 +101,18 @@ internal static class ArmTable
     public static string Difference(Contrast? contrast) =>
         contrast?.Difference is not { } difference ? ""
         : Gap(contrast) + (difference is { Low: { } low, High: { } high }
-            ? (difference.Statistic is Statistic.Median ? $"; median {Signed(contrast.Metric, difference.Value)}" : "")
-                + $" ({Signed(contrast.Metric, low)} to {Signed(contrast.Metric, high)})"
+            ? $" ({Signed(contrast, low)} to {Signed(contrast, high)})"
             : "") + Word(contrast);
 
-    /// <summary>The difference of the two values as they are printed, for instance <c>-32 pp</c>.</summary>
+    /// <summary>The paired difference, for instance <c>-32 pp</c>.</summary>
     public static string Gap(Contrast? contrast)
     {
-        if (contrast is not { Difference: { } difference, Compared: ({ } set, { } reference) }) return "";
+        if (contrast?.Difference is not { } difference) return "";
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         string unit = metric.Unit is "share" ? " pp" : metric == WindowMetrics.Downtime ? " min"
             : metric.Unit is "s" ? " s" : "";
-        double gap = Printed(set.Value) - Printed(reference.Value);
         return difference.Censoring is Bound.InPart && !contrast.IsSignificant ? "unknown"
-            : Digits.Censored(gap.ToString("+0.######;-0.######;0", CultureInfo.InvariantCulture) + unit,
-                difference.Censoring);
-
-        double Printed(double value) => metric is { IsOfWindow: true, Unit: "share" }
-            ? Bounded.Printed(100 * value, DivergenceTable.DecimalsOf(value))
-            : metric == WindowMetrics.Downtime ? RecoveryText.Minutes(value)
-            : metric.IsOfWindow ? Bounded.Printed(value, metric.Unit is "s" ? 0 : 1)
-            : new Digits(metric.Name, [value]).Printed(value);
+            : Digits.Censored(Signed(contrast, difference.Value) + unit, difference.Censoring);
     }
 
     public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition)
@@ -135,14 +126,14 @@ internal static class ArmTable
     /// <summary>
     /// Formats a signed difference or CI end. Shares are in percentage points, with a decimal below 1.
     /// </summary>
-    private static string Signed(string metric, double value) => MetricCatalogue.Named(metric).Unit is "share"
-        ? (100 * value).ToString(Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0",
-            CultureInfo.InvariantCulture)
-        : MetricCatalogue.Named(metric) == WindowMetrics.Downtime
-            ? RecoveryText.Minutes(value).ToString("+0.#;-0.#;0", CultureInfo.InvariantCulture)
-        : MetricCatalogue.Named(metric) is { IsOfWindow: true, Unit: "s" }
-            ? value.ToString("+0;-0;0", CultureInfo.InvariantCulture)
-            : new Digits(metric, [value]).Number(value, isSigned: true);
+    private static string Signed(Contrast contrast, double value) => MetricCatalogue.Named(contrast.Metric) switch
+    {
+        { IsOfWindow: true, Unit: "share" } => (100 * value).ToString(
+            Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0", CultureInfo.InvariantCulture),
+        var metric when metric == WindowMetrics.Downtime =>
+            RecoveryText.Minutes(value).ToString("+0.#;-0.#;0", CultureInfo.InvariantCulture),
+        _ => new Digits(contrast).Number(value, isSigned: true),
+    };
 
     private static string Word(Contrast? contrast) =>
         contrast?.Verdict is Claim.Better or Claim.Worse or Claim.Equivalent or Claim.Incomplete

@@ -59,10 +59,7 @@ internal static class ContrastText
         IntervalEstimate difference = contrast.Difference!;
         string? interval = amounts.Interval(difference);
         return difference.Censoring is Bound.InPart ? "censored"
-            : difference.Statistic is Statistic.Median
-                ? $"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : $", {interval}")}"
-            : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference)
-                + (interval is null ? "" : $"; paired {interval}");
+            : $"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : $", {interval}")}";
     }
 
     /// <summary>A verdict without the count of pairs.</summary>

@@ -107,26 +107,8 @@ internal sealed class Digits
         : (estimate.Statistic is Statistic.Mean ? "mean " : "")
             + Censored(Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit), estimate.Censoring);
 
-    /// <summary>
-    /// Formats the difference of two values after rounding them, so the printed numbers add up: <c>+0.41 s</c>.
-    /// </summary>
-    /// <remarks>The median of paired differences can differ, and is always labelled as paired.</remarks>
-    public string Gap(IntervalEstimate? value, IntervalEstimate? reference) => value is null || reference is null ? "-"
-        : new Bounded(value.Value * Scale, value.Censoring).LessText(
-            new Bounded(reference.Value * Scale, reference.Censoring), decimals, IsShare ? " pp" : CellUnit);
-
-    /// <summary>The difference of two printed values, without a unit.</summary>
-    public static string Gap(Estimate? value, Estimate? reference, int decimals) =>
-        value is null || reference is null ? "-" : value.LessText(reference, decimals);
-
-    /// <summary>The number that <see cref="Number"/> prints for a value.</summary>
-    public double Printed(double value) => Bounded.Printed(value * Scale, decimals);
-
-    /// <summary>Formats a paired difference and its CI, without the unit.</summary>
-    public string Paired(IntervalEstimate? difference) => difference is null ? "-"
-        : difference.Censoring is Bound.InPart ? "unknown"
-        : Censored(Number(difference.Value, isSigned: true), difference.Censoring)
-            + (difference.Censoring is Bound.None && Range(difference) is { } range ? $" ({range})" : "");
+    /// <summary>Formats a paired difference and its CI: <c>+0.39 s (0.31 to 0.43)</c>.</summary>
+    public string Paired(IntervalEstimate? difference) => CellWithInterval(difference, isSigned: true);
 
     /// <summary>A value with the mark of its censoring, if it has any.</summary>
     public static string Censored(string value, Bound censoring) =>

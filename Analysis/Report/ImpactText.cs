@@ -84,7 +84,7 @@ internal static class ImpactText
             notes.Add($"Divergence can delay sealing too, and occurred in {DivergenceText.Joined(diverged, "and")}.");
         return new SummaryTable(
             Invariant($"Impact of the release, median over runs [{Median.Confidence * 100:0}% CI]"),
-            ["", "before", "after", "change", "paired"],
+            ["", "before", "after", ResultTables.Change],
             [
                 .. from name in (string[])
                        [RolloutImpact.Finality, RolloutImpact.SealingLag, RolloutImpact.BlockInterval]
@@ -94,8 +94,7 @@ internal static class ImpactText
                    select (string[])
                    [
                        $"{Label(one)} [{one.Before.Unit}]" + (isNamed ? PlainTable.GroupMark + arm.Name : ""),
-                       Cell(one.Before, one), Cell(one.After, one), Digits.Gap(one.After, one.Before, Decimals(one)),
-                       Cell(one.Change, one, isDifference: true),
+                       Cell(one.Before, one), Cell(one.After, one), Cell(one.Change, one, isDifference: true),
                    ],
             ], notes);
     }

@@ -48,8 +48,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     {
         KeyColumn[] columns =
         [
-            .. overall, Column("", (set, condition) => new KeyCell(Label(set, condition))), .. values,
-            .. Harms().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
+            .. overall, Column("", (set, condition) => new KeyCell(Label(set, condition))) with { IsLabel = true },
+            .. values, .. Harms().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
             Column("", Standing),
         ];
         return new KeyTable(caption, [.. All.Select(row => Marked(row.Set, rowOf(row.Set)))],

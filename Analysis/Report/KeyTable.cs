@@ -17,6 +17,9 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
 
     /// <summary>Whether a narrow layout may leave it out.</summary>
     public bool IsOptional { get; init; }
+
+    /// <summary>Whether it completes the rows' labels.</summary>
+    public bool IsLabel { get; init; }
 }
 
 /// <summary>A row of a <see cref="KeyTable"/>. The rows of one set's conditions have the same label.</summary>

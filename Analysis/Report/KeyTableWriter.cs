@@ -1,4 +1,5 @@
 using System.IO;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Analysis.Report;
 
@@ -17,20 +18,14 @@ internal static class KeyTableWriter
             .. from omitted in Enumerable.Range(0, table.Columns.Count(column => column.IsOptional) + 1)
                let columns = table.Columns.Except(table.Columns.Where(one => one.IsOptional).TakeLast(omitted))
                from isDescribed in new[] { true, false }
-               from lines in new[] { 1, 2 }
+               from lines in new[] { 1, 2, 3 }
                select new Layout(table with { Columns = [.. columns] }, isDescribed, lines),
         ];
-        Layout layout = layouts.FirstOrDefault(one => one.Width <= width, layouts[^1]);
-        if (hasBars) layout = layout.WithBars(width) ?? (layout with { HeadingLines = 2 }).WithBars(width) ?? layout;
+        Layout layout = layouts.FirstOrDefault(one => one.Width <= width, layouts[^1] with { HasCorner = false });
+        Layout taller = layout with { HeadingLines = Math.Max(2, layout.HeadingLines) };
+        if (hasBars) layout = layout.WithBars(width) ?? taller.WithBars(width) ?? layout;
         if (!layout.HasCorner) Line(table.Caption);
-        KeyCell[][] all = layout.Columns();
-        for (int next = 1; next < all.Length;)
-        {
-            List<KeyCell[]> block = [all[0], all[next++]];
-            while (next < all.Length && block.Append(all[next]).Sum(WidthOf) <= width) block.Add(all[next++]);
-            WriteBlock(text, block);
-        }
-
+        foreach (KeyCell[][] block in layout.Blocks(width)) WriteBlock(text, block);
         foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
             Line($"{row.Label}: {row.Description}");
         foreach (string note in table.Notes) Line(note);
@@ -40,10 +35,10 @@ internal static class KeyTableWriter
 
     private static int WidthOf(KeyCell[] column) => Gap + column.Max(cell => cell.Text.Length);
 
-    private static void WriteBlock(TextWriter text, List<KeyCell[]> columns)
+    private static void WriteBlock(TextWriter text, KeyCell[][] columns)
     {
         foreach (int line in Enumerable.Range(0, columns[0].Length)
-            .Where(line => columns.Exists(column => column[line].Text.Length > 0)))
+            .Where(line => columns.Any(column => column[line].Text.Length > 0)))
         {
             int spaces = Gap;
             foreach (KeyCell[] column in columns)
@@ -69,17 +64,36 @@ internal static class KeyTableWriter
         public int Width => Columns().Sum(WidthOf);
 
         /// <summary>Whether the caption is short enough to head the labels.</summary>
-        public bool HasCorner => Table.Corner is "" && Table.Caption.Length <= LongestCorner;
+        public bool HasCorner { get; init; } = Table.Corner is "" && Table.Caption.Length <= LongestCorner;
 
         public Layout? WithBars(int width) => Enumerable.Range(ShortestBar, LongestBar - ShortestBar + 1)
             .Select(bar => this with { BarWidth = bar }).LastOrDefault(one => one.Width <= width);
 
+        /// <summary>The columns in blocks that fit. Each block repeats the rows' labels and conditions, and the ranks
+        /// stay beside the last value.</summary>
+        public IEnumerable<KeyCell[][]> Blocks(int width)
+        {
+            KeyCell[][] all = Columns();
+            ILookup<bool, int> labels = Enumerable.Range(0, all.Length)
+                .ToLookup(i => i == 0 || Table.Columns[i - 1].IsLabel);
+            for (int[] rest = [.. labels[false]]; rest.Length > 0;)
+            {
+                int count = Enumerable.Range(1, rest.Length)
+                    .LastOrDefault(n => Block(rest[..n]).Sum(WidthOf) <= width, 1);
+                if (count > 1 && count == rest.Length - 1 && Table.Columns[^1].Heading is "") count--;
+                yield return Block(rest[..count]);
+                rest = rest[count..];
+            }
+
+            KeyCell[][] Block(int[] values) => [.. labels[true].Concat(values).Order().Select(i => all[i])];
+        }
+
         /// <summary>The labels and then each column, from its heading down.</summary>
-        public KeyCell[][] Columns() =>
+        private KeyCell[][] Columns() =>
         [
-            Headed(HasCorner ? Table.Caption : Table.Corner,
+            Headed(HasCorner ? Regex.Split(Table.Caption, "(?<=, )") : Words(Table.Corner),
                 [.. Table.Rows.Select((_, i) => new KeyCell(Label(i)))]),
-            .. Table.Columns.Select(column => Headed(column.Heading, Barred(column.Cells))),
+            .. Table.Columns.Select(column => Headed(Words(column.Heading), Barred(column.Cells))),
         ];
 
         /// <summary>A set with several rows has its name in the first, and its description in the second.</summary>
@@ -112,14 +126,30 @@ internal static class KeyTableWriter
             return (new string('█', halves / 2) + new string('▌', halves % 2)).PadRight(BarWidth);
         }
 
-        private KeyCell[] Headed(string heading, KeyCell[] cells)
+        /// <summary>Wraps a heading evenly, if that narrows its column by more than a letter per line.</summary>
+        private KeyCell[] Headed(string[] words, KeyCell[] cells)
         {
-            if (HeadingLines == 1) return [new(heading), .. cells];
             int least = cells.Select(cell => cell.Text.Length).DefaultIfEmpty().Max();
-            int cut = Enumerable.Range(0, heading.Length + 1).Where(at => at == 0 || heading[at - 1] is ' ' or '-')
-                .MinBy(at => Math.Max(least, Math.Max(heading[..at].TrimEnd().Length, heading.Length - at))
-                    + Math.Sign(at));
-            return [new(heading[..cut].TrimEnd()), new(heading[cut..]), .. cells];
+            string[] lines = Enumerable.Range(0, words.Sum(word => word.Length) + 1)
+                .Select(room => Wrapped(words, room)).Where(one => one.Length <= HeadingLines)
+                .MinBy(one => (Math.Max(least, one.Max(line => line.Length)) + one.Length, one.Length))!;
+            return [.. Enumerable.Repeat("", HeadingLines - lines.Length).Concat(lines)
+                .Select(line => new KeyCell(line)), .. cells];
+        }
+
+        /// <summary>Splits after spaces and hyphens, except within brackets.</summary>
+        private static string[] Words(string heading) => Regex.Split(heading, @"(?<=[ -])(?![^(\[]*[)\]])");
+
+        private static string[] Wrapped(string[] words, int room)
+        {
+            List<string> lines = [words[0]];
+            foreach (string word in words.Skip(1))
+            {
+                if (lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);
+                else lines[^1] += word;
+            }
+
+            return [.. lines.Select(line => line.TrimEnd())];
         }
     }
 }

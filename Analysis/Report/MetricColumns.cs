@@ -84,9 +84,9 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     /// <summary>The differences from the baseline, as the conclusion quotes them.</summary>
     private KeyColumn Paired(string metric) => rows.Column(
-        "paired change" + (MetricCatalogue.Named(metric).IsOfWindow ? " (95% CI)" : ResultTables.Interval(result)),
+        ResultTables.Change + (MetricCatalogue.Named(metric).IsOfWindow ? " (95% CI)" : ResultTables.Interval(result)),
         (set, condition) => result.Find(metric, set, condition)?.VersusBaseline is { Difference: not null } change
-            ? new KeyCell(new Digits(change).CellWithInterval(change.Difference, isSigned: true)
+            ? new KeyCell(new Digits(change).Paired(change.Difference)
                 + (change.Verdict is Claim.Better or Claim.Worse ? "" : $" {ContrastText.Word(change)}"),
                 ContrastText.ToneOf(change.Verdict))
             : new KeyCell("")) with

@@ -18,6 +18,9 @@ internal static class ResultTables
     /// <summary>The row limit when divergence rates are also shown.</summary>
     private const int FewRows = 4;
 
+    /// <summary>The heading of an effect, which every table gives as the paired difference alone.</summary>
+    public const string Change = "paired change";
+
     /// <summary>Explains why a stage's 'time to' and 'latency' metrics differ.</summary>
     public const string TwoClocks = "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
         + "it starts once the transaction's collection is ready for inclusion in a block.";
@@ -73,9 +76,8 @@ internal static class ResultTables
         bool hasConditions = result.Conditions.Count > 1;
         bool isSingle = result.Sets.Count == 1;
         string[] header = isSingle
-            ? ["", $"value{Interval(result)}",
-                .. hasConditions ? ["vs base case", $"paired{Interval(result)}"] : (string[])[]]
-            : ["", .. result.Sets, "difference", $"paired{Interval(result)}", result.Sets[1] + " is"];
+            ? ["", $"value{Interval(result)}", .. hasConditions ? [$"vs base case{Interval(result)}"] : (string[])[]]
+            : ["", .. result.Sets, Change + Interval(result), result.Sets[1] + " is"];
         MetricEstimate[] printed = [.. result.Estimates.Where(one =>
             shown.Any(row => Same(row.Metric, one.Metric) && Same(row.Condition, one.Condition)))];
         return new SummaryTable(Title("Medians", result, printed), header, [.. shown.Select(Row)],
@@ -113,15 +115,13 @@ internal static class ResultTables
                 }
 
                 return [label, Cell(result, amounts, one, hasInterval: true), .. !hasConditions ? (string[])[]
-                    : one.VersusBaseCase is null ? ["", ""]
-                    : [amounts.Gap(one.Estimate, same[0].Estimate), amounts.Paired(one.VersusBaseCase)]];
+                    : [one.VersusBaseCase is null ? "" : amounts.Paired(one.VersusBaseCase)]];
             }
 
             return
             [
                 label, Cell(result, amounts, baseline, hasInterval: false),
-                Cell(result, amounts, one, hasInterval: false),
-                amounts.Gap(one.Estimate, baseline?.Estimate), amounts.Paired(one.VersusBaseline?.Difference),
+                Cell(result, amounts, one, hasInterval: false), amounts.Paired(one.VersusBaseline?.Difference),
                 one.VersusBaseline is { } contrast ? ContrastText.Verdict(contrast) : "-",
             ];
         }
@@ -138,7 +138,7 @@ internal static class ResultTables
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference!.Value)));
         bool hasConditions = result.Conditions.Count > 1;
         string[] header = hasConditions ? [.. result.Conditions.Select(Digits.Heading)]
-            : ["value", $"vs {result.Sets[0]}", $"paired{Interval(result)}", "verdict"];
+            : ["value", Change + Interval(result), "verdict"];
         string[] place = result.Decision is null ? [] : ["overall"];
         return new SummaryTable(
             Title($"{Digits.Capitalized(amounts.ComparedLabel)}: medians", result, all)
@@ -177,7 +177,6 @@ internal static class ResultTables
                 }
 
                 yield return value;
-                yield return contrast is null ? "" : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference);
                 yield return contrast is null ? "" : amounts.Paired(contrast.Difference);
                 yield return contrast is null ? "baseline" : ContrastText.Verdict(contrast);
             }
@@ -249,7 +248,7 @@ internal static class ResultTables
             yield return "Values with ≥, ≤ or 'until halt' are censored: runs halted or ended first.";
         if (shown.Any(one => one.VersusBaseline?.Difference is not null) && (result.Sets.Count == 2
             || result.Conditions.Count == 1))
-            yield return "Paired: the median of the differences per seed, which the answer quotes.";
+            yield return "Paired change: the median of the differences per seed, not the difference of the medians.";
         foreach (MetricDefinition metric in shown.Where(one => one.VersusBaseCase is not null && result.Sets.Count == 1)
             .Select(one => MetricCatalogue.Named(one.Metric)).Distinct())
         {

@@ -210,7 +210,7 @@ public static class CompareTable
         IReadOnlyList<string> sets = judged.Study.Sets;
         List<string> header = ["metric", "unit", $"{sets[0]} (baseline)"];
         for (int i = 1; i < sets.Count; i++)
-            header.AddRange([sets[i], $"{sets[i]} − {sets[0]}", "paired", "verdict"]);
+            header.AddRange([sets[i], ResultTables.Change, "verdict"]);
         header.Add("equivalence margin");
         List<IReadOnlyList<string>> rows = [];
         foreach (JudgedMetric metric in judged.Metrics)
@@ -272,7 +272,6 @@ public static class CompareTable
         foreach (Judged other in metric.Others)
         {
             row.Add(SummaryTable.FigureText(other.Figure, of) + Absolute(other.Figure, of));
-            row.Add(Digits.Gap(other.Figure.Compared, metric.Baseline.Compared, of.Decimals));
             row.Add(DifferenceText(other, of));
             row.Add(VerdictText(metric, other));
         }
@@ -295,7 +294,7 @@ public static class CompareTable
     [
         .. SummaryTable.FigureNotes(judged.Study),
         .. SummaryTable.LoadNotes(judged.Study),
-        "paired: the median of the differences per seed; differences are of absolute values where 0 is best",
+        "paired change: the median of the differences per seed, of absolute values where 0 is best",
         "better, worse, higher or lower in K/N: the mean difference is significantly beyond the margin, and K of N "
             + "pairs differ in that direction; the sequential test keeps the familywise error rate of the "
             + FormattableString.Invariant($"{judged.Claims} tested differences at 5%, also when seeds are added"),

@@ -82,7 +82,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             yield return new KeyNumber($"{Digits.Capitalized(ImpactText.Label(one))} after the rollout",
                 $"{one.After.ToValueText(decimals)} {one.After.Unit}",
                 $"before: {one.Before.ToValueText(decimals)}" + (result.Arms.Count > 1 ? $" · under {arm.Name}" : ""))
-            { Change = Digits.Gap(one.After, one.Before, decimals) };
+            { Change = one.Change.ToValueText(decimals, isDifference: true) };
         }
     }
 

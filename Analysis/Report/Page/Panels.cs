@@ -136,10 +136,7 @@ public sealed record MarginRow(
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    of.CountsCases ? $"mean {amounts.Gap(Shown(other.Figure), Shown(metric.Baseline))}"
-                        : $"{amounts.Gap(Shown(other.Figure), Shown(metric.Baseline))}, paired "
-                            + amounts.Paired(IntervalEstimate.Of(other.Difference, of)),
-                    PlaceOf(metric, other))
+                    amounts.Paired(IntervalEstimate.Of(other.Difference, of)), PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(other)
                         + (other is { Claim: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } }

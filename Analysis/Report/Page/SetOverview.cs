@@ -134,9 +134,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : new KeyNumber(label, name, amounts.Cell(own.Compared), Versus(contrast, amounts))
                 {
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
-                        : contrast.Difference.Statistic is Statistic.Median
-                            ? amounts.Cell(contrast.Difference, isSigned: true)
-                        : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference),
+                        : amounts.Cell(contrast.Difference, isSigned: true),
                     Tone = ContrastText.ToneOf(contrast.Verdict),
                 };
         }
@@ -149,8 +147,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private static string Versus(Contrast contrast, Digits amounts) =>
         $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
-            && amounts.Cell(paired, isSigned: true) is var median
-            && !Same(median, amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference))
+            && contrast.Compared is ({ } set, { } reference)
+            && !Same(amounts.Number(paired.Value), amounts.Number(set.Value - reference.Value))
                 ? ", paired by seed"
                 : "");
 

@@ -164,7 +164,7 @@ public static class CheckText
         most = Math.Max(most, primary.Length + most / 2);
         string[] more = rows.Length > most ? [Invariant($"{rows.Length - most} more not shown")] : [];
         return new SummaryTable("",
-            ["scenario", "set", "metric", "baseline", "current", "change", "paired change", "verdict"],
+            ["scenario", "set", "metric", "baseline", "current", ResultTables.Change, "verdict"],
             [.. rows.Take(most)],
             [
                 .. more,
@@ -301,7 +301,7 @@ public static class CheckText
         return
         [
             moved.Scenario, moved.Set, (moved.Absolute is null ? "" : "absolute ") + moved.Metric.Heading,
-            before.ToValueText(decimals), now.ToValueText(decimals), now.LessText(before, decimals),
+            before.ToValueText(decimals), now.ToValueText(decimals),
             moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
             Verdict(moved.Claim) + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
         ];
