@@ -25,6 +25,9 @@ public sealed record MapCell(
     /// <summary>The harms of the runs that satisfy the outcome, once for each run.</summary>
     internal IReadOnlyList<Harm> Harms { get; init; } = [];
 
+    /// <summary>The name of the cell's set; empty without a counted run.</summary>
+    internal string Set { get; init; } = "";
+
     /// <summary>Aggregates the runs of a cell.</summary>
     /// <param name="runs">The counted runs.</param>
     /// <param name="leftOut">The number of excluded runs.</param>
@@ -51,6 +54,7 @@ public sealed record MapCell(
             Stopped = runs.Count(Harm.Halt.IsIn),
             MetOfStopped = harms.Count(harm => harm == Harm.Halt),
             Harms = harms.ToArray(),
+            Set = runs.Count == 0 ? "" : runs[0].Key.Set,
         };
     }
 }

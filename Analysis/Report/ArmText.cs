@@ -246,7 +246,7 @@ internal sealed class ArmText(ScenarioResult result)
                 + "restores and repairs by operators. A node that gets the new image too early does not pause. A "
                 + "difference without a verdict is inconclusive.";
         }
-        else if (sweep is { HasLowerBounds: true }) yield return DivergenceTable.Censored;
+        else if (sweep is { HasLowerBounds: true }) yield return DivergenceTable.Censored.Replace('*', '≥');
         if (result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
         {

@@ -46,7 +46,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         : set.MeetsLimits is true ? Tone.Good
         : Tone.Plain;
 
-    public Statement Of(bool isShort) => new(HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend())
+    public Statement Of(bool isShort) => new Statement(
+        HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend())
     {
         Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
         Details =
@@ -64,12 +65,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         ],
         Minor = [.. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort)],
         Tables = [Table()],
-        Notes =
-        [
-            "Committees of different sizes have different leaders. Their runs are not paired, so no size wins.",
-            ContrastText.Evidence(null, result.Seeds),
-        ],
-    };
+        Notes = ["Committees of different sizes have different leaders. Their runs are not paired, so no size wins."],
+    }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
 
     private static string NameOf(CommitteeResult[] line) =>
         line[0].Settings is "" ? "the scenario's settings" : line[0].Settings;

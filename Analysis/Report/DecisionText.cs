@@ -31,8 +31,8 @@ internal static class DecisionText
             Minor = decision is null ? [] : KeyRows.Repeated(result, decision, isShort),
             Tables = ResultTables.Of(result, isShort),
             Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
-            Notes = [.. NoDrawback(result), .. Unrated(result), Evidence(basis, result.Seeds), .. Model(result)],
-        };
+            Notes = [.. NoDrawback(result), .. Unrated(result), .. Model(result)],
+        }.WithCaveat(Evidence(basis, result.Seeds));
     }
 
     /// <summary>The sets that the report's conclusion names as better or best.</summary>

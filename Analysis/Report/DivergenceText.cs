@@ -292,7 +292,9 @@ public static class DivergenceText
         arm.Of(result.MainRole) is { Nodes.Events: > 0 } main ? main : arm.Roles.MaxBy(role => role.Nodes.Events)!;
 
     internal static string Arms(DivergenceResult result, int? count = null) =>
-        Invariant($"{count ?? result.Arms.Count} {(result.ComparesStrategies ? "strategies" : "sets")}");
+        Invariant($"{count ?? result.Arms.Count} ") + (result.Arms.Count > 1
+            && result.Arms.All(arm => arm.Set.Equals(result.Arms[0].Set, StringComparison.Ordinal)) ? "conditions"
+            : result.ComparesStrategies ? "strategies" : "sets");
 
     internal static string Joined(IEnumerable<string> names, string word) => names.ToArray() is var all
         && all.Length == 1 ? all[0] : $"{string.Join(", ", all[..^1])} {word} {all[^1]}";

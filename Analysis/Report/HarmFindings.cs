@@ -45,7 +45,7 @@ internal static class HarmFindings
         let runs = Harm.OffSchedule.In(sample.Runs).ToArray()
         where runs.Length > 0
         let mean = ScheduleDrift.Of(sample.Runs) ?? 0
-        let isTypical = 2 * runs.Count(run => DriftOf(run) * mean > 0) > sample.Runs.Count
+        let isTypical = IsTypical(mean, sample.Runs)
         let side = mean < 0 ? "early" : "late"
         select new Occurrence(sample.Scope, new FindingEvidence(runs.Length, sample.Runs.Count)
         {
@@ -59,11 +59,13 @@ internal static class HarmFindings
                     + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
         };
 
-    /// <summary>A table with the schedule has the median drift, so the pooled one would be a second number.</summary>
+    /// <summary>Leaves out the drift if a table's schedule has it.</summary>
     public static string SayOffSchedule(FindingText text) =>
         (text.IsCounted && text.Result.KeyMetrics.Contains(ScheduleDrift.Drift.Name, StringComparer.Ordinal)
             ? text.Of(text.All.Select(one => one.Evidence.Value is null ? one : one with { Detail = null }))
             : text).InRuns("The target view time was not held");
 
-    private static double DriftOf(Measurement run) => run[ScheduleDrift.Drift.Name] ?? 0;
+    /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
+    public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
+        2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;
 }

@@ -22,7 +22,8 @@ internal static class KeyMetricText
         _ => null,
     };
 
-    /// <summary>Whether a set holds its schedule, such as <c>12% late</c>. The median hides no run.</summary>
+    /// <summary>Whether a set holds its schedule, with the pooled drift of its warning: <c>12% late (mean)</c>.
+    /// </summary>
     public static string Schedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);
@@ -30,12 +31,12 @@ internal static class KeyMetricText
         if (runs.Any(run => run[ScheduleDrift.Drift.Name] is null && run[ScheduleDrift.OffSchedule.Name] is not null))
             return "run too short";
         if (result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate is not { Value: var median }) return "-";
-        if (median != 0) return $"{Digits.Percent(Math.Abs(median))} {Side(median)}";
-        return ScheduleDrift.Of(runs) is { } drift
-            ? Invariant($"{Side(drift)} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}")
-            : OnTime;
-
-        static string Side(double drift) => drift < 0 ? "early" : "late";
+        double? pooled = ScheduleDrift.Of(runs);
+        string side = (pooled ?? median) < 0 ? "early" : "late";
+        return pooled is null && median == 0 ? OnTime
+            : pooled is { } drift && HarmFindings.IsTypical(drift, runs)
+                ? $"{Digits.Percent(Math.Abs(drift))} {side} (mean)"
+            : Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
     }
 
     public static Measurement[] RunsOf(ScenarioResult result, string set, string condition) =>

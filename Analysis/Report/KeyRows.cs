@@ -1,7 +1,5 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -10,8 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// <param name="sets">The sets that may be shown, the baseline first.</param>
 internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadOnlyList<string> sets)
 {
-    private const string Halted = "halted";
-
     /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, and the best.</summary>
     public (string Set, string Condition)[] All => field ??=
     [
@@ -20,6 +16,9 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
                 .Take(MostSets(result)), StringComparer.Ordinal)
             .SelectMany(_ => result.Conditions, (set, condition) => (set, condition)),
     ];
+
+    public HarmColumns Harms => field ??= new(result, statement,
+        new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])]));
 
     /// <summary>The sentences on a decision that the table's ranks replace. A rank names no limit.</summary>
     public static string[] Repeated(ScenarioResult result, Decision decision, bool isShort) =>
@@ -35,12 +34,6 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     public KeyColumn Column(string heading, Func<string, KeyCell> cell) =>
         Column(heading, (set, condition) => Same(condition, result.Conditions[0]) ? cell(set) : new KeyCell(""));
 
-    /// <summary>A finding's code if the rows cover its runs; otherwise null, and its warning keeps its counts.
-    /// </summary>
-    public string? Covered(string code) => All.Length > 1
-        && statement.Diagnostics.FirstOrDefault(one => Same(one.Code, code)) is { } found
-        && found.Occurrences.All(one => All.Contains(RowOf(one.Scope))) ? code : null;
-
     /// <summary>Puts the values between the columns that all such tables have.</summary>
     /// <param name="overall">The values that hold under all conditions.</param>
     public KeyTable Table(string caption, Func<string, KeyRow> rowOf, IEnumerable<KeyColumn> overall,
@@ -49,7 +42,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         KeyColumn[] columns =
         [
             .. overall, Column("", (set, condition) => new KeyCell(Label(set, condition))) with { IsLabel = true },
-            .. values, .. Harms().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
+            .. values,
+            .. Harms.All().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
             Column("", Standing),
         ];
         return new KeyTable(caption, [.. All.Select(row => Marked(row.Set, rowOf(row.Set)))],
@@ -62,11 +56,11 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     {
         KeyTable whole = Table(caption, rowOf, overall, []);
         IEnumerable<KeyColumn> harms =
-            from harm in Harms()
+            from harm in Harms.All()
             from condition in result.Conditions
             let cells = Under(condition, harm.Cells.Select((cell, i) => IsCancelled(All[i].Set, condition)
                 ? cell with { Text = $"{cell.Text} ({OverrideText.NotTested})" } : cell))
-            where harm.Heading is Halted || cells.Any(cell => cell.Tone is Tone.Bad)
+            where harm.Heading is HarmColumns.Halted || cells.Any(cell => cell.Tone is Tone.Bad)
             select harm with { Heading = $"{harm.Heading}: {Label("", condition)}", Cells = cells };
         KeyColumn[] columns = [.. overall.Select(Once), .. harms, Once(Column("", Standing))];
         return whole with
@@ -96,32 +90,13 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
                 ? $" ({DowntimeText.Percent(weight.Chance)})"
                 : "");
 
-    /// <summary>The runs with each harm. An upgrade always lists halts.</summary>
-    private IEnumerable<KeyColumn> Harms() =>
-        from harm in Harm.All.OrderBy(one => one != Harm.Halt)
-        let found = statement.Diagnostics.FirstOrDefault(one => Same(one.Code, harm.Code))
-        where found is null ? harm == Harm.Halt && result.Divergence is not null : All.Length > 1
-        let column = Column(harm == Harm.Halt ? Halted : harm.Code.Replace('-', ' '),
-            (set, condition) => Counts(harm, found?.Occurrences ?? [], (set, condition)))
-        select column with { Code = Covered(harm.Code) };
-
-    /// <summary>A row's counts as its warning gives them or, if that does not name the row, from its runs.</summary>
-    private KeyCell Counts(Harm harm, IReadOnlyList<Occurrence> all, (string, string) row)
-    {
-        Measurement[] runs = [.. result.Samples.Where(one => RowOf(one.Scope) == row).SelectMany(one => one.Runs)];
-        FindingEvidence[] own = [.. all.Where(one => RowOf(one.Scope) == row).Select(one => one.Evidence)];
-        int affected = own.Length > 0 ? own.Sum(one => one.Runs ?? 0) : harm.In(runs).Count();
-        int total = own.FirstOrDefault()?.OfRuns ?? runs.Length;
-        return new KeyCell(total == 0 ? "-" : Invariant($"{affected}/{total}"), affected > 0 ? Tone.Bad : Tone.Plain);
-    }
-
-    private (string, string) RowOf(FindingScope scope) => (scope.Set ?? "", scope.Condition ?? result.Conditions[0]);
-
     /// <summary>A set's rank, unless it is merely beaten, or nothing is decided.</summary>
     private KeyCell Standing(string set)
     {
         if (result.Committees?.FirstOrDefault(one => Same(one.Set, set)) is { } size)
             return new KeyCell(CommitteeText.Standing(size), CommitteeText.ToneOf(size));
+        if (result.Tune is { } tune && Same(set, new TuneText(result, tune).Recommended ?? ""))
+            return new KeyCell(HarmText.Label("recommended", tune.Overall.Decision.PlaceOf(set).HarmKinds));
         return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set))?.Place switch
         {
             null or SetPlace.Beaten => new KeyCell(""),

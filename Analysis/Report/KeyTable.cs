@@ -44,26 +44,35 @@ internal sealed record KeyTable(
         if (statement.Tables.Count == 0) return null;
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         SetDescriptions descriptions = new(result);
-        return statement.Key is { } own ? Of(own, statement.Size, descriptions)
+        return statement.Key is { } own ? Of(own, labelled, statement, descriptions)
             : ResultText.AsksForDivergence(result) ? new UpgradeColumns(labelled, statement).Table(descriptions)
             : result is { Estimates.Count: > 0, Kind: StudyKind.Single or StudyKind.Comparison or StudyKind.Tune }
                 ? new MetricColumns(labelled, statement).Table(descriptions)
-            : Of(statement.Tables[0], statement.Size, descriptions);
+            : Of(statement.Tables[0], labelled, statement, descriptions);
     }
 
     /// <summary>A note on omitted rows; none if there are none.</summary>
     public static string[] More(int count, string what) =>
         count > 0 ? [$"The report has {DivergenceText.Count(count, $"more {what}")}."] : [];
 
-    private static KeyTable Of(SummaryTable table, string size, SetDescriptions descriptions)
+    private static KeyTable Of(
+        SummaryTable table, ScenarioResult result, Statement statement, SetDescriptions descriptions)
     {
         int[] rows = [.. Enumerable.Range(0, table.Rows.Count)
             .Where(i => i < MostRows || table.ToneOf(i) is Tone.Bad)];
-        return new KeyTable(table.Title is "" ? size : $"{size}. {table.Title}",
+        // Zeros would mislead if only omitted rows have the harm.
+        IEnumerable<KeyColumn> harms = table.Samples is not { } samples ? []
+            : new HarmColumns(result, statement, samples with { Rows = [.. rows.Select(i => samples.Rows[i])] }).All()
+                .Where(harm => rows.Length == table.Rows.Count || harm.Cells.Any(cell => cell.Tone is Tone.Bad));
+        return new KeyTable(table.Title is "" ? statement.Size : $"{statement.Size}. {table.Title}",
             [.. rows.Select(i => new KeyRow(table.Rows[i][0], null))],
-            [.. table.Header.Index().Skip(1).Select(column => new KeyColumn(column.Item,
-                [.. rows.Select(i => new KeyCell(table.Rows[i][column.Index],
-                    column.Index == table.Header.Count - 1 ? table.ToneOf(i) : Tone.Plain))]))],
+            [
+                .. table.Header.Index().Skip(1).Select(column => new KeyColumn(column.Item,
+                    [.. rows.Select(i => new KeyCell(table.Rows[i][column.Index],
+                        column.Index == table.Header.Count - 1 ? table.ToneOf(i) : Tone.Plain))])
+                    { IsLabel = column is (1, "") && table.Header.Count > 2 }),
+                .. harms,
+            ],
             [
                 .. descriptions.Noted([table])[0].Notes.Distinct(StringComparer.Ordinal),
                 .. More(table.Rows.Count - rows.Length, "row"),

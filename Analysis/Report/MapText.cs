@@ -22,12 +22,14 @@ internal static class MapText
             : lines.SelectMany(line => line).All(IsHeld) ? $"{Digits.Capitalized(outcome)} in {Everywhere(map)}."
             : Statement.Fitting($"With {NameOf(map, lines[0])}, {outcome} {Boundary(map, lines[0])}.",
                 $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.");
+        string[] others = lines.SelectMany(line => line).All(IsHeld) ? []
+            : [.. lines.Skip(1).Take(MostDetails).Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}.")];
         return new Statement(HarmText.Inserted(answer, Harms(map)))
         {
-            Details = lines.SelectMany(line => line).All(IsHeld) ? []
-                : [.. lines.Skip(1).Take(MostDetails)
-                    .Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}.")],
+            Details = others,
+            Minor = others,
             Tables = [Table(map)],
+            Key = Key(map),
         };
     }
 
@@ -90,25 +92,41 @@ internal static class MapText
 
     public static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
 
+    /// <summary>The table with shorter cells, and columns of harms instead of marks.</summary>
+    private static SummaryTable Key(MapResult map) => Table(map) with
+    {
+        Title = $"Runs in which {Outcome(map)} (95% CI)",
+        Rows = [.. Rows(map).Select(row => (string[])[row.Key, .. row.Select(cell => cell.Met.Share is { } share
+            ? Invariant($"{Runs(cell)} ({100 * share.Low:0}-{100 * share.High:0}%)") : "-")])],
+        Notes = Uncounted(map),
+        Samples = new RowSamples("by column",
+            [.. Rows(map).Select(row => row.Select(cell => (cell.Set, (string?)null)).ToArray())]),
+    };
+
+    private static IEnumerable<IGrouping<string, MapCellResult>> Rows(MapResult map) =>
+        map.Cells.GroupBy(cell => cell.Y, StringComparer.Ordinal);
+
     private static SummaryTable Table(MapResult map) => new(
         $"Runs in which {Outcome(map)}, rate (95% CI in %)",
         [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct(StringComparer.Ordinal)],
-        [
-            .. map.Cells.GroupBy(cell => cell.Y, StringComparer.Ordinal)
-                .Select(row => (string[])[row.Key, .. row.Select(Cell)]),
-        ],
+        [.. Rows(map).Select(row => (string[])[row.Key, .. row.Select(Cell)])],
         [
             .. map.Cells.Any(cell => cell.Halted > 0) ? ["* The chain halted in some runs of the cell."] : (string[])[],
             .. Harm.All.Intersect(map.Cells.SelectMany(OtherHarms)).Select(harm => harm.Verb).ToArray() is [_, ..] verbs
                 ? [$"! In some of these runs, the network {DivergenceText.Joined(verbs, "or")}."]
                 : (string[])[],
-            .. map.Cells.Sum(cell => cell.NotMeasured) is > 0 and var unmeasured
-                ? [Invariant($"Runs without the metric count as not met: {unmeasured}.")]
-                : (string[])[],
-            .. map.Cells.Sum(cell => cell.LeftOut) is > 0 and var leftOut
-                ? [Invariant($"Runs that forked, ended early or cannot have the metric are not counted: {leftOut}.")]
-                : (string[])[],
+            .. Uncounted(map),
         ]);
+
+    private static string[] Uncounted(MapResult map) =>
+    [
+        .. map.Cells.Sum(cell => cell.NotMeasured) is > 0 and var unmeasured
+            ? [Invariant($"Runs without the metric count as not met: {unmeasured}.")]
+            : (string[])[],
+        .. map.Cells.Sum(cell => cell.LeftOut) is > 0 and var leftOut
+            ? [Invariant($"Runs that forked, ended early or cannot have the metric are not counted: {leftOut}.")]
+            : (string[])[],
+    ];
 
     private static string Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
         : Invariant($"{Runs(cell)} = {100 * share.Value:0}% ({100 * share.Low:0}-{100 * share.High:0})")

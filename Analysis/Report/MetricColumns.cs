@@ -56,7 +56,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
                 KeyMetricText.Schedule(result, set, condition) is var text && text is KeyMetricText.OnTime
                     ? new KeyCell(text)
                     : new KeyCell(text, Tone.Bad));
-            return schedule with { Code = rows.Covered(Harm.OffSchedule.Code) };
+            return schedule with { Code = rows.Harms.Covered(Harm.OffSchedule.Code) };
         }
 
         return rows.Column(heading + CompressionText.ClockOf(result, metric), (set, condition) =>
@@ -75,10 +75,11 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     private static bool IsSchedule(string metric) => MetricCatalogue.Named(metric) == ScheduleDrift.Drift;
 
-    /// <summary>The values that a search proposes, unless the conclusion has them.</summary>
+    /// <summary>The values that a search proposes, unless the conclusion recommends them.</summary>
     private string? Proposal(string set) =>
         result.Tune?.Chosen.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
-        && !found.Changes.All(one => statement.Answer.Contains($"{one.Name} {one.Value}", StringComparison.Ordinal))
+        && !(set.Equals(new TuneText(result, result.Tune).Recommended, StringComparison.Ordinal)
+            && found.Changes.All(one => statement.Answer.Contains($"{one.Name} {one.Value}", StringComparison.Ordinal)))
             ? TuneText.Changes(found, hasToday: false)
             : null;
 
@@ -87,7 +88,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         ResultTables.Change + (MetricCatalogue.Named(metric).IsOfWindow ? " (95% CI)" : ResultTables.Interval(result)),
         (set, condition) => result.Find(metric, set, condition)?.VersusBaseline is { Difference: not null } change
             ? new KeyCell(new Digits(change).Paired(change.Difference)
-                + (change.Verdict is Claim.Better or Claim.Worse ? "" : $" {ContrastText.Word(change)}"),
+                + (change.Verdict is Claim.Better or Claim.Worse || change.Difference.Censoring is Bound.InPart ? ""
+                    : $" {ContrastText.Word(change)}"),
                 ContrastText.ToneOf(change.Verdict))
             : new KeyCell("")) with
     { IsOptional = true };

@@ -143,7 +143,8 @@ public static class ResultText
         Statement rates = DivergenceAnswer.Of(divergence).WithImpact(divergence);
         if (!AsksForDivergence(result)) return own.Then(rates);
         if (result.Scoreboard.Count > 0) rates = rates with { Key = own.Tables[0] };
-        return rates.Then(own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [] });
+        return rates.Then(
+            own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [], Caveats = [] });
     }
 
     private static string Size(ScenarioResult result) =>

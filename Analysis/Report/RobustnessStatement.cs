@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class RobustnessStatement
 {
     public static Statement Of(ScenarioResult result, RobustnessResult robustness, bool isShort) =>
-        new(Answer(robustness, result.Decision, result.Seeds))
+        new Statement(Answer(robustness, result.Decision, result.Seeds))
         {
             Favoured = robustness.Robust,
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
@@ -34,9 +34,8 @@ internal static class RobustnessStatement
                 "A case is a condition with one model variant. A set loses a case if another beats it there, or it "
                     + "breaks a limit or halts.",
                 .. SensitivityStatement.NotVaried(robustness.NotVaried),
-                ContrastText.Evidence(null, result.Seeds),
             ],
-        };
+        }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
 
     /// <summary>The report's conclusion in at most 25 words.</summary>
     public static string Answer(RobustnessResult robustness, Decision? decision, int seeds)

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
@@ -22,7 +21,7 @@ internal static class RuleRolloutText
         if (result.RuleRollouts is not { } all || result.Runs == 0) return statement;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
         string[] notes = rolling.Any(one => one.AddsMessage) ? [UnknownMessage] : [];
-        statement = statement with { Notes = [.. notes, .. statement.Notes] };
+        if (notes is [var note]) statement = statement.WithCaveat(note);
         if (!ResultText.AsksForDivergence(result) || rolling.Length > 1 || all.Count > rolling.Length + 1)
         {
             string[] lines = [.. all.Select(one => $"{one.Set}: {Told(one)}")];
@@ -40,9 +39,9 @@ internal static class RuleRolloutText
                 Details = [.. others, .. ExpectationText.Tally(result)],
                 Tables = [Table(all)],
                 Key = Table(all),
-                Caveats = [.. notes, $"{Missed.Text(first.Runs)}."],
-                Notes = [.. notes, $"{Missed.Text(first.Runs)}.", .. Limits(result.Divergence!, hasKinds: false)],
-            };
+                Caveats = notes,
+                Notes = [.. notes, .. Limits(result.Divergence!, hasKinds: false)],
+            }.WithCaveat(ContrastText.Evidence(null, first.Runs));
         return verdict with { Favoured = [first.Set], TellsHalts = true };
 
         string Told(RuleRollout one) => HarmText.Added(

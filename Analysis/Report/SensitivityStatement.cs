@@ -46,9 +46,8 @@ internal static class SensitivityStatement
                     $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
                 .. NotVaried(sensitivity.NotVaried),
                 .. isShort && isSeveral ? ["sensitivity.md has a table for each metric and set."] : (string[])[],
-                ContrastText.Evidence(null, result.Seeds),
             ],
-        };
+        }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
     }
 
     /// <summary>The per-metric results in report order: reversed verdicts first.</summary>
@@ -136,6 +135,7 @@ internal static class SensitivityStatement
         Digits amounts = AmountsOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
+        string[] sets = isDifference ? [answer.Set, answer.Reference!] : [answer.Set];
         string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
             Digits.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
@@ -151,6 +151,8 @@ internal static class SensitivityStatement
             ], [])
         {
             Tones = [.. rows.Select(one => one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain)],
+            Samples = new RowSamples(string.Join(", ", sets),
+                [.. rows.Select((one, i) => sets.Select(set => (set, i == 0 ? null : one.Name)).ToArray())]),
         };
     }
 

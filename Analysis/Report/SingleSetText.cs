@@ -17,8 +17,7 @@ internal static class SingleSetText
         {
             Details = [.. ExpectationText.Tally(result)],
             Tables = ResultTables.Of(result, isShort: true),
-            Notes = [ContrastText.Evidence(null, result.Seeds)],
-        };
+        }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
     }
 
     /// <summary>

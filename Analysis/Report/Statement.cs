@@ -62,6 +62,9 @@ public sealed record Statement(string Answer)
 
     internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
 
+    /// <summary>Adds a note that limits the conclusion, which every format keeps.</summary>
+    internal Statement WithCaveat(string note) => this with { Caveats = [.. Caveats, note], Notes = [.. Notes, note] };
+
     /// <summary>Appends a second summary, whose conclusion becomes a detail sentence.</summary>
     internal Statement Then(Statement next) => this with
     {

@@ -21,6 +21,9 @@ public sealed record SummaryTable(
     [JsonIgnore]
     public IReadOnlyList<Tone> Tones { get; init; } = [];
 
+    /// <summary>The runs whose harms a short answer adds as columns; null for none.</summary>
+    internal RowSamples? Samples { get; init; }
+
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
 
     /// <summary>The table of a study: metric, unit, a column per set.</summary>

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -7,6 +8,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>How the risk of an upgrade depends on the factors of a sweep.</summary>
 internal sealed class SweepText(ScenarioResult result)
 {
+    private const string Impossible = "0†";
+
     private readonly string metric = ArmText.MainMetric(result);
 
     private readonly StudyArm[][] lines =
@@ -15,6 +18,9 @@ internal sealed class SweepText(ScenarioResult result)
     private string Factor => result.Arms[0].Factors[0].Factor;
 
     private string Called => MetricCatalogue.Named(metric).Called;
+
+    private IEnumerable<StudyArm[]> BySeries =>
+        lines.GroupBy(line => line[0].Series, StringComparer.Ordinal).SelectMany(same => same);
 
     /// <summary>The series whose metric changes most from the first sweep level to the last.</summary>
     private StudyArm[] Steepest =>
@@ -105,48 +111,61 @@ internal sealed class SweepText(ScenarioResult result)
                         + $"({InconclusiveText.Hint(ends) ?? "it takes more seeds"})."
                     : "");
         }
-
-        string[] flat = [.. result.Arms.GroupBy(arm => arm.Series, StringComparer.Ordinal)
-            .Where(series => series.All(arm =>
-                result.Find(metric, arm.Set)?.Estimate is { Value: 0, Censoring: Bound.None }))
-            .Select(series => series.Key + (series.First().IsInFlowGo ? "" : ArmLabels.NotInFlowGo))];
-        if (flat.Length > 0) yield return $"Under {DivergenceText.Joined(flat, "and")}, it is 0 at every level.";
     }
 
-    /// <summary>A table per metric, with a row per series and a column per level of the first sweep factor.</summary>
-    public IEnumerable<SummaryTable> Tables()
+    /// <summary>A table per metric and condition.</summary>
+    public IEnumerable<SummaryTable> Tables() =>
+        from shown in Metrics(result)
+        from condition in result.Conditions
+        where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
+        select Table(shown, [condition], BySeries);
+
+    /// <summary>The primary metric under all conditions; null if it is weighted by their chances.</summary>
+    /// <remarks>If rows must be left out, the series of the conclusion come first.</remarks>
+    public SummaryTable? Key() => result.Conditions.Count > 1 && Digits.IsWeighted(result, metric) ? null
+        : Table(metric, result.Conditions, lines.Length * result.Conditions.Count <= KeyTable.MostRows ? BySeries
+            : BySeries.OrderByDescending(line => line.Any(arm => Compared.Contains(arm.Set, StringComparer.Ordinal))));
+
+    /// <summary>A row per series and condition, and a column per level of the first sweep factor.</summary>
+    private SummaryTable Table(string shown, IReadOnlyList<string> conditions, IEnumerable<StudyArm[]> series)
     {
+        MetricDefinition definition = MetricCatalogue.Named(shown);
         string[] levels =
             [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct(StringComparer.Ordinal)];
-        return
-            from shown in Metrics(result)
-            from condition in result.Conditions
-            where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
-            let definition = MetricCatalogue.Named(shown)
-            select new SummaryTable(Digits.Capitalized(definition.Called) + CompressionText.ClockOf(result, shown)
-                    + $" by {Factor}"
-                    + $"{Digits.Under(condition, result, shown)} ({(definition.IsOfWindow ? "95" : "90")}% CI)",
-                ["", .. levels],
-                [.. lines.OrderBy(line => Array.FindIndex(lines, one =>
-                        one[0].Series.Equals(line[0].Series, StringComparison.Ordinal)))
-                    .Select(line => (string[])
-                    [
-                        line[0].Series + (line[0].IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
-                            + (line[0].Panel is "" ? "" : PlainTable.GroupMark + line[0].Panel),
-                        .. levels.Select(level => Cell(shown, condition, line, level)),
-                    ])], []);
+        (StudyArm First, string Condition, string[] Sets)[] rows =
+        [
+            .. from line in series
+               from condition in conditions
+               select (line[0], condition, levels.Select(level => line.FirstOrDefault(arm =>
+                   arm.Factors[0].Text.Equals(level, StringComparison.Ordinal))?.Set ?? "").ToArray()),
+        ];
+        return new SummaryTable(Digits.Capitalized(definition.Called) + CompressionText.ClockOf(result, shown)
+                + $" by {Factor}{(conditions is [var only] ? Digits.Under(only, result, shown) : "")} "
+                + $"({(definition.IsOfWindow ? "95" : "90")}% CI)",
+            ["", .. IfSeveral(""), .. levels],
+            [.. rows.Select(row => (string[])
+            [
+                row.First.Series + (row.First.IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
+                    + (row.First.Panel is "" ? "" : PlainTable.GroupMark + row.First.Panel),
+                .. IfSeveral(Digits.Heading(row.Condition)),
+                .. row.Sets.Select(set => Cell(shown, set, row.Condition)),
+            ])],
+            rows.Any(row => row.Sets.Any(set => Cell(shown, set, row.Condition) is Impossible))
+                ? [$"† Zero {DivergenceRows.ByConstruction}."]
+                : [])
+        {
+            Samples = new RowSamples("by column",
+                [.. rows.Select(row => row.Sets.Select(set => (set, (string?)row.Condition)).ToArray())]),
+        };
+
+        string[] IfSeveral(string cell) => conditions.Count > 1 ? [cell] : [];
     }
 
-    /// <summary>The primary metric's table; null if conditions need a row each.</summary>
-    public SummaryTable? Key() => result.Conditions.Count == 1 && Tables().FirstOrDefault() is { } first
-        ? first with { Notes = HasLowerBounds ? [DivergenceTable.Censored] : [] }
-        : null;
-
-    private string Cell(string shown, string condition, StudyArm[] line, string level) =>
-        line.FirstOrDefault(arm => arm.Factors[0].Text.Equals(level, StringComparison.Ordinal)) is not { } at
-            || result.Find(shown, at.Set, condition)?.Estimate is not { } mean ? "-"
-        : mean is { Statistic: Statistic.Share, High: 0 } ? $"0 {DivergenceRows.ByConstruction}"
-        : Cell(shown, mean) + ArmTable.Mark(result.Find(shown, at.Set, condition));
+    private string Cell(string shown, string set, string condition) =>
+        result.Find(shown, set, condition) is not { Estimate: { } mean } one ? "-"
+        : result.Cancelled.Any(other => (other.Set, other.Variant) == (set, condition)) ? OverrideText.NotTested
+        : mean is { Statistic: Statistic.Share, High: 0 } ? Impossible
+        : (ArmTable.Mark(one) is "" ? "" : "≥") + Cell(shown, mean);
 
     private static string Cell(string shown, IntervalEstimate mean) =>
         mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }

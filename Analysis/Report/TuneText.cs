@@ -13,17 +13,16 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
 
-    public Statement Of(bool isShort) => new(Answer())
+    public Statement Of(bool isShort) => new Statement(Answer())
     {
         Favoured = (tune.Overall.Set ?? Recommended) is { } set ? [set] : [],
         Details = [.. Details(isShort), .. ExpectationText.Tally(result)],
         Minor =
         [
             .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort),
-            .. new[] { tune.Overall, tune.FlagsOnly }.OfType<TuneChoice>()
-                .Where(choice => choice.Decision.Winners.Count < 2).SelectMany(Standing),
+            .. new[] { tune.Overall, tune.FlagsOnly }.OfType<TuneChoice>().SelectMany(Standing),
         ],
-        Caveats = [.. tune.Chosen.SelectMany(Fragility), .. tune.Chosen.SelectMany(RangeEnds)],
+        Caveats = [.. Advised.SelectMany(Fragility), .. RangeEnds()],
         Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
         Drawbacks =
         [
@@ -32,12 +31,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         ],
         Notes =
         [
-            .. tune.Chosen.SelectMany(Checks),
-            "All values come from seeds that the search did not use. "
-                + Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds),
+            .. tune.Chosen.SelectMany(Checks), .. RangeEnds(),
+            "All values come from seeds that the search did not use.",
             .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
         ],
-    };
+    }.WithCaveat(Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds));
 
     /// <summary>The recommended set, possibly the baseline; null for none.</summary>
     public string? Recommended => tune.Overall switch
@@ -46,6 +44,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Advice: TuneAdvice.Change, Set: { } set } when Missed(tune.Find(set)) is null => set,
         _ => null,
     };
+
+    /// <summary>The chosen sets, without flags that the summary advises against.</summary>
+    private IEnumerable<ProposedSet> Advised =>
+        tune.Chosen.Where(one => Same(one.Set, tune.Overall.Set) || !KeepsFlags(tune.FlagsOnly!));
 
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string Changes(ProposedSet set, bool hasToday = true) =>
@@ -211,26 +213,21 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Advice: TuneAdvice.Keep } => $"keep today's flags. {Nothing(choice, "combination")}",
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
         { Set: null } => $"{Unconfirmed(choice)}.",
-        _ => (choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
-            && choice.Decision.PlaceOf(tune.Today).Place < SetPlace.BreaksLimit ? "keep today's flags. " : "")
-            + HarmText.Added(Sentence(choice, Changes(tune.Find(choice.Set)), 2), result, [choice.Set]),
+        _ when KeepsFlags(choice) =>
+            $"keep today's flags. {HarmText.Added(Sentence(choice, choice.Set, 2), result, [choice.Set])}",
+        _ => HarmText.Added(Sentence(choice, Changes(tune.Find(choice.Set)), 2), result, [choice.Set]),
     };
 
-    /// <summary>The chosen set's name, its gain and its rivals.</summary>
+    private bool KeepsFlags(TuneChoice choice) => choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
+        && choice.Decision.PlaceOf(tune.Today).Place < SetPlace.BreaksLimit;
+
+    /// <summary>The chosen set's name and its gain, which the key table repeats.</summary>
     private IEnumerable<string> Standing(TuneChoice choice)
     {
         if (choice.Set is null) yield break;
-        ProposedSet set = tune.Find(choice.Set);
-        Contrast? gain = Gain(choice);
-        string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
-        bool isTied = ties.Length > 0 && ties.Length < choice.Decision.Winners.Count;
-        yield return $"This is {set.Set}" + (!isTied ? ""
-                : choice.Decision.AreEquivalent ? $", which is equivalent to {Joined(ties, "and")}"
-                : $", which is not yet separated from {Joined(ties, "or")}")
-            + (gain is not { Difference: not null } ? "."
-                : $": {Called(gain)} {ContrastText.Values(gain)}{Digits.Under(gain.Condition, result)} ("
-                    + Gap(gain)
-                    + (InconclusiveText.Hint(gain) is { } hint ? $"; inconclusive: {hint})." : ")."));
+        yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
+            : $": {Called(gain)} {ContrastText.Values(gain)}{Digits.Under(gain.Condition, result)} ({Gap(gain)}"
+                + (InconclusiveText.Hint(gain) is { } hint ? $"; inconclusive: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "
@@ -243,6 +240,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
         foreach (string line in Standing(choice)) yield return line;
+        string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
+        if (ties.Length > 0 && ties.Length < choice.Decision.Winners.Count)
+        {
+            yield return choice.Decision.AreEquivalent ? $"{set.Set} is equivalent to {Joined(ties, "and")}."
+                : $"{set.Set} is not yet separated from {Joined(ties, "or")}.";
+        }
+
         if (choice.Advice is TuneAdvice.Change && Missed(set) is null && set.Flags is { } flags)
             yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(one => !one.NeedsRelease))
@@ -276,17 +280,12 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
 
         if (passed.Count > 0) yield return $"Robustness of {set.Set}: {string.Join("; ", passed)}.";
-        foreach (string line in RangeEnds(set)) yield return line;
     }
 
-    private static IEnumerable<string> RangeEnds(ProposedSet set)
-    {
-        if (set.AtRangeEnd.Count > 0)
-        {
-            yield return $"{set.Set} is at the end of the range in {Joined(set.AtRangeEnd, "and")}; better values may "
-                + "lie beyond it.";
-        }
-    }
+    private string[] RangeEnds() =>
+        tune.Chosen.SelectMany(set => set.AtRangeEnd).Distinct(StringComparer.Ordinal).ToArray() is [_, ..] names
+            ? [$"Better values may lie beyond the end of the range in {Joined(names, "and")}."]
+            : [];
 
     private static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
 }

@@ -22,7 +22,7 @@ public sealed record MapResult(
         [
             .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
                 new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,
-                cell.Unmeasured, cell.LeftOut) { Harms = cell.Harms }),
+                cell.Unmeasured, cell.LeftOut) { Harms = cell.Harms, Set = cell.Set }),
         ]);
 }
 
@@ -37,6 +37,9 @@ public sealed record MapCellResult(string X, string Y, RateResult Met, int Halte
 {
     /// <inheritdoc cref="MapCell.Harms"/>
     internal IReadOnlyList<Harm> Harms { get; init; } = [];
+
+    /// <inheritdoc cref="MapCell.Set"/>
+    internal string Set { get; init; } = "";
 }
 
 /// <summary>One pass/fail criterion of a grid study, under one upgrade strategy.</summary>

@@ -23,16 +23,14 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber? Schedule()
     {
         MetricEstimate? worst = Measured(ScheduleDrift.Drift.Name).MaxBy(one => (
-            RunsOf(one).Count(Harm.EndsHalted), Math.Abs(one.Estimate!.Value),
+            RunsOf(one).Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Of(RunsOf(one)) ?? one.Estimate!.Value),
             Harm.OffSchedule.In(RunsOf(one)).Count()));
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition);
         bool isOnTime = text is KeyMetricText.OnTime;
         bool isAlways = result.Conditions.All(one => KeyMetricText.Schedule(result, set, one) is KeyMetricText.OnTime);
         string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
-        KeyNumber card =
-            Card(worst, text, where, worst.Estimate!.Value == 0 ? null : "median of runs", Limit(worst.Metric));
-        return card with { Tone = isOnTime ? Tone.Good : Tone.Bad };
+        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = isOnTime ? Tone.Good : Tone.Bad };
     }
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
