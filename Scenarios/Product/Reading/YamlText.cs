@@ -20,7 +20,7 @@ public sealed class YamlText
     private YamlText(InputFile input)
     {
         file = input.Name;
-        parser = new Parser(new Scanner(new StringReader(input.Text), skipComments: true));
+        parser = new Parser(new CommaKeepingScanner(new Scanner(new StringReader(input.Text), skipComments: true)));
     }
 
     /// <summary>Parses the only document of a file.</summary>

@@ -15,6 +15,11 @@ public sealed class BlockTextTests
         Assert.That(FlowText.Of(Parse(BlockText.Of(file))), Is.EqualTo(FlowText.Of(file)));
     }
 
+    [Test]
+    public void A_key_may_follow_an_anchored_value_in_braces([Values("1", "\"two words\"")] string value) =>
+        Assert.That(FlowText.Of(Parse($"{{ a: &x {value}, b: 2, c: *x }}")),
+            Is.EqualTo(FlowText.Of(Parse($"a: {value}\nb: 2\nc: {value}"))));
+
     [TestCase("b: c", "'b: c'")]
     [TestCase("What, if [this] is so?", "'What, if [this] is so?'")]
     [TestCase("--a=1 --b=2s", "--a=1 --b=2s")]
