@@ -1,4 +1,5 @@
 using System.IO;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -23,7 +24,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         && !ImpactText.Leads(result.Divergence!);
 
     /// <summary>Writes the answer.</summary>
-    /// <param name="played">The run whose story replaces the sentence and the table; null for none.</param>
+    /// <param name="played">The run whose story replaces the table and, if it went wrong, the sentence.</param>
     public void Write(ScenarioResult result, Statement statement, PlayedRun? played = null)
     {
         var screen = FirstScreen.Of(statement.Diagnostics);
@@ -31,8 +32,8 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         KeyTable? table = story is null ? KeyTable.Of(result, statement) : null;
         Line(statement.Title);
         foreach (Diagnostic error in screen.Errors) Line(error.Line, Tone.Bad);
-        StatementWriter.WriteLine(text, story is null ? statement.Answer
-            : story.Headline + (played!.IsInFlowGo ? "" : ArmLabels.NotInFlowGo), Tone.Strong, width, "");
+        StatementWriter.WriteLine(text, story is null || RunGravity.Label(played!.Run) is null ? statement.Answer
+            : story.Headline + (played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo), Tone.Strong, width, "");
         string[] counted = [.. table?.Columns.Select(column => column.Code).OfType<string>() ?? []];
         // A grave warning matters more than the values of a single set.
         bool warnsFirst = table?.Rows.Count == 1 && screen.First.Any(IsGrave);

@@ -21,11 +21,18 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])]));
 
     /// <summary>The sentences on a decision that the table's ranks replace. A rank names no limit.</summary>
-    public static string[] Repeated(ScenarioResult result, Decision decision, bool isShort) =>
-        result.Sets.Count > MostSets(result) ? []
-        : result.Limits.DistinctBy(limit => limit.Metric, StringComparer.Ordinal).Skip(1).Any()
-            ? [.. DecisionText.Contention(result, decision)]
-        : [.. DecisionText.Contention(result, decision), .. LimitText.Exclusions(result, decision.Ranking, isShort)];
+    public static string[] Repeated(ScenarioResult result, Decision decision, bool isShort)
+    {
+        bool isWhole = result.Sets.Count <= MostSets(result);
+        IEnumerable<PlacedSet> shown = decision.Ranking.Intersect(
+            decision.Ranking.OrderByDescending(one => Same(one.Set, result.Sets[0])).Take(MostSets(result)));
+        return
+        [
+            .. isWhole ? DecisionText.Contention(result, decision) : [],
+            .. result.Limits.DistinctBy(limit => limit.Metric, StringComparer.Ordinal).Skip(1).Any() ? []
+                : LimitText.Exclusions(result, [.. shown], isShort && isWhole),
+        ];
+    }
 
     public KeyColumn Column(string heading, Func<string, string, KeyCell> cell) =>
         new(heading, [.. All.Select(row => cell(row.Set, row.Condition))]);
@@ -95,17 +102,17 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     {
         if (result.Committees?.FirstOrDefault(one => Same(one.Set, set)) is { } size)
             return new KeyCell(CommitteeText.Standing(size), CommitteeText.ToneOf(size));
-        if (result.Tune is { } tune && Same(set, new TuneText(result, tune).Recommended ?? ""))
-            return new KeyCell(HarmText.Label("recommended", tune.Overall.Decision.PlaceOf(set).HarmKinds));
         return result.Decision?.Ranking.FirstOrDefault(one => Same(one.Set, set))?.Place switch
         {
+            not null when Same(set, TuneText.RecommendedIn(result) ?? "") => Rank(),
             null or SetPlace.Beaten => new KeyCell(""),
             // These conclusions have a ranking of their own: of proposals, or of the sets that flow-go supports.
             <= SetPlace.Unbeaten when result.Tune is not null || statement.Changes is not null
                 || result.Decision!.Ranking.All(one => one.Place is SetPlace.Unbeaten) => new KeyCell(""),
-            var place => new KeyCell(ResultTables.PlaceText(result, set), place >= SetPlace.BreaksLimit ? Tone.Bad
-                : result.Decision!.IsHarmlessBest(set) ? Tone.Good : Tone.Plain),
+            _ => Rank(),
         };
+
+        KeyCell Rank() => new(ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set));
     }
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);

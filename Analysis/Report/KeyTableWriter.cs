@@ -91,19 +91,22 @@ internal static class KeyTableWriter
         /// <summary>The labels and then each column, from its heading down.</summary>
         private KeyCell[][] Columns() =>
         [
-            Headed(HasCorner ? Regex.Split(Table.Caption, "(?<=, )") : Words(Table.Corner),
+            Headed(HasCorner ? Regex.Split(Table.Caption, "(?<=, )|(?<= )(?=of )") : Words(Table.Corner),
                 [.. Table.Rows.Select((_, i) => new KeyCell(Label(i)))]),
             .. Table.Columns.Select(column => Headed(Words(column.Heading), Barred(column.Cells))),
         ];
 
-        /// <summary>A set with several rows has its name in the first, and its description in the second.</summary>
+        /// <summary>A set's name, mark and description each take one of its rows. The last row takes the rest.
+        /// </summary>
         private string Label(int i)
         {
             KeyRow row = Table.Rows[i];
-            string description = IsDescribed && row.Description is { } text ? $" ({text})" : "";
-            return Repeats(-1) ? (Repeats(-2) ? "" : description) : row.Label + (Repeats(1) ? "" : description);
-
-            bool Repeats(int offset) => Table.Rows.ElementAtOrDefault(i + offset) == row;
+            string name = row.Label.Replace(ArmLabels.NotInFlowGo, "", StringComparison.Ordinal);
+            string[] parts = [name, name.Length < row.Label.Length ? ArmLabels.NotInFlowGo : "",
+                IsDescribed && row.Description is { } text ? $" ({text})" : ""];
+            return string.Concat(parts.Where(part => part.Length > 0)
+                .Skip(Table.Rows.Take(i).Reverse().TakeWhile(row.Equals).Count())
+                .Take(Table.Rows.ElementAtOrDefault(i + 1) == row ? 1 : parts.Length));
         }
 
         private KeyCell[] Barred(IReadOnlyList<KeyCell> cells)

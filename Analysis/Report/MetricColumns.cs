@@ -78,8 +78,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     /// <summary>The values that a search proposes, unless the conclusion recommends them.</summary>
     private string? Proposal(string set) =>
         result.Tune?.Chosen.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
-        && !(set.Equals(new TuneText(result, result.Tune).Recommended, StringComparison.Ordinal)
-            && found.Changes.All(one => statement.Answer.Contains($"{one.Name} {one.Value}", StringComparison.Ordinal)))
+        && !(set.Equals(TuneText.RecommendedIn(result), StringComparison.Ordinal) && found.Changes
+            .All(one => statement.Answer.Contains($"{one.Name} {one.Value}", StringComparison.Ordinal)))
             ? TuneText.Changes(found, hasToday: false)
             : null;
 

@@ -154,12 +154,7 @@ internal static class ResultTables
                 .. Notes(result, all),
             ])
         {
-            Tones = [.. sets.Select(set => result.Decision?.PlaceOf(set).Place switch
-            {
-                SetPlace.Winner when result.Decision.IsHarmlessBest(set) => Tone.Good,
-                >= SetPlace.BreaksLimit => Tone.Bad,
-                _ => Tone.Plain,
-            })],
+            Tones = [.. sets.Select(set => ToneOf(result, set))],
         };
 
         IEnumerable<string> Cells(string set)
@@ -192,6 +187,8 @@ internal static class ResultTables
     /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best.</summary>
     public static string PlaceText(ScenarioResult result, string set) => result.Decision! switch
     {
+        var decision when Same(set, TuneText.RecommendedIn(result) ?? "") =>
+            HarmText.Label("recommended", decision.PlaceOf(set).HarmKinds),
         var decision when decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
         _ when result.Cancelled.Any(one => one.IsRanked && one.Set.Equals(set, StringComparison.Ordinal)) =>
             OverrideText.NotTested,
@@ -202,6 +199,15 @@ internal static class ResultTables
         var decision when decision.PlaceOf(set) is { Place: <= SetPlace.Unbeaten } first =>
             HarmText.Label(PlaceText(first.Place), first.HarmKinds),
         var decision => PlaceText(decision.PlaceOf(set).Place),
+    };
+
+    /// <summary>The emphasis of a set's rank. A search praises only the set that it recommends.</summary>
+    public static Tone ToneOf(ScenarioResult result, string set) => result.Decision?.PlaceOf(set) switch
+    {
+        { Place: >= SetPlace.BreaksLimit } => Tone.Bad,
+        { HarmKinds.Count: 0 } when Same(set, TuneText.RecommendedIn(result) ?? "") => Tone.Good,
+        { Place: SetPlace.Winner } when result.Tune is null && result.Decision.IsHarmlessBest(set) => Tone.Good,
+        _ => Tone.Plain,
     };
 
     public static string PlaceText(SetPlace place) => place switch

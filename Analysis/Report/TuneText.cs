@@ -49,6 +49,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private IEnumerable<ProposedSet> Advised =>
         tune.Chosen.Where(one => Same(one.Set, tune.Overall.Set) || !KeepsFlags(tune.FlagsOnly!));
 
+    /// <inheritdoc cref="Recommended"/>
+    public static string? RecommendedIn(ScenarioResult result) =>
+        result.Tune is { } search ? new TuneText(result, search).Recommended : null;
+
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string Changes(ProposedSet set, bool hasToday = true) =>
         set.Changes.Count == 0 || set.HasOtherChanges ? Named(set)

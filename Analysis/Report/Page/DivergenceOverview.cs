@@ -122,7 +122,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     private Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
         new(title, "rate (%)", [.. result.Arms.Index()
             .OrderByDescending(one => (one.Item.Of(result.MainRole)?.Nodes.Rate?.Value, one.Item.Halts.Count))
-            .Select(one => row(one.Item, one.Index))]);
+            .Select(one => row(one.Item, one.Index) with { Label = Qualified(one.Item) })]);
 
     /// <summary>
     /// The chart of performance changes after the rollout; null unless the release has its own processing times.
@@ -145,7 +145,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
             string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
             bool isExact = one.Change.Bound is Bound.None;
-            return new ChartRow(arm.Name, change,
+            return new ChartRow(Qualified(arm), change,
             [
                 new Mark(0, one.Change.Value, $"{arm.Name}: {ImpactText.Label(one)} from {values} ({change}).")
                 {

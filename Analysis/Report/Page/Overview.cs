@@ -39,10 +39,9 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
             null => result.Committees?.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } size
                 ? new SetBadge(set, CommitteeText.Standing(size), CommitteeText.ToneOf(size))
                 : new SetBadge(set, "", Tone.Plain),
-            SetPlace.Winner when result.Decision!.IsHarmlessBest(set) =>
+            _ when ResultTables.ToneOf(result, set) is Tone.Good =>
                 new SetBadge(set, $"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
-            >= SetPlace.BreaksLimit => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Bad),
-            _ => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Plain),
+            _ => new SetBadge(set, ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set)),
         };
 }
 

@@ -128,7 +128,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             if (own?.Estimate is null) continue;
             Digits amounts = contrast is null ? new Digits(metric, [own.Estimate.Value]) : new Digits(contrast);
             string label = (contrast is null ? amounts.Label : amounts.ComparedLabel) + Digits.Under(condition, result);
-            string? name = result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+            string? name = result.Sets.Count == 1 ? null : Marked(set);
             yield return contrast is null
                 ? new KeyNumber(label, name, amounts.Cell(own.Estimate), Uncertainty(own, amounts))
                 : new KeyNumber(label, name, amounts.Cell(own.Compared), Versus(contrast, amounts))
@@ -179,7 +179,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : [.. sets.Select(set => Badged(Row(set, [.. all.Where(one => Same(one.Set, set))]), set))])
             { Band = BandOf(metric, amounts.Scale) };
 
-            ChartRow Row(string label, MetricEstimate[] some) => new(label,
+            ChartRow Row(string label, MetricEstimate[] some) => new(Marked(label),
                 some is [var only] ? amounts.Cell(only.Estimate) : "",
             [
                 .. from one in some
@@ -231,9 +231,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 Mark[] marks = [.. contrasts.Where(one => one.Difference is { Censoring: not Bound.InPart })
                     .Select(MarkOf)];
                 return contrasts is [var one] && (isByCondition || result.Conditions.Count == 1)
-                    ? new ChartRow(label, amounts.Cell(one.Difference, isSigned: true), marks)
+                    ? new ChartRow(Marked(label), amounts.Cell(one.Difference, isSigned: true), marks)
                     { Badge = ContrastText.Verdict(one), Tone = ContrastText.ToneOf(one.Verdict) }
-                    : Badged(new ChartRow(label, "", marks), label);
+                    : Badged(new ChartRow(Marked(label), "", marks), label);
             }
 
             Mark MarkOf(Contrast one) => Repeating(one.Set, one.Condition, Mark.Of(
@@ -323,6 +323,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private int IndexOf(string[] sets, string set, string condition) =>
         result.Conditions.Count > 1 ? IndexIn(result.Conditions, condition) : IndexIn(sets, set);
+
+    private string Marked(string label) => label + (result.IsInFlowGo(label) ? "" : ArmLabels.NotInFlowGo);
 
     private string NameOf(string set) =>
         SetBadge.Of(result, set) is { Tone: not Tone.Plain } badge ? $"{set} ({badge.Text})" : set;

@@ -71,7 +71,7 @@ kinds.margins = (panel, scenario) => {
   return [{
     title: 'All metrics', draw,
     heading: isLone ? 'Medians in the base case'
-      : `Medians in the base case, and the difference from ${panel.baseline} (90% CI; grey: equivalence margin)`,
+      : `Medians in the base case, and the paired change from ${panel.baseline} (90% CI; grey: equivalence margin)`,
     hint: 'Click a value for the definition of its metric.',
   }];
 };

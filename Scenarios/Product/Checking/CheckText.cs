@@ -190,7 +190,7 @@ public static class CheckText
     internal static string Moved(MovedFigure moved)
     {
         string[] row = RowOf(moved);
-        return $"{row[2]}: baseline {row[3]}, current {row[4]}, change {row[5]}, paired {row[6]}: {row[7]}";
+        return $"{row[2]}: baseline {row[3]}, current {row[4]}, {ResultTables.Change} {row[5]}: {row[6]}";
     }
 
     /// <summary>The command that accepts the current results as the baseline.</summary>

@@ -145,7 +145,7 @@ public static class SetFormat
         true);
 
     internal static readonly Field<string> Description = new("description", Scalars.Text,
-        "A few words that tables and charts show beside the name. Changing them needs no new runs.");
+        "A few words that tables and charts show with the name. Changing them needs no new runs.");
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
         "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");

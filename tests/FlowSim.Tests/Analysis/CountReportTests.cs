@@ -133,7 +133,7 @@ public sealed class CountReportTests
     public void A_difference_of_counts_is_a_mean_without_an_interval()
     {
         JudgedStudy judged = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
-        Assert.That(CompareTable.Of(judged, metric => metric == Count).Rows.Single()[5],
+        Assert.That(CompareTable.Of(judged, metric => metric == Count).Rows.Single()[4],
             Is.EqualTo("mean +2.00; higher in 2, lower in 1 of 5 pairs"));
         SummaryTable stacked = StackedTable.Of(judged, metric => metric == Count);
         Assert.That(stacked.Header[1], Is.EqualTo("per run, n=5"));

@@ -11,9 +11,9 @@ public sealed class StackedTableTests
         Assert.That(Table(Runs("base", 10, i => 2 + 0.01 * i), Runs("other", 10, i => 3 + 0.02 * i)).Rows,
             Is.EqualTo(new string[][]
             {
-                ["finality-p50", "s", "", "±0.02 s", "lower is better"],
-                ["  base", "2.045 [2.010, 2.080]", "", "", ""],
-                ["  other", "3.090 [3.020, 3.160]", "+1.045", "+1.045 [1.010, 1.080]", "worse in 10/10"],
+                ["finality-p50", "s", "±0.02 s", "lower is better"],
+                ["  base", "2.045 [2.010, 2.080]", "", ""],
+                ["  other", "3.090 [3.020, 3.160]", "+1.045 [1.010, 1.080]", "worse in 10/10"],
             }));
     }
 
@@ -22,11 +22,11 @@ public sealed class StackedTableTests
     {
         SummaryTable table = Table(Runs("base", 10, i => 2 + 0.01 * i), Runs("other", 6, i => 2 + 0.03 * i));
         Assert.That(table.Header[1], Is.EqualTo("median, n=10"));
-        Assert.That(table.Rows[2].Skip(1).Take(3), Is.EqualTo(new[]
+        Assert.That(table.Rows[2].Skip(1).Take(2), Is.EqualTo(new[]
         {
-            "2.075 [2.000, 2.150] (n=6)", "+0.030", "+0.050 [0.000, 0.100] (n=6)",
+            "2.075 [2.000, 2.150] (n=6)", "+0.050 [0.000, 0.100] (n=6)",
         }));
-        Assert.That(table.Rows[2][4], Does.Match(@"^inconclusive \+\d+$"));
+        Assert.That(table.Rows[2][3], Does.Match(@"^inconclusive \+\d+$"));
     }
 
     [Test]

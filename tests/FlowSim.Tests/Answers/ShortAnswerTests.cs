@@ -23,13 +23,15 @@ public sealed class ShortAnswerTests
               rollout: { waves: [50%, rest], over: 1m }
         """;
 
-    /// <summary>Asserts that a result's short answer has its conclusion, and each warning with its causes and an
-    /// affected run.</summary>
+    /// <summary>Asserts that a result's short answer has its conclusion, its bound on rare events, and each
+    /// warning with its causes and an affected run.</summary>
     internal static void AssertComplete(ScenarioResult result)
     {
         Statement statement = ResultText.Of(result);
         string said = Flat(Printed(result));
         Assert.That(said, Does.Contain(Flat(statement.Answer)));
+        foreach (string bound in statement.Notes.Where(note => Regex.IsMatch(note, "can miss|upper bound")))
+            Assert.That(said, Does.Contain(bound));
         foreach (Diagnostic warning in statement.Diagnostics.Where(one => !one.IsInAnswer))
         {
             Assert.That(said, Does.Match($@"\[{warning.Code}\]|more findings?:( \S+,)* {warning.Code}[,.]"));
@@ -46,12 +48,20 @@ public sealed class ShortAnswerTests
             Has.All.AtMost(25), output);
 
     [Test]
-    public void The_table_repeats_the_paired_change_of_the_sentence_and_no_other_difference()
+    public void Every_table_repeats_the_paired_change_of_the_sentence_and_no_other_difference()
     {
         // The medians differ by 1 s, and the median pair by 2 s.
         double[] before = [5, 5, 5, 5, 6, 6, 6, 8, 8, 8], after = [3, 3, 3, 3, 5, 5, 5, 6, 6, 6];
-        string said = Printed(SetEvaluation.Of(Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
-            Runs("new", 10, seed => [(P50, after[seed])]))));
+        JudgedStudy judged = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
+            Runs("new", 10, seed => [(P50, after[seed])]));
+        ScenarioResult result = SetEvaluation.Of(judged);
+        SummaryTable[] tables =
+            [ResultText.Of(result).Tables[0], StackedTable.Of(judged, _ => true), CompareTable.Of(judged, _ => true)];
+        foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
+            .Append([MarginRow.Of(judged.Metrics.First(one => one.Metric.Name is P50)).Cells[0].Text]))
+            Assert.That(cells, Has.One.StartsWith("-2.00").And.None.StartsWith("-1.00"));
+        string said = Printed(result);
+        Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
         Assert.That(said, Does.Contain("by 2.00 s").And.Match(@"new +5.00 s +-2.00 s \(").And.Not.Contain("1.00 s"));
     }
 
@@ -87,6 +97,9 @@ public sealed class ShortAnswerTests
         string story = tiny.AsTyped("run", "--workers", "1", "--set", "rolling", "--seed", "1").Output;
         Assert.That(story, Does.Match(@"\?\n\w+ stopped .* because .* block \d+")
             .And.Match(@"\n +\d+ s  \w+-00\d.* at block \d+").And.Contain("[halt]"));
+        using Tiny calm = new(Study);
+        Assert.That(calm.AsTyped("run", "--workers", "1", "--set", "protocol-version", "--seed", "1").Output,
+            Does.Contain("?\nNo node diverged in 1 run"));
         (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0 by construction .* 0/3")
             .And.Match(@"rolling \(node by node\) +≥?\d+% \(\d+-\d+\).* [1-3]/3")

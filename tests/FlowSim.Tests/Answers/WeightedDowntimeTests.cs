@@ -22,7 +22,7 @@ public sealed class WeightedDowntimeTests
         DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Of(judged), judged,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
         Assert.That(text.Changes().Single(), Does.StartWith("The best change to flow-go is ideal, with 0.5 min")
-            .And.Contain("which beats slow. Its paired difference from fast is -9.5 min"));
+            .And.Contain("which beats slow. Its paired difference from fast is -10 min"));
     }
 
     /// <summary>The lines 1,800 and 6,000 p cross at 0.3, and c's line 900 + 3,300 p is never the lowest.</summary>

@@ -48,6 +48,18 @@ public sealed class RuleHostTests
     }
 
     [Test, Long]
+    public void The_templates_answer_fits_in_25_lines()
+    {
+        using Written files = new();
+        New(files);
+        Install(files, "host");
+        Compile(files, File.ReadAllText(files.PathOf("s.cs")));
+        string answer = Dotnet(files, "host.dll", "run", "s.yaml");
+        Answers.ShortAnswerTests.AssertFits(answer);
+        Assert.That(answer, Does.Contain("shipped").And.Contain("lower-gain").And.Contain("no-integrator"));
+    }
+
+    [Test, Long]
     public void A_host_that_was_compiled_against_040_passes_its_check()
     {
         using Released.Release then = new(Released.Release.Sixth);
