@@ -260,14 +260,23 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
     /// </summary>
     internal int Censored { get; private init; }
 
+    /// <summary>The rate as reports give it, with an upper limit that allows for the censored cases.</summary>
+    internal Estimate? Shown => WorstHigh > Rate?.High ? Rate with { High = WorstHigh.Value } : Rate;
+
+    private double? WorstHigh { get; init; }
+
     /// <summary>Computes the pooled rate over runs.</summary>
     /// <param name="runs">Each run's numerator and denominator.</param>
     /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
     internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs, bool[]? halted = null) =>
-        new(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs))
+        new Frequency(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs))
         {
             Censored = runs.Where((_, i) => halted?[i] is true).Sum(run => run.Cases - run.Events),
-        };
+        }.AtWorst([.. runs.Select((run, i) => halted?[i] is true ? (run.Cases, run.Cases) : run)]);
+
+    /// <summary>Adds the upper limit that holds if all censored cases have the event.</summary>
+    internal Frequency AtWorst((int Events, int Cases)[] runs) =>
+        runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Of(runs)!.High };
 
     /// <summary>The share of runs with an event.</summary>
     /// <param name="runs">Whether each run has it.</param>

@@ -64,11 +64,15 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
     }
 
     internal static KindRate Pooled(CaseKind kind, IReadOnlyList<WindowedCase> cases) => new(kind,
-        Frequency.Of([.. cases.Where(one => one.IsCounted).GroupBy(one => one.Run)
-            .Select(run => (run.Count(one => one.Outcome == CaseOutcome.Diverged), run.Count()))]),
+        Frequency.Of(ByRun(cases, CaseOutcome.Diverged))
+            .AtWorst(ByRun(cases, CaseOutcome.Diverged, CaseOutcome.Censored)),
         cases.Count(one => one.Outcome == CaseOutcome.Censored),
         cases.Count(one => one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved))
     { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
+
+    private static (int, int)[] ByRun(IReadOnlyList<WindowedCase> cases, params CaseOutcome[] events) =>
+        [.. cases.Where(one => one.IsCounted).GroupBy(one => one.Run)
+            .Select(run => (run.Count(one => events.Contains(one.Outcome)), run.Count()))];
 
     /// <summary>
     /// Returns <c>reason</c>, which says why a rate must be zero, or null if the runs contradict it. They can, because

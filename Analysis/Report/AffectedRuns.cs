@@ -16,7 +16,7 @@ internal static class AffectedRuns
     public static Occurrence Added(string code, Occurrence one, ScenarioResult result) =>
         (one.IsIn ?? TestOf(code, one.Evidence)) is not { } isIn ? one : one with
         {
-            Runs = [.. result.Samples.Where(sample => sample.Scope == one.Scope
+            Runs = [.. result.Samples.Where(sample => sample.Scope == result.AsSampled(one.Scope)
                 || sample.Scope with { Set = null } == one.Scope).SelectMany(sample => sample.Runs).Where(isIn)],
         };
 

@@ -40,8 +40,10 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         if (warnsFirst) Warn(screen, counted, _ => null);
         if (table is not null) KeyTableWriter.Write(text, table, width, hasBars: columns is not null);
         foreach (string line in story?.Gist(StoryLines, width) ?? []) text.Write($"{line}\n");
-        foreach (string remark in story is null ? Remarks(result, statement) : ExpectationText.Tally(result))
-            Line(remark);
+        foreach (Diagnostic note in screen.Rest.Where(one => table is { OmitsDivergence: true }
+            && one is { IsInAnswer: true, Concern: Concern.Divergence })) Line(note.Line, Tone.Bad);
+        foreach (string remark in story is null ? Remarks(result, statement)
+            : ExpectationText.Tally(result).Append(Premise(result))) Line(remark);
         if (!warnsFirst) Warn(screen, counted, Mention);
 
         // Beside a story or a table of harms, other warnings about runs need only their codes and counts.
@@ -55,10 +57,13 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
 
     private static bool IsGrave(Diagnostic warning) => warning.Severity is FindingSeverity.Critical;
 
+    private static string Premise(ScenarioResult result) =>
+        result.Premise ?? (result.Divergence?.Assumptions is [var only] ? only : "");
+
     private IEnumerable<string> Remarks(ScenarioResult result, Statement statement) =>
     [
         .. statement.Details.Except(statement.Minor, StringComparer.Ordinal), .. statement.Caveats,
-        result.Premise ?? (result.Divergence?.Assumptions is [var only] ? only : ""),
+        Premise(result),
         statement.Drawbacks.Count == 0 ? ""
             : DrawbackSummary.BesideTable(new ArmLabels(result).Labelled(), width) ?? "",
     ];

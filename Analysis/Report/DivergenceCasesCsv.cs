@@ -99,7 +99,7 @@ public static class DivergenceRatesCsv
         new("total", "The denominator.", row => row.Frequency.Total),
         new("rate", "Their ratio.", row => row.Frequency.Rate?.Value),
         new("low95", "The lower end of its 95% confidence interval, clustered by run.", row => row.Frequency.Rate?.Low),
-        new("high95", "The upper end.", row => row.Frequency.Rate?.High),
+        new("high95", "The upper end, if no censored case diverges.", row => row.Frequency.Rate?.High),
         new("censored", "Cases in the denominator that might still have diverged; empty for nodes and runs.",
             row => row.Kind?.Censored.ToString(CultureInfo.InvariantCulture)),
         new("uncounted", "Events in the window whose outcome is `already-diverged` or `not-observed`.",

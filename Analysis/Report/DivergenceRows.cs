@@ -51,6 +51,9 @@ internal static class DivergenceRows
 {
     public const string ByConstruction = "by construction";
 
+    /// <summary>The narrow cell for a zero by construction, and the note that explains it.</summary>
+    public const string Zero = "0†", ZeroNote = $"† Zero {ByConstruction}.";
+
     /// <summary>
     /// Replaces the divergence rate of nodes on the old version when it would duplicate the rate of upgraded nodes.
     /// </summary>

@@ -175,7 +175,7 @@ public static class DivergenceTable
     internal static string Stuck(KindRate rate) => Invariant($"{rate.Stuck} stuck");
 
     private static string Cell(DivergenceResult result, Frequency frequency) =>
-        frequency.Rate is not { } rate ? None
+        frequency.Shown is not { } rate ? None
         : Counts(frequency)
             + (HasRates(result) ? $" = {Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})" : "")
             + Star(frequency);

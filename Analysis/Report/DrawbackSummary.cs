@@ -54,7 +54,7 @@ internal static class DrawbackSummary
             { Contrast.Compared: ({ } value, { } reference) } =>
                 $"{amounts.Called} {Digits.Censored(amounts.Number(value.Value), value.Censoring)} vs "
                 + Digits.Censored(amounts.Text(reference.Value), reference.Censoring)
-                + (contrast.Reference.Equals(result.Sets[0], StringComparison.Ordinal) ? ""
+                + (result.Sets is [var first, _] && contrast.Reference.Equals(first, StringComparison.Ordinal) ? ""
                     : $" with {contrast.Reference}"),
             _ => $"worse {amounts.Called}",
         } + Digits.Under(contrast, result)

@@ -52,7 +52,7 @@ internal sealed class HarmColumns(ScenarioResult result, Statement statement, Ro
             own.FirstOrDefault()?.OfRuns ?? runs.Length);
     }
 
-    private (string, string) KeyOf(FindingScope scope) => KeyOf((scope.Set ?? "", scope.Condition));
+    private (string, string) KeyOf(FindingScope scope) => KeyOf((scope.Set ?? "", result.AsSampled(scope).Condition));
 
     private (string, string) KeyOf((string Set, string? Condition) sample) =>
         (sample.Set, sample.Condition ?? result.Conditions[0]);

@@ -27,15 +27,19 @@ internal static class KeyMetricText
     public static string Schedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);
-        if (runs.Count(Harm.EndsHalted) is > 0 and var halted) return Invariant($"halts in {halted} of {runs.Length}");
+        double? pooled = ScheduleDrift.Of(runs);
+        IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
+        string side = (pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name])) < 0 ? "early" : "late";
+        string? drift = pooled is { } mean && HarmFindings.IsTypical(mean, runs)
+            ? $"{Digits.Percent(Math.Abs(mean))} {side} (mean)"
+            : null;
+        if (runs.Count(Harm.EndsHalted) is > 0 and var halted)
+            return (drift is null ? "" : $"{drift}, ") + Invariant($"halts in {halted} of {runs.Length}");
+        if (drift is not null) return drift;
         if (runs.Any(run => run[ScheduleDrift.Drift.Name] is null && run[ScheduleDrift.OffSchedule.Name] is not null))
             return "run too short";
-        if (result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate is not { Value: var median }) return "-";
-        double? pooled = ScheduleDrift.Of(runs);
-        string side = (pooled ?? median) < 0 ? "early" : "late";
-        return pooled is null && median == 0 ? OnTime
-            : pooled is { } drift && HarmFindings.IsTypical(drift, runs)
-                ? $"{Digits.Percent(Math.Abs(drift))} {side} (mean)"
+        return median is null ? "-"
+            : pooled is null && median is { Value: 0, Low: null or 0, High: null or 0 } ? OnTime
             : Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
     }
 

@@ -8,6 +8,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="sets">The sets that may be shown, the baseline first.</param>
 internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadOnlyList<string> sets)
 {
+    private const int MostNamed = 3;
+
     /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, and the best.</summary>
     public (string Set, string Condition)[] All => field ??=
     [
@@ -16,6 +18,8 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
                 .Take(MostSets(result)), StringComparer.Ordinal)
             .SelectMany(_ => result.Conditions, (set, condition) => (set, condition)),
     ];
+
+    public string[] Omitted => [.. sets.Except(All.Select(row => row.Set), StringComparer.Ordinal)];
 
     public HarmColumns Harms => field ??= new(result, statement,
         new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])]));
@@ -51,11 +55,12 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             .. overall, Column("", (set, condition) => new KeyCell(Label(set, condition))) with { IsLabel = true },
             .. values,
             .. Harms.All().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
-            Column("", Standing),
+            Column("", (set, condition) => Same(condition, RankedAt(set)) ? Standing(set) : new KeyCell("")),
         ];
         return new KeyTable(caption, [.. All.Select(row => Marked(row.Set, rowOf(row.Set)))],
             [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
-            KeyTable.More(sets.Count - All.Length / result.Conditions.Count, "set"));
+            Omitted.Length is > 0 and <= MostNamed ? [$"The report also has {DivergenceText.Joined(Omitted, "and")}."]
+                : KeyTable.More(Omitted.Length, "set"));
     }
 
     /// <summary>A table of values that hold under all conditions: a row per set, and its harms by condition.</summary>
@@ -65,7 +70,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         IEnumerable<KeyColumn> harms =
             from harm in Harms.All()
             from condition in result.Conditions
-            let cells = Under(condition, harm.Cells.Select((cell, i) => IsCancelled(All[i].Set, condition)
+            let cells = Under(condition, harm.Cells.Select((cell, i) => result.IsCancelled(All[i].Set, condition)
                 ? cell with { Text = $"{cell.Text} ({OverrideText.NotTested})" } : cell))
             where harm.Heading is HarmColumns.Halted || cells.Any(cell => cell.Tone is Tone.Bad)
             select harm with { Heading = $"{harm.Heading}: {Label("", condition)}", Cells = cells };
@@ -82,20 +87,22 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     private T[] Under<T>(string condition, IEnumerable<T> byRow) =>
         [.. byRow.Where((_, i) => Same(All[i].Condition, condition))];
 
-    private bool IsCancelled(string set, string condition) =>
-        result.Cancelled.Any(one => (one.Set, one.Variant) == (set, condition));
-
     private static int MostSets(ScenarioResult result) => Math.Max(3, KeyTable.MostRows / result.Conditions.Count);
 
     private KeyRow Marked(string set, KeyRow row) =>
         result.IsInFlowGo(set) ? row : row with { Label = row.Label + ArmLabels.NotInFlowGo };
 
     private string Label(string set, string condition) => result.Conditions is [JudgedThere.Calm] ? ""
-        : Digits.Heading(condition) + (IsCancelled(set, condition)
+        : Digits.Heading(condition) + (result.IsCancelled(set, condition)
             ? $" ({OverrideText.NotTested})"
             : result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
-                ? $" ({DowntimeText.Percent(weight.Chance)})"
+                ? $" (chance {DowntimeText.Percent(weight.Chance)})"
                 : "");
+
+    /// <summary>The condition whose row has a set's rank: the one under which it breaks a limit, if any.</summary>
+    private string RankedAt(string set) => LimitText.Of(result, set).Take(1)
+        .Where(limit => limit.State is not LimitState.Met).Select(limit => limit.Condition)
+        .Intersect(result.Conditions, StringComparer.Ordinal).FirstOrDefault(result.Conditions[0]);
 
     /// <summary>A set's rank, unless it is merely beaten, or nothing is decided.</summary>
     private KeyCell Standing(string set)

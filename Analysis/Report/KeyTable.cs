@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -18,6 +19,9 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
     /// <summary>Whether a narrow layout may leave it out.</summary>
     public bool IsOptional { get; init; }
 
+    /// <summary>The line that replaces it then; null for none.</summary>
+    public string? Substitute { get; init; }
+
     /// <summary>Whether it completes the rows' labels.</summary>
     public bool IsLabel { get; init; }
 }
@@ -36,6 +40,9 @@ internal sealed record KeyTable(
 
     /// <summary>The heading of the labels; empty for none.</summary>
     public string Corner { get; init; } = "";
+
+    /// <summary>Whether the study is about divergence, but the table may lack sets or nodes that diverged.</summary>
+    public bool OmitsDivergence { get; init; }
 
     /// <summary>The table of any kind of result; null if it has no values.</summary>
     /// <param name="statement">The result's summary. A study that does not rank sets shows its first table.</param>
@@ -59,7 +66,7 @@ internal sealed record KeyTable(
         SummaryTable table, ScenarioResult result, Statement statement, SetDescriptions descriptions)
     {
         int[] rows = [.. Enumerable.Range(0, table.Rows.Count)
-            .Where(i => i < MostRows || table.ToneOf(i) is Tone.Bad)];
+            .Where(i => i < MostRows || result.Map is not null || table.ToneOf(i) is Tone.Bad)];
         // Zeros would mislead if only omitted rows have the harm.
         IEnumerable<KeyColumn> harms = table.Samples is not { } samples ? []
             : new HarmColumns(result, statement, samples with { Rows = [.. rows.Select(i => samples.Rows[i])] }).All()
@@ -77,6 +84,11 @@ internal sealed record KeyTable(
                 .. descriptions.Noted([table])[0].Notes.Distinct(StringComparer.Ordinal),
                 .. More(table.Rows.Count - rows.Length, "row"),
             ])
-        { Corner = table.Header[0] };
+        {
+            Corner = table.Header[0],
+            OmitsDivergence = result is { Kind: StudyKind.Divergence, Arms.Count: > 1 } && table.Samples is not null
+                && (rows.Length < table.Rows.Count
+                    || MetricCatalogue.Named(ArmText.MainMetric(result)) != WindowMetrics.Diverged),
+        };
     }
 }

@@ -28,7 +28,14 @@ internal static class KeyTableWriter
         foreach (KeyCell[][] block in layout.Blocks(width)) WriteBlock(text, block);
         foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
             Line($"{row.Label}: {row.Description}");
-        foreach (string note in table.Notes) Line(note);
+        foreach (KeyColumn omitted in table.Columns.Except(layout.Table.Columns))
+        {
+            if (omitted.Substitute is { } line) Line(line);
+        }
+
+        bool hasZero = layout.Table.Columns.Any(column => column.Cells.Any(cell => cell.Text is DivergenceRows.Zero));
+        foreach (string note in table.Notes.Union(hasZero ? [DivergenceRows.ZeroNote] : [], StringComparer.Ordinal))
+            Line(note);
 
         void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
     }

@@ -99,7 +99,7 @@ internal static class MapText
         Rows = [.. Rows(map).Select(row => (string[])[row.Key, .. row.Select(cell => cell.Met.Share is { } share
             ? Invariant($"{Runs(cell)} ({100 * share.Low:0}-{100 * share.High:0}%)") : "-")])],
         Notes = Uncounted(map),
-        Samples = new RowSamples("by column",
+        Samples = new RowSamples(Tight($"{map.Cells[0].X} to {map.Cells[^1].X}"),
             [.. Rows(map).Select(row => row.Select(cell => (cell.Set, (string?)null)).ToArray())]),
     };
 

@@ -44,8 +44,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     {
         MetricEstimate[] all = [.. rows.All.Select(row => result.Find(metric, row.Set, row.Condition))
             .OfType<MetricEstimate>()];
-        // Errors of opposite signs cancel in a median, so sets are compared by absolute value.
-        bool isCompared = result.Sets.Count > 1;
+        // Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
+        bool isCompared = result.Sets.Count > 1 || !result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal);
         double? step = all.Where(one => hasBar && one.VersusBaseline is { IsSignificant: true })
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
         Digits names = new(metric, []);

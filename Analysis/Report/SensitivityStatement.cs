@@ -140,7 +140,8 @@ internal static class SensitivityStatement
         return new SummaryTable(
             Digits.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
                 + (answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share ? ": means" : ": medians"),
-            ["", isDifference ? "difference" : "value", $"shift{level}", .. isDifference ? ["verdict"] : (string[])[]],
+            ["", isDifference ? "difference" : "value", $"paired shift{level}",
+                .. isDifference ? ["verdict"] : (string[])[]],
             [
                 .. rows.Select(one => (string[])
                 [

@@ -8,8 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>How the risk of an upgrade depends on the factors of a sweep.</summary>
 internal sealed class SweepText(ScenarioResult result)
 {
-    private const string Impossible = "0†";
-
     private readonly string metric = ArmText.MainMetric(result);
 
     private readonly StudyArm[][] lines =
@@ -32,7 +30,8 @@ internal sealed class SweepText(ScenarioResult result)
     public static string[] Metrics(ScenarioResult result) =>
     [
         .. ((string[])[ArmText.MainMetric(result), WindowMetrics.Halted.Name]).Distinct(StringComparer.Ordinal).Where(
-            (metric, i) => i == 0 || result.Sets.Any(set => result.Find(metric, set)?.Estimate?.Value > 0)),
+            (metric, i) => i == 0 || result.Estimates.Any(one =>
+                one.Metric.Equals(metric, StringComparison.Ordinal) && one.Estimate?.Value > 0)),
     ];
 
     /// <summary>
@@ -69,9 +68,9 @@ internal sealed class SweepText(ScenarioResult result)
 
     public string Answer() => OfSets is not { } gap ? Trend()
         : $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(metric)))} "
-            + $"{ArmText.Value(result, metric, gap.Set)} with {gap.Set}, vs "
-            + $"{ArmText.Value(result, metric, gap.Reference)} with {gap.Reference}{Digits.Under(gap, result)}"
-            + (gap.IsSignificant ? "." : " (not significant).");
+            + $"{ArmText.Value(result, metric, gap.Set, gap.Condition)} with {gap.Set}, vs "
+            + $"{ArmText.Value(result, metric, gap.Reference, gap.Condition)} with {gap.Reference}"
+            + Digits.Under(gap, result) + (gap.IsSignificant ? "." : " (not significant).");
 
     private string Trend()
     {
@@ -88,12 +87,12 @@ internal sealed class SweepText(ScenarioResult result)
 
             return $"With {DivergenceText.Count(result.Seeds, "seed")}, {subject} the same at {Factor} "
                 + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}"
-                + (lines.All(one => one.Select(Mean).Distinct().Count() == 1) ? "." : "; see the table for the rest.");
+                + (lines.All(IsFlat) ? "." : "; see the table for the rest.");
         }
 
         string change = $"{Called} {(isPlural ? "go" : "goes")} from "
-            + $"{ArmText.Value(result, metric, ends.Reference)} at {Factor} {line[0].Factors[0].Text} to "
-            + $"{ArmText.Value(result, metric, ends.Set)} at {line[^1].Factors[0].Text}"
+            + $"{ArmText.Value(result, metric, ends.Reference, ends.Condition)} at {Factor} {line[0].Factors[0].Text}"
+            + $" to {ArmText.Value(result, metric, ends.Set, ends.Condition)} at {line[^1].Factors[0].Text}"
             + Digits.Under(ends, result) + (ends.IsSignificant ? "" : " (not significant)");
         return $"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, {change}.";
     }
@@ -140,6 +139,7 @@ internal sealed class SweepText(ScenarioResult result)
                    arm.Factors[0].Text.Equals(level, StringComparison.Ordinal))?.Set ?? "").ToArray()),
         ];
         return new SummaryTable(Digits.Capitalized(definition.Called) + CompressionText.ClockOf(result, shown)
+                + (definition == WindowMetrics.Halted ? " in the window" : "")
                 + $" by {Factor}{(conditions is [var only] ? Digits.Under(only, result, shown) : "")} "
                 + $"({(definition.IsOfWindow ? "95" : "90")}% CI)",
             ["", .. IfSeveral(""), .. levels],
@@ -150,12 +150,13 @@ internal sealed class SweepText(ScenarioResult result)
                 .. IfSeveral(Digits.Heading(row.Condition)),
                 .. row.Sets.Select(set => Cell(shown, set, row.Condition)),
             ])],
-            rows.Any(row => row.Sets.Any(set => Cell(shown, set, row.Condition) is Impossible))
-                ? [$"† Zero {DivergenceRows.ByConstruction}."]
+            rows.Any(row => row.Sets.Any(set => Cell(shown, set, row.Condition) is DivergenceRows.Zero))
+                ? [DivergenceRows.ZeroNote]
                 : [])
         {
-            Samples = new RowSamples("by column",
-                [.. rows.Select(row => row.Sets.Select(set => (set, (string?)row.Condition)).ToArray())]),
+            Samples = new RowSamples($"{levels[0]} to {levels[^1]}", [.. rows.Select(row => row.Sets
+                .Select(set => (result.IsCancelled(set, row.Condition) ? "" : set, (string?)row.Condition))
+                .ToArray())]),
         };
 
         string[] IfSeveral(string cell) => conditions.Count > 1 ? [cell] : [];
@@ -163,8 +164,8 @@ internal sealed class SweepText(ScenarioResult result)
 
     private string Cell(string shown, string set, string condition) =>
         result.Find(shown, set, condition) is not { Estimate: { } mean } one ? "-"
-        : result.Cancelled.Any(other => (other.Set, other.Variant) == (set, condition)) ? OverrideText.NotTested
-        : mean is { Statistic: Statistic.Share, High: 0 } ? Impossible
+        : result.IsCancelled(set, condition) ? OverrideText.NotTested
+        : mean is { Statistic: Statistic.Share, High: 0 } ? DivergenceRows.Zero
         : (ArmTable.Mark(one) is "" ? "" : "≥") + Cell(shown, mean);
 
     private static string Cell(string shown, IntervalEstimate mean) =>
@@ -176,8 +177,13 @@ internal sealed class SweepText(ScenarioResult result)
             })
         : $"{ArmText.Value(shown, mean.Value)} ({DivergenceTable.Percent(low)}-{DivergenceTable.Percent(high)})";
 
-    private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
+    private bool IsFlat(StudyArm[] line) => result.Conditions.All(condition =>
+        !line.DistinctBy(arm => result.Find(metric, arm.Set, condition)?.Estimate?.Value).Skip(1).Any());
 
-    private Contrast? Ends(StudyArm[] line) => result.Contrasts.FirstOrDefault(one =>
-        (one.Metric, one.Set, one.Reference) == (metric, line[^1].Set, line[0].Set));
+    /// <summary>A series' change from its first level to its last, under the condition that shows it most clearly.
+    /// </summary>
+    private Contrast? Ends(StudyArm[] line) => result.Contrasts
+        .Where(one => (one.Metric, one.Set, one.Reference) == (metric, line[^1].Set, line[0].Set))
+        .Take(Digits.IsWeighted(result, metric) ? 1 : int.MaxValue)
+        .MaxBy(one => (one.IsSignificant, Math.Abs(one.Difference?.Value ?? 0)));
 }

@@ -33,10 +33,12 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         KeyColumn[] overall =
             [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
         if (result.PrimaryMetrics is [var only] && Digits.IsWeighted(result, only) && result.Limits.Count == 0)
-            return rows.Overall(caption, RowOf, overall);
-        return rows.Table(caption, RowOf, overall,
+            return rows.Overall(caption, RowOf, overall) with { OmitsDivergence = true };
+        string[] diverged = [.. rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).Select(arm => arm.Set)];
+        KeyTable table = rows.Table(caption, RowOf, overall,
             isMain ? [nodes, .. Causes(), .. weighted[false].Select(Column)]
-                : [.. weighted[false].Select(Column), nodes with { IsOptional = true }]);
+                : [.. weighted[false].Select(Column), nodes with { IsOptional = diverged.Length == 0 }]);
+        return table with { OmitsDivergence = diverged.Intersect(rows.Omitted, StringComparer.Ordinal).Any() };
 
         KeyRow RowOf(string set) => new(
             result.Arms.Count > 0 ? set : ArmTable.ArmOf(result, set, null)?.Name ?? set,
@@ -62,18 +64,31 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         }
     }
 
-    private KeyColumn Cases(string heading, params CaseKind[] kinds) => Column(heading, arm => new KeyCell(
-        arm.Of(rates.MainRole) is null || new CaseRow(rates.MainRole, kinds, []).In(arm) is not { } rate ? ""
-        : rate is { ByConstruction: not null, Diverged.Total: > 0 } ? Counts(rate.Diverged)
-        : Rate(rate.Diverged, rate.Censored))) with
-    { IsOptional = true };
+    /// <summary>The rate of some kinds of case. If the column does not fit, its highest rate is still given.</summary>
+    private KeyColumn Cases(string heading, params CaseKind[] kinds)
+    {
+        DivergenceArm? worst = rates.Arms.Where(arm => In(arm)?.Diverged.Events > 0)
+            .MaxBy(arm => In(arm)!.Diverged.Rate!.Value);
+        return Column(heading, arm => new KeyCell(Text(arm))) with
+        {
+            IsOptional = true,
+            Substitute = worst is null ? null : $"Highest {heading}: {Text(worst)}, {worst.Name}.",
+        };
+
+        KindRate? In(DivergenceArm arm) =>
+            arm.Of(rates.MainRole) is null ? null : new CaseRow(rates.MainRole, kinds, []).In(arm);
+
+        string Text(DivergenceArm arm) => In(arm) is not { } rate ? ""
+            : rate is { ByConstruction: not null, Diverged.Total: > 0 } ? DivergenceRows.Zero
+            : Rate(rate.Diverged, rate.Censored);
+    }
 
     private KeyCell Nodes(DivergenceArm arm, bool hasBar) => arm.Of(rates.MainRole) is not { } role ? new KeyCell("-")
-        : new KeyCell(role is { ByConstruction: not null, Nodes.Total: > 0 } ? $"0 {DivergenceRows.ByConstruction}"
+        : new KeyCell(role is { ByConstruction: not null, Nodes.Total: > 0 } ? DivergenceRows.Zero
             : Rate(role.Nodes, role.Nodes.Censored))
         { Bar = hasBar ? role.Nodes.Rate?.Value : null };
 
-    private string Rate(Frequency count, int censored) => count.Rate is not { } rate ? "" : (censored > 0 ? "≥" : "")
+    private string Rate(Frequency count, int censored) => count.Shown is not { } rate ? "" : (censored > 0 ? "≥" : "")
         + (HasRates(rates) ? $"{Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})" : Counts(count));
 
     private KeyColumn Column(string heading, Func<DivergenceArm, KeyCell> cell) => rows.Column(heading,

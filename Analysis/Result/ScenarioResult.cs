@@ -288,6 +288,15 @@ public sealed record ScenarioResult
             ?? (Divergence ?? RareCause?.Samples[0].Result)?.Arms
                 .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null);
 
+    /// <summary>A finding's scope as <see cref="Samples"/> have it: a variant that runs alone is their base case.
+    /// </summary>
+    internal FindingScope AsSampled(FindingScope scope) =>
+        Scenario.EndsWith($"@{scope.Condition}", StringComparison.Ordinal) ? scope with { Condition = null } : scope;
+
+    /// <summary>Whether a set overrides a condition, so that its runs do not test it.</summary>
+    internal bool IsCancelled(string set, string condition) =>
+        Cancelled.Any(one => (one.Set, one.Variant) == (set, condition));
+
     /// <summary>Looks up an estimate; null if the result lacks it.</summary>
     /// <param name="condition">The condition; null for the base case.</param>
     public MetricEstimate? Find(string metric, string set, string? condition = null) => Estimates.FirstOrDefault(one =>

@@ -59,7 +59,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         Intervals Chart(string shown)
         {
             Digits amounts = new(shown, []);
-            return new Intervals(amounts.Called, $"{Digits.Capitalized(amounts.Called)}: {amounts.Summary}",
+            return new Intervals(amounts.Called, $"{Digits.Capitalized(amounts.Called)}"
+                    + $"{Digits.Under(result.Conditions[0], result, shown)}: {amounts.Summary}",
                 [.. own.Select((arm, i) => new Series(arm.Series, i + 1))],
             [
                 new Facet("", amounts.Axis,
@@ -140,7 +141,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         {
             int tied = ranked.Count(other => Mean(other) == Mean(arm));
             KeyNumber number = Number(arm, metric, null);
-            return new KeyNumber(which, number.Parts![1], number.Value, "")
+            return new KeyNumber(
+                which + Digits.Under(result.Conditions[0], result, metric), number.Parts![1], number.Value, "")
             {
                 Note = tied > 1 ? Invariant($"in {tied} of {ranked.Length} sets") : Marked(Name(arm), arm),
             };
@@ -223,31 +225,39 @@ internal sealed class ArmOverview(ScenarioResult result)
     {
         string[] series = [.. Arms.Select(arm => arm.Series).Distinct(StringComparer.Ordinal)];
         Digits amounts = new(shown, []);
+        string[] conditions = [.. result.Conditions.Take(Digits.IsWeighted(result, shown) ? 1 : int.MaxValue)];
         string factor = Arms[0].Factors[0].Factor;
         return new Curves(Digits.Capitalized(amounts.Called),
             $"{Digits.Capitalized(amounts.Called)} by {factor} "
                 + (MetricCatalogue.Named(shown).IsOfWindow ? "(95% CI)" : "(90% CI)"), factor,
             [.. series.Select((name, i) => new Series(Marked(name, Arms.First(arm => Same(arm.Series, name))), i + 1))],
             [
-                .. from panel in Arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
-                   select new Facet(panel.Key,
+                .. from condition in conditions
+                   from panel in Arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
+                   select new Facet(conditions.Length == 1 ? panel.Key
+                           : Digits.Heading(condition) + (panel.Key is "" ? "" : $", {panel.Key}"),
                        MetricCatalogue.Named(shown).Unit is "share" ? "share (%)" : amounts.Axis,
-                       [.. panel.GroupBy(arm => arm.Factors[0].Text, StringComparer.Ordinal).Select(Level)]),
+                       [.. panel.GroupBy(arm => arm.Factors[0].Text, StringComparer.Ordinal)
+                           .Select(level => Level(level, condition))]),
             ]);
 
-        ChartRow Level(IGrouping<string, StudyArm> arms)
+        ChartRow Level(IGrouping<string, StudyArm> arms, string condition)
         {
             (StudyArm Arm, IntervalEstimate Mean)[] known =
             [
                 .. from arm in arms
-                   let mean = result.Find(shown, arm.Set)?.Estimate
-                   where mean is not null
+                   let mean = result.Find(shown, arm.Set, condition)?.Estimate
+                   where mean is not null && !result.IsCancelled(arm.Set, condition)
                    select (arm, mean),
             ];
             return new ChartRow(arms.Key, "",
             [
                 .. known.Select(one => MarkOf(Array.IndexOf(series, one.Arm.Series), one.Arm, shown, one.Mean,
-                    $"{Name(one.Arm)}: {amounts.Called} {ArmTable.Cell(result, shown, one.Arm.Set)}.")),
+                    $"{Name(one.Arm)}{Digits.Under(condition, result, shown)}: {amounts.Called} "
+                    + $"{ArmTable.Cell(result, shown, one.Arm.Set, condition)}.") with
+                {
+                    Scenario = Same(condition, conditions[0]) ? null : $"{result.Scenario}@{condition}",
+                }),
             ]);
         }
     }

@@ -217,7 +217,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
         CaseRow? cases = null, bool isCensored = false, StructuralZero? zero = null)
     {
-        if (frequency?.Rate is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
+        if (frequency?.Shown is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
         isCensored |= frequency.Censored > 0;
         string least = isCensored ? "≥ " : "";
@@ -245,7 +245,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     private RoleDivergence RoleOf(DivergenceArm arm) =>
         arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main : Leading(result, arm);
 
-    private string? Interval(Frequency frequency) => HasRates && frequency.Rate is { } rate
+    private string? Interval(Frequency frequency) => HasRates && frequency.Shown is { } rate
         ? $"95% CI {DivergenceTable.Percent(rate.Low)} to {DivergenceTable.Percent(rate.High)}%"
         : null;
 

@@ -35,7 +35,8 @@ kinds.curves = (panel, scenario) => {
       ...points.map(({ mark, x }) => {
         const { colour } = panel.series[mark.series], hasInterval = mark.low !== null || mark.high !== null;
         return pressable(colourClass(colour), mark.story,
-          () => tell(mark.story, mark.set ? commandOf(scenario, mark.set) : ''),
+          () => tell(mark.story,
+            mark.set ? commandOf({ ...scenario, name: mark.scenario ?? scenario.name }, mark.set) : ''),
           shape('rect', { x: x - aside / 2, y: y.to, width: aside, height: y.from - y.to, class: 'field' }),
           ...hasInterval ? [shape('path', { class: 'whisker light',
             d: `M${x - 3} ${y.at(mark.low ?? -Infinity)}h6m-3 0V${y.at(mark.high ?? Infinity)}m-3 0h6` })] : [],

@@ -87,7 +87,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
     private static Point? Of(Frequency? frequency, bool isCensored = false, bool isStructural = false, int stuck = 0)
     {
         string[] stuckText = stuck > 0 ? [FormattableString.Invariant($"{stuck} stuck")] : [];
-        if (frequency?.Rate is not { } rate) return stuck > 0 ? new Point(null, stuckText[0], false, false) : null;
+        if (frequency?.Shown is not { } rate) return stuck > 0 ? new Point(null, stuckText[0], false, false) : null;
         isCensored |= frequency.Censored > 0;
         return new Point(rate,
             string.Join(", ", [DivergenceTable.Counts(frequency) + (isCensored ? "*" : ""), .. stuckText]), isCensored,

@@ -238,6 +238,8 @@ public static class Flags
                 if (name is not "stop-at-height") Unmodelled.Add(name);
                 else Warnings.Add($"--{name} is not applied; write upgrade.strategy.{StrategyFormat.StopHeight.Key}");
             }
+            else if (ParameterFormat.ConstantSettings.Any(one => one.Field.Key.Equals(name, StringComparison.Ordinal)))
+                Warnings.Add($"--{name} is ignored, as flow-go has no such flag; write it under 'constants'");
             else if (RoleFlag.Meant(name) is { } meant)
                 Warnings.Add($"unknown flag --{name} is ignored; did you mean --{meant.Name}?");
             else Others.Add(name);

@@ -151,8 +151,8 @@ internal sealed class VariedWorlds
             .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
         bool IsSame(string world) =>
             runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name], StringComparer.Ordinal);
-        NotVaried = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
-            .Distinct(StringComparer.Ordinal), .. unfit];
+        NotVaried = [.. worlds.GroupBy(world => world.Assumption, world => world.Name, StringComparer.Ordinal)
+            .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
         worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
             one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, world.Name), Ordinal)));

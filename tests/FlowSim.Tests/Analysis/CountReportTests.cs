@@ -137,7 +137,7 @@ public sealed class CountReportTests
             Is.EqualTo("mean +2.00; higher in 2, lower in 1 of 5 pairs"));
         SummaryTable stacked = StackedTable.Of(judged, metric => metric == Count);
         Assert.That(stacked.Header[1], Is.EqualTo("per run, n=5"));
-        Assert.That(stacked.Rows[2].Take(4), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "+2.00", "mean +2.00" }));
+        Assert.That(stacked.Rows[2].Take(3), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "mean +2.00" }));
     }
 
     [Test]

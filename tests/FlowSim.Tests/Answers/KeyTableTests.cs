@@ -19,6 +19,17 @@ public sealed class KeyTableTests
 
         """;
 
+    private const string Upgrade = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Who diverges?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            seeds: 1..2
+
+        """;
+
     [Test]
     public void Each_value_keeps_its_set_and_condition_at_any_width([Range(40, 100, 4)] int width)
     {
@@ -39,14 +50,7 @@ public sealed class KeyTableTests
     [Test, Long]
     public void A_sweep_counts_halts_by_level_and_condition()
     {
-        using Tiny tiny = new("""
-            format: 2
-            scenarios:
-              - name: tiny
-                question: Who diverges?
-                profile: mainnet-2026
-                nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
-                seeds: 1..2
+        using Tiny tiny = new(Upgrade + """
                 upgrade-study: { strategies: [protocol-version, rolling], rollout: { waves: [50%, rest], over: 1m } }
                 sweep: { chunks-affected: [0.001%, 100%] }
                 conditions: [ { name: down, faults: [ { crash: { role: consensus, count: 2 }, during: 50s.. } ] } ]
@@ -57,16 +61,85 @@ public sealed class KeyTableTests
     }
 
     [Test, Long]
-    public void A_map_counts_halts_by_cell()
+    public void A_sweep_finds_a_trend_that_only_a_condition_has()
     {
-        using Tiny tiny = new(Consensus + """
-                sets: [ { name: a }, { name: b, flags: --hotstuff-min-timeout=2s } ]
+        using Tiny tiny = new(Upgrade + """
+                upgrade-study: { strategies: [hcu], rollout: { over: 1m }, change: { chunks-affected: 0% },
+                                 restarts: { every: 3m } }
+                conditions: [ { name: big, upgrade-study: { change: { chunks-affected: 100% } } } ]
+                sweep: { staged: [0s, 2m] }
+            """);
+        Assert.That(Answer(tiny, "run").Replace('\n', ' '),
+            Does.Match(@"go from 0% at staged 0s to (at least )?[1-9]\d*% at 2m under condition 'big'"));
+    }
+
+    [Test, Long]
+    public void A_sweep_of_another_metric_reports_divergence_and_counts_no_untested_runs()
+    {
+        using Tiny tiny = new(Upgrade + """
+                upgrade-study: { strategies: [rolling], rollout: { waves: [50%, rest], over: 1m } }
+                conditions: [ { name: big, upgrade-study: { change: { chunks-affected: 100% } } } ]
+                decides: [wait-to-finality-p50]
+                sweep: { chunks-affected: [0.1%, 3%] }
+            """);
+        Assert.That(Answer(tiny, "run"), Does.Contain("Nodes diverged in").And.Match("big .* not tested +-, -\n"));
+    }
+
+    [Test, Long]
+    public void A_variant_that_runs_alone_has_its_causes_and_its_verifiers_timing()
+    {
+        using Tiny tiny = new(Upgrade + """
+                upgrade-study: { strategies: [hcu, rolling], rollout: { over: 1m }, verifiers: by-operator,
+                                 verifier-restarts: { before: 0s, after: 20s } }
+            """);
+        Assert.That(tiny.AsTyped("run", "--workers", "1", "--scenario", "tiny@chunks-affected=100%").Output,
+            Does.Match(@"Warning: [A-Za-z ]+\. Causes?: ").And.Contain("verifiers restart within 20 s"));
+    }
+
+    [Test]
+    public void A_censored_rate_has_the_upper_limit_of_its_worst_case()
+    {
+        (int, int)[] clean = [.. Enumerable.Repeat((0, 4), 8)];
+        var rate = Frequency.Of([(1, 4), (1, 4), .. clean], [true, true, .. clean.Select(_ => false)]);
+        double worst = Frequency.Of([(4, 4), (4, 4), .. clean]).Rate!.High;
+        Assert.That(worst, Is.GreaterThan(rate.Rate!.High));
+        Assert.That(rate.Shown, Is.EqualTo(rate.Rate with { High = worst }));
+    }
+
+    [Test]
+    public void A_column_that_does_not_fit_leaves_its_substitute([Values(40, 100)] int width)
+    {
+        KeyColumn wide = new("b", [new(new string('9', 50))]) { IsOptional = true, Substitute = "Highest b." };
+        using StringWriter text = new();
+        KeyTableWriter.Write(text, new("", [new("x", null)], [new("a", [new("1")]), wide], []), width, hasBars: false);
+        Assert.That(text.ToString(), width < 50 ? Does.Contain("Highest b.") : Does.Not.Contain("Highest"));
+    }
+
+    [Test, Long]
+    public void A_map_counts_halts_by_cell_down_to_its_last_row()
+    {
+        using Tiny tiny = new(Consensus + $$"""
+                sets: [ {{string.Join(", ", Enumerable.Range(1, 13).Select(i => $"{{ name: s{i} }}"))}} ]
                 map:
                   x: { name: offline, share: [0%, 50%], fault: { crash: { role: consensus }, during: 10s.. } }
-                  y: { name: timeout, sets: [a, b] }
+                  y: { name: set, sets: [{{string.Join(", ", Enumerable.Range(1, 13).Select(i => $"s{i}"))}}] }
                   outcome: { metric: block-rate, min: 1 }
             """);
-        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  a +2/2 \S+ +0/2 \S+ +0, 2 of 2").And.Not.Contain("runs of"));
+        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  s13 +2/2 \S+ +0/2 \S+ +0, 2 of 2"));
+    }
+
+    [Test, Long]
+    public void A_broken_limit_is_in_the_row_of_its_condition()
+    {
+        using Tiny tiny = new(Consensus.Replace("1..2", "1..5", StringComparison.Ordinal) + """
+                decides: [wait-to-finality-p50]
+                limits: [ { metric: schedule-drift, within: 1% } ]
+                conditions: [ { name: slow, faults: [ { slow-link: { extra: 150ms }, during: 0s.. } ] } ]
+                sets: [ { name: a, flags: { KI: 0.1 } }, { name: b, epoch: { target-view-time: 300ms } } ]
+            """);
+        Assert.That(Answer(tiny, "run"), Does.Match(@"\n +slow +\d+% late .* breaks limit\n")
+            .And.Contain("b did not hold").And.Contain("under 'constants'"));
+        Assert.That(tiny.Run().Output, Does.Contain("b breaks |schedule-drift| ≤ 1% under"));
     }
 
     [Test, Long]
@@ -77,7 +150,7 @@ public sealed class KeyTableTests
                 sets: [ { name: a }, { name: b, epoch: { target-view-time: 50ms } } ]
             """);
         Assert.That(Answer(tiny, "sensitivity"), Does.Contain("(b, a)").And.Match(@"\n  as assumed .* 2, 0 of 2")
-            .And.Match(@"\n  \S+=\S+ .* 2, 0 of 2"));
+            .And.Match(@"\n  placement=\S+ .* 2, 0 of 2").And.Not.Match("does not use them:.* placement"));
     }
 
     [Test, Long]

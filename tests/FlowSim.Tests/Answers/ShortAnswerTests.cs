@@ -87,7 +87,7 @@ public sealed class ShortAnswerTests
             result with { Descriptions = new Dictionary<string, string>(StringComparer.Ordinal) { ["sa"] = text } },
             columns);
         Assert.That(said.Split('\n'), Has.All.Length.AtMost(columns));
-        Assert.That(Flat(said), Does.Contain($"sa: {text}").And.Contain("3 more sets").And.Not.Contain(" sb "));
+        Assert.That(Flat(said), Does.Contain($"sa: {text}").And.Contain("also has sb, sc and sd"));
     }
 
     [Test, Long]
@@ -101,7 +101,7 @@ public sealed class ShortAnswerTests
         Assert.That(calm.AsTyped("run", "--workers", "1", "--set", "protocol-version", "--seed", "1").Output,
             Does.Contain("?\nNo node diverged in 1 run"));
         (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
-        Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0 by construction .* 0/3")
+        Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0† .* 0/3")
             .And.Match(@"rolling \(node by node\) +≥?\d+% \(\d+-\d+\).* [1-3]/3")
             .And.Contain("Assumed: 100% of chunks change.").And.Match(@"Warning: [A-Za-z ]+\. Causes?: "));
         Assert.That(notes, Does.Not.Contain("not implemented"));

@@ -40,6 +40,9 @@ public sealed class TuneCommandTests
             Assert.That(File.ReadAllText(proposals), Does.Contain("name: tuned-1").And.Not.Contain("tune:"));
         }
 
+        Assert.That(tiny.AsTyped("run").Output,
+            Does.Match($@"\n  {Recommended(tiny).Text("set")} .* recommended\n"));
+
         // Nothing is simulated again, and the course does not hang on who makes the runs.
         (_, string again, _) = tiny.Run("--workers", "2");
         Assert.That(again, Does.Contain("\n0 runs simulated"));

@@ -60,6 +60,9 @@ internal static class StudyText
             Clause("a bug affects {0}", one => one.Change.Bug is { } bug ? Share(bug.ChunksAffected) : null),
             perNode.Any(one => one is not null) ? $"nodes {string.Join(" and ", perNode.OfType<string>())}" : null,
             Clause("{0} nodes join", one => one.Joiners is { Share: > 0 } ? "new" : null),
+            Clause("hcu's verifiers restart within {0}", one => one.TimesVerifiers
+                ? Interval(one.Procedure.Restarts.Before + one.Procedure.Restarts.After)
+                : null),
         ];
         return $"Assumed: {string.Join("; ", clauses.OfType<string>())}.";
 
