@@ -166,7 +166,7 @@ internal sealed class SweepText(ScenarioResult result)
         result.Find(shown, set, condition) is not { Estimate: { } mean } one ? "-"
         : result.IsCancelled(set, condition) ? OverrideText.NotTested
         : mean is { Statistic: Statistic.Share, High: 0 } ? DivergenceRows.Zero
-        : (ArmTable.Mark(one) is "" ? "" : "≥") + Cell(shown, mean);
+        : (ArmTable.Mark(one) is "" ? "" : "≥ ") + Cell(shown, mean);
 
     private static string Cell(string shown, IntervalEstimate mean) =>
         mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }

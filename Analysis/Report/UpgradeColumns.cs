@@ -32,12 +32,12 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
             + (HasRates(rates) ? " (95% CI)" : "");
         KeyColumn[] overall =
             [.. weighted[true].Select(metric => rows.Column(metric.Called, set => Mean(metric, set, null)))];
-        if (result.PrimaryMetrics is [var only] && Digits.IsWeighted(result, only) && result.Limits.Count == 0)
-            return rows.Overall(caption, RowOf, overall) with { OmitsDivergence = true };
         string[] diverged = [.. rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).Select(arm => arm.Set)];
-        KeyTable table = rows.Table(caption, RowOf, overall,
-            isMain ? [nodes, .. Causes(), .. weighted[false].Select(Column)]
-                : [.. weighted[false].Select(Column), nodes with { IsOptional = diverged.Length == 0 }]);
+        KeyTable table =
+            result is { PrimaryMetrics: [var only], Limits.Count: 0 } && Digits.IsWeighted(result, only)
+                ? rows.Overall(caption, RowOf, diverged.Length == 0 ? overall : [.. overall, Runs()])
+                : rows.Table(caption, RowOf, overall, isMain ? [nodes, .. Causes(), .. weighted[false].Select(Column)]
+                    : [.. weighted[false].Select(Column), nodes with { IsOptional = diverged.Length == 0 }]);
         return table with { OmitsDivergence = diverged.Intersect(rows.Omitted, StringComparer.Ordinal).Any() };
 
         KeyRow RowOf(string set) => new(
@@ -48,6 +48,11 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     /// <summary>Explains a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set) => !result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set)) ? null
         : set switch { "hcu" => "stop at a height", "rolling" => "node by node", _ => null };
+
+    /// <summary>The runs in which any node diverged, for a table that has a row per set.</summary>
+    private KeyColumn Runs() => rows.Column("diverged runs (by condition)", set => new KeyCell(string.Join(", ",
+        result.Conditions.Select(condition => ArmTable.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs
+            && !result.IsCancelled(set, condition) ? (runs.Censored > 0 ? "≥" : "") + Counts(runs) : "-"))));
 
     private IEnumerable<KeyColumn> Causes()
     {

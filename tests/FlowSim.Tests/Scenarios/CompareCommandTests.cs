@@ -98,12 +98,12 @@ public sealed class CompareCommandTests
         string output = tiny.Call("compare", "--baseline", "slow", "--metrics", "view-time-p50").Output;
         string[] rows = [.. output.Split('\n').Where(line => line.StartsWith("| ", System.StringComparison.Ordinal))];
         Assert.That(rows, Has.Length.EqualTo(4));
-        Assert.That(rows[0], Does.Match(@"^\| metric +\| median, n=2 +\| difference \| paired \| verdict +\|$"));
+        Assert.That(rows[0], Does.Match(@"^\| metric +\| median, n=2 +\| paired change \| verdict +\|$"));
         Assert.That(rows[2], Does.StartWith("|   slow "));
         Assert.That(rows[1], Does.StartWith("| view-time-p50 "));
         Assert.That(rows[2], Does.StartWith("|   slow "));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),
-            Does.Match(@"\n\| metric +\| unit +\| slow \(baseline\) +\| base +\| base − slow "));
+            Does.Match(@"\n\| metric +\| unit +\| slow \(baseline\) +\| base +\| paired change "));
         Assert.That(tiny.Call("compare", "--all-metrics").Output, Does.Contain("| view-time-p50 "));
         string asked = tiny.Call("compare", "--metrics", "tx-seal-p50").Output;
         Assert.That(asked, Does.Match(@"\| tx-seal-p50 .*\n.*\n.* not measured"));
