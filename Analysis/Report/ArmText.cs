@@ -65,7 +65,7 @@ internal sealed class ArmText(ScenarioResult result)
             Tables = [.. sweep?.Tables() ?? Tables(isShort, isExplained), .. cases],
             Drawbacks = sweep is not null ? [] :
             [
-                .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
+                .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold).Distinct()], isShort),
                 .. rates.Drawbacks,
             ],
             Notes = [.. Notes(sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],

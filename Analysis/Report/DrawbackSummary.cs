@@ -20,7 +20,7 @@ internal static class DrawbackSummary
 
     private static string? Of(ScenarioResult result, int width, Predicate<Drawback> isShown)
     {
-        result = result with { Drawbacks = [.. result.Drawbacks.Where(isShown.Invoke)] };
+        result = result with { Drawbacks = [.. result.Drawbacks.Where(isShown.Invoke).Distinct()] };
         if (result.Decision is not { } decision) return null;
         string[] sets = DecisionText.Recommended(result, decision) is [_, ..] recommended ? recommended
             : [.. result.Drawbacks.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)];

@@ -212,7 +212,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         string where = Digits.Under(contrast, result);
         string story = $"{arm.Label} vs {Arms[0].Label}{where}: {ContrastText.Called(contrast)} "
             + $"{ContrastText.Values(contrast)}; {ArmTable.Difference(contrast)}.";
-        return new ChartRow(Marked(arm.Label, arm) + where, ArmTable.Gap(contrast),
+        string label = where is "" ? Marked(arm.Label, arm) : $"{arm.Label}, {Digits.Heading(contrast.Condition)}";
+        return new ChartRow(label, ArmTable.Gap(contrast),
             [MarkOf(Array.IndexOf(Arms, arm), arm, contrast.Metric, contrast.Difference!, story)])
         {
             Badge = ContrastText.Word(contrast),
