@@ -96,6 +96,19 @@ public sealed class KeyTableTests
             Does.Match(@"Warning: [A-Za-z ]+\. Causes?: ").And.Contain("verifiers restart within 20 s"));
     }
 
+    [Test, Long]
+    public void Expected_downtime_hides_no_divergence()
+    {
+        using Tiny tiny = new(Upgrade + """
+                upgrade-study: { strategies: [hcu], rollout: { over: 1m }, change: { chunks-affected: 100% },
+                                 recovery: { diagnosis: 1m } }
+                decides: [sealing-lost]
+                conditions: [ { name: early, chance: 5%, upgrade-study: { early: { execution: 1, before: 30s } } } ]
+                sets: [ { name: a }, { name: b, upgrade-study: { max-version: exact } } ]
+            """);
+        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  a .* 0/2, 2/2 .*\n  b .* 0/2, 0/2 "));
+    }
+
     [Test]
     public void A_censored_rate_has_the_upper_limit_of_its_worst_case()
     {
