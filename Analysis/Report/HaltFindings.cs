@@ -78,8 +78,7 @@ internal static class HaltFindings
 
     /// <summary>Describes the longest stall, as in <c>finalization stalled for up to 10 min</c>.</summary>
     public static string Stalled(ScenarioResult result, IEnumerable<Occurrence> ofOneLayer) =>
-        (ofOneLayer.First().Evidence.Cause is Open
-            ? $"{Finalization} stalled for {(ofOneLayer.Skip(1).Any() ? "up to" : "at least")} "
+        (ofOneLayer.First().Evidence.Cause is Open ? $"{Finalization} stalled for at least "
             : $"{ofOneLayer.First().Evidence.Cause} stalled for "
                 + (ofOneLayer.Sum(one => one.Evidence.Runs) > 1 ? "up to " : ""))
         + Length(ofOneLayer.Max(one => one.Evidence.Value!.Value))
