@@ -123,7 +123,8 @@ internal sealed class SweepText(ScenarioResult result)
     /// <remarks>If rows must be left out, the series of the conclusion come first.</remarks>
     public SummaryTable? Key() => result.Conditions.Count > 1 && Digits.IsWeighted(result, metric) ? null
         : Table(metric, result.Conditions, lines.Length * result.Conditions.Count <= KeyTable.MostRows ? BySeries
-            : BySeries.OrderByDescending(line => line.Any(arm => Compared.Contains(arm.Set, StringComparer.Ordinal))));
+            : Compared.SelectMany(set =>
+                lines.Where(line => line.Any(arm => arm.Set.Equals(set, StringComparison.Ordinal)))).Union(BySeries));
 
     /// <summary>A row per series and condition, and a column per level of the first sweep factor.</summary>
     private SummaryTable Table(string shown, IReadOnlyList<string> conditions, IEnumerable<StudyArm[]> series)
