@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
@@ -90,6 +92,12 @@ public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> R
 {
     private static readonly DurationHistogram NoFinality = new();
     private static readonly ViewSeries NoViews = new(1, []);
+
+    /// <summary>A field would change the record's equality, and outlive a change of <c>Runs</c>.</summary>
+    private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> Judged = [];
+
+    /// <summary>The symptoms of these runs, the gravest first.</summary>
+    internal IReadOnlyList<SharedSymptom> Symptoms => Judged.GetValue(Runs, Comparison.Symptoms.Of);
 
     /// <summary>Groups runs by set. Drops their view series, because a result outlives the run records.</summary>
     /// <param name="condition">Their condition; null for the base case.</param>

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The ways in which a network fails to work, the gravest first. result.json has their names.</summary>
+internal enum SymptomKind : byte
+{
+    /// <summary>Two blocks of one height were finalized.</summary>
+    Fork,
+
+    IncorrectSeal,
+
+    /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
+    Halt,
+
+    FinalizationStall,
+    ExecutionStall,
+    SealingStall,
+    CollectionStall,
+    EpochFallback,
+    UnverifiedSeals,
+    UnsealedTransactions,
+
+    /// <summary>Operators gave the upgrade up.</summary>
+    CalledOff,
+
+    /// <summary>Nodes stopped working for good.</summary>
+    StuckNodes,
+
+    /// <summary>Online nodes end far behind the chain, and do not close the gap.</summary>
+    NodesBehind,
+
+    OffSchedule,
+}
+
+/// <summary>A sign that the network did not work in a run, whatever the cause.</summary>
+/// <param name="Size">
+/// Real seconds for a stall, a halt or epoch fallback mode; blocks for seals and for the largest lag; the share of
+/// transactions; the schedule's error as a share, positive if late. Null if the kind has none, or it is unknown.
+/// </param>
+internal sealed record Symptom(SymptomKind Kind, Measurement Run, Bounded? Size = null)
+{
+    /// <summary>What halted; null for other kinds.</summary>
+    public Progression? Halted { get; init; }
+
+    /// <summary>What held the network up; null if nothing was identified or stored.</summary>
+    public Obstacle? Cause { get; init; }
+
+    /// <summary>The nodes that are stuck or behind.</summary>
+    public IReadOnlyList<string> Nodes { get; init; } = [];
+
+    /// <summary>Whether a graver symptom of the run explains it, as a halt explains unsealed transactions.</summary>
+    public bool IsConsequence { get; init; }
+
+    /// <summary>Whether time compression may have shortened it by an unknown amount.</summary>
+    public bool IsUnderstated { get; init; }
+}
+
+/// <summary>The runs of a sample that have one kind of symptom.</summary>
+/// <param name="Each">The symptom of each affected run; at least one.</param>
+/// <param name="OfRuns">The size of the sample.</param>
+internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<Symptom> Each, int OfRuns)
+{
+    /// <summary>The largest.</summary>
+    public Symptom Worst => Each.MaxBy(one => Math.Abs(one.Size?.Value ?? 0))!;
+
+    /// <summary>Whether graver symptoms explain it in every affected run.</summary>
+    public bool IsConsequence => Each.All(one => one.IsConsequence);
+}

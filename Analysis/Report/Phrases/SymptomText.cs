@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The wording of symptoms, for sentences and table cells.</summary>
+internal static class SymptomText
+{
+    public const string Heading = "symptoms", None = "none", NotStored = "not stored";
+
+    /// <summary>A symptom's name in cells and lists.</summary>
+    public static string Noun(SymptomKind kind) => kind switch
+    {
+        SymptomKind.Fork => "forks",
+        SymptomKind.IncorrectSeal => "incorrect seals",
+        SymptomKind.Halt => "halts",
+        SymptomKind.FinalizationStall => "finalization stalls",
+        SymptomKind.ExecutionStall => "execution stalls",
+        SymptomKind.SealingStall => "sealing stalls",
+        SymptomKind.CollectionStall => "collection stalls",
+        SymptomKind.EpochFallback => "EFM",
+        SymptomKind.UnverifiedSeals => "unverified seals",
+        SymptomKind.UnsealedTransactions => "unsealed transactions",
+        SymptomKind.CalledOff => "called off",
+        SymptomKind.StuckNodes => "stuck nodes",
+        SymptomKind.NodesBehind => "nodes behind",
+        SymptomKind.OffSchedule => "off schedule",
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>. It leaves out mere consequences.</summary>
+    public static string Cell(ScopedRuns sample)
+    {
+        if (sample.Symptoms.Count == 0) return sample.Runs.All(Symptoms.AreStored) ? None : NotStored;
+        return string.Join(", ", sample.Symptoms.Where(one => !one.IsConsequence)
+            .Select(one => Invariant($"{Noun(one.Kind)} {one.Each.Count}/{one.OfRuns}")));
+    }
+
+    /// <summary>What happened, as a clause in lower case: <c>finalization stalled for up to 10 min</c>.</summary>
+    public static string Clause(SharedSymptom symptom)
+    {
+        Bounded size = symptom.Worst.Size ?? 0;
+        string upTo = symptom.Each.Count > 1 ? "up to " : "";
+        return symptom.Kind switch
+        {
+            SymptomKind.Fork => "two blocks of one height were finalized",
+            SymptomKind.IncorrectSeal => "an incorrect result was sealed",
+            SymptomKind.Halt => $"{Halted(symptom)} halted",
+            SymptomKind.FinalizationStall => Stalled("finalization"),
+            SymptomKind.ExecutionStall => Stalled("execution"),
+            SymptomKind.SealingStall => Stalled("sealing"),
+            SymptomKind.CollectionStall => Stalled("collection"),
+            SymptomKind.EpochFallback => "the network entered epoch fallback mode (EFM)",
+            SymptomKind.UnverifiedSeals => "blocks were sealed without verification",
+            SymptomKind.UnsealedTransactions => $"{upTo}{Digits.Percent(size.Value)} of transactions were not sealed",
+            SymptomKind.CalledOff => "the upgrade was called off",
+            SymptomKind.StuckNodes => "nodes were stuck for good",
+            SymptomKind.NodesBehind => $"nodes fell {upTo}{Count((int)size.Value, "block")} behind",
+            SymptomKind.OffSchedule => "the epoch ran off schedule",
+            _ => throw new ArgumentOutOfRangeException(nameof(symptom)),
+        };
+
+        string Stalled(string stage) =>
+            $"{stage} stalled for {(size.Bound is Bound.None ? upTo : "at least ")}{HaltFindings.Length(size.Value)}";
+    }
+
+    /// <summary>A clause with its runs and condition: <c>sealing halted in 3 of 4 runs under outage</c>.</summary>
+    public static string InRuns(ScenarioResult result, ScopedSymptom one) => Clause(one.Symptom)
+        + (one.Symptom.OfRuns > 1 ? Invariant($" in {one.Symptom.Each.Count} of {one.Symptom.OfRuns} runs") : "")
+        + FindingText.Where(result, one.Scope);
+
+    private static string Halted(SharedSymptom halts) => halts.Each.Select(one => one.Halted).Distinct().ToArray() switch
+    {
+        [Progression.Finalization] => "finalization",
+        [Progression.Sealing] => "sealing",
+        _ => "finalization or sealing",
+    };
+}

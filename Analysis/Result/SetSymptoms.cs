@@ -1,0 +1,31 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A kind of symptom in the runs of one set under one condition.</summary>
+internal sealed record ScopedSymptom(FindingScope Scope, SharedSymptom Symptom);
+
+/// <summary>Compares the symptoms of a result's sets. A symptom that all sets have counts against none.</summary>
+internal static class SetSymptoms
+{
+    extension(ScenarioResult result)
+    {
+        /// <summary>A set's symptoms under all conditions, the gravest first.</summary>
+        public IEnumerable<ScopedSymptom> SymptomsOf(string set) =>
+            from sample in result.Samples
+            where set.Equals(sample.Scope.Set, StringComparison.Ordinal)
+            from symptom in sample.Symptoms
+            orderby symptom.Kind
+            select new ScopedSymptom(sample.Scope, symptom);
+
+        /// <summary>Whether every set has this kind of symptom under the same condition.</summary>
+        public bool AllSetsHave(ScopedSymptom symptom) => result.Samples
+            .Where(rival => rival.Scope with { Set = null } == symptom.Scope with { Set = null })
+            .All(rival => rival.Symptoms.Any(one => one.Kind == symptom.Symptom.Kind));
+
+        /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
+        /// </summary>
+        public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
+            result.SymptomsOf(set).Where(one => !result.AllSetsHave(one));
+    }
+}
