@@ -61,7 +61,7 @@ public sealed class BriefCommand(
                         is { Code: ExitCode.Ok } ? compared.Scenarios : null),
             };
             if (order.Comparison is null) return compared!.Code;
-            output.Write($"Simulating the best procedure, {order.Comparison.Best.Name}, with all nodes.\n");
+            output.Write($"Simulating the chosen procedure, {order.Comparison.Best.Name}, with all nodes.\n");
         }
 
         IReadOnlyList<Rehearsal> rehearsals = order.Playbook.Rehearsals(order.Rehearsed);

@@ -163,6 +163,10 @@ public sealed partial record BriefOrder(
     /// <summary>These inputs as simulated: a restart window over 4 h is compressed to 30 min.</summary>
     public BriefOrder Rehearsed => IsShort ? this : this with { Window = SimDuration.FromSeconds(1800) };
 
+    /// <summary>The part of a spork's wait for the root snapshot that is not simulated. Every delay includes it.
+    /// </summary>
+    internal SimDuration Skipped => Playbook is BySpork ? Window - Rehearsed.Window : SimDuration.Zero;
+
     /// <summary>Whether the restart window is simulated at its real length.</summary>
     public bool IsShort => Window <= SimDuration.FromSeconds(4 * 3600);
 

@@ -1,7 +1,5 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
@@ -41,8 +39,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                     + $"Node list: {Path.GetFileName(inventory.File)}.",
             .. order.IsShort ? (string[])[] :
             [
-                $"The window of {Words.Time(order.Window)} is simulated as {Words.Time(order.Rehearsed.Window)}, so "
-                    + "more nodes are offline at a time than in reality.",
+                $"The window of {Words.Time(order.Window)} is simulated as {Words.Time(order.Rehearsed.Window)}, "
+                    + (order.Playbook is BySpork ? "and the rest is added to every delay."
+                        : "so more nodes are offline at a time than in reality."),
             ],
             .. order.Epoch?.Notes ?? [],
             .. order.HasUsualKeys ? (string[])[] :
@@ -110,10 +109,18 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 + "does not change them." + (inventory.IsDone ? " To downgrade them, use --strategy rolling." : "");
     }
 
-    /// <summary>What opens an HCU's runbook if the plan itself halted; otherwise empty.</summary>
-    public string Warning => order.Playbook is not ByHeight || Planned.Stuck == 0 ? ""
-        : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}"
-            + (order.Timing.Drains ? ". " : "; try --procedure drain. ");
+    /// <summary>What opens the runbook if the plan itself halted or had other symptoms; otherwise empty.</summary>
+    public string Warning
+    {
+        get
+        {
+            string advice = order.Playbook is ByHeight && !order.Timing.Drains ? "; try --procedure drain" : "";
+            string halts = Planned.Stuck == 0 ? ""
+                : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
+            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms, order);
+            return others.Length == 0 ? halts : $"{halts}{others} ";
+        }
+    }
 
     private Outcome Planned => outcomes[0];
 
@@ -177,10 +184,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
             order.Comparison?.Share == order.ChunkShare ? order.Comparison : null);
 
-    private SheetPart Halt() => new(MayHalt, HarmText.Inserted(
-        Risk?.Text ?? (order.IsShort
-            ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
-            : new LongAnswer(order, Planned, checks).Text), Planned.OtherHarms))
+    private string HaltAnswer => Risk?.Text ?? (order.IsShort
+        ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
+        : new LongAnswer(order, Planned, checks).Text);
+
+    private SheetPart Halt() => new(MayHalt,
+        $"{SymptomSentences.Under("As planned", Planned.OtherSymptoms, order)} {HaltAnswer}".TrimStart())
     {
         IsSimulated = order.IsShort || order.Playbook is BySpork or ByHeight || Planned.Stuck > 0,
     };
@@ -280,11 +289,13 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     /// The runbook's section for runs that compress days into minutes. Such runs serve only to compare variants of the
     /// plan.
     /// </summary>
-    private SheetPart Packed() => Hangs() with
+    /// <remarks>A spork's delays are converted to real time instead, since one wait ends them.</remarks>
+    private SheetPart Packed() => order.Playbook is BySpork ? Hangs() : Hangs() with
     {
         Question = $"What do runs of {Words.Time(order.Rehearsed.Window)} show?",
-        Answer = $"They compress {Words.Time(order.Window)} into {Words.Time(order.Rehearsed.Window)}. Use them only "
-            + "to compare the rows: they predict neither the real delays nor rare events.",
+        Answer = string.Join(' ', VariantSymptoms().Prepend(
+            $"They compress {Words.Time(order.Window)} into {Words.Time(order.Rehearsed.Window)}. Use them only to "
+            + "compare the rows: they predict neither the real delays nor rare events.")),
     };
 
     /// <summary>Tabulates the simulated variants of the plan, and names those with the largest impact.</summary>
@@ -297,13 +308,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             + (one.Runs.Where(Outcome.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
                 ? "the network still waits for stopped nodes at the end of "
                 : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
-        turns.AddRange(others.Where(other => other.OtherHarms.Length > 0 && (Planned.OtherHarms.Length == 0
-                || Harm.Of(other.Runs).Except([Harm.Halt, .. Harm.Of(Planned.Runs)]).Any()))
-            .Select(other => $"{other.Rehearsal.If}, {other.OtherHarms}."));
+        turns.AddRange(VariantSymptoms());
         if (!stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
-                ? $"the network is back to normal after {late.HalfText(DivergenceMetrics.NormalAfter)} instead of "
-                    + $"{Planned.HalfText(DivergenceMetrics.NormalAfter)}."
+                ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
                 : "the network is not back to normal when the runs end."));
         return new SheetPart("What would change these answers?",
             turns.Count == 0 ? "None of the simulated variants." : string.Join(" ", turns))
@@ -316,8 +324,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 [
                     outcome == Planned ? "As planned" : outcome.Rehearsal.If,
                     FormattableString.Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
-                    outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter),
-                    outcome.HalfText(DivergenceMetrics.NormalAfter),
+                    outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter, order.Skipped), BackAfter(outcome),
                     FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
                         .Distinct(StringComparer.Ordinal).Count()}"),
                 ]),
@@ -325,6 +332,14 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             IsSimulated = true,
         };
     }
+
+    /// <summary>A sentence for each variant that has a kind of symptom that the plan lacks.</summary>
+    private IEnumerable<string> VariantSymptoms() => outcomes
+        .Where(variant =>
+            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
+        .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms, order));
+
+    private string BackAfter(Outcome outcome) => outcome.HalfText(DivergenceMetrics.NormalAfter, order.Skipped);
 
     private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 
@@ -338,44 +353,4 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private SheetPart Check() => new("What to check beforehand?", "") { Points = checks.All };
 
     private static string Date(DateTime at) => at.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
-}
-
-/// <summary>Answers whether the network halts, covering planned stops, temporary stalls and permanent halts.</summary>
-/// <param name="planned">The outcome of the planned upgrade.</param>
-/// <param name="isStop">Whether the plan stops all nodes, as in a spork.</param>
-/// <param name="certain">A failure predicted without simulation, which leads the answer; null if there is none.</param>
-public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
-{
-    private readonly int n = planned.Runs.Count;
-    private readonly double[] pauses = [.. planned.Pauses.Order()];
-
-    /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
-    public string Text => string.Join(' ', ((string[])[certain ?? Gist(), Paused(), Halted(), Unsealed(), Never()])
-        .Where(sentence => sentence.Length > 0));
-
-    private string Gist() =>
-        isStop ? pauses.Length > 0
-            ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
-            : "Yes, as planned."
-        : planned.Halted > 0 ? "Possibly, and without recovering."
-        : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
-        : pauses.Length == n ? "Yes, temporarily."
-        : pauses.Length > 0 ? "Possibly, but only temporarily."
-        : "No, if all goes as planned.";
-
-    private string Paused() => pauses.Length == 0 || isStop ? ""
-        : pauses.Length == n
-            ? $"Finalization stalls for {Words.Time(Median.Of(pauses, "s")!.Value)} (median), then resumes."
-            : $"{In(pauses.Length)} finalization stalled for up to {Words.Time(pauses[^1])}, then resumed.";
-
-    private string Halted() => planned.Halted == 0 ? ""
-        : $"{In(planned.Halted)} finalization halted and had not resumed by the end.";
-
-    private string Unsealed() => planned.Unsealed == 0 ? ""
-        : $"{In(planned.Unsealed)} sealing halted and had not resumed by the end.";
-
-    private string Never() => isStop || pauses.Length + planned.Halted > 0 ? ""
-        : $"Finalization never stalled in {Words.Count(n, "run")}; rare halts may have been missed.";
-
-    private string In(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(n, "run")}");
 }

@@ -22,13 +22,9 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
     /// A sentence on a spork's downtime: the user's window for preparing the root snapshot, plus the simulated restart
     /// time. The restart time does not depend on the window's length.
     /// </summary>
-    private string Stop()
-    {
-        double[] after = [.. planned.Pauses.Select(pause => pause - order.Rehearsed.Window.TotalSeconds)];
-        return after.Length == 0 ? $"Yes, as planned: no new blocks for more than {window}."
-            : "Yes, as planned: no new blocks for about "
-                + $"{Words.Time(order.Window.TotalSeconds + Median.Of(after, "s")!.Value)}.";
-    }
+    private string Stop() => Median.Of([.. planned.Pauses], "s") is { } pause
+        ? $"Yes, as planned: no new blocks for about {Words.Time(pause.Value + order.Skipped.TotalSeconds)}."
+        : $"Yes, as planned: no new blocks for more than {window}.";
 
     private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
         + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")} with ")

@@ -45,7 +45,9 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
                 $"{one.Name}{(one == Best ? " (this plan)" : "")}: verifiers restart {one.Text}",
                 .. Of(one).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
                     + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
-                    + (cell.Unverified > 0 ? Invariant($"; unverified seals in {cell.Unverified}") : "")),
+                    + string.Concat(cell.Symptoms
+                        .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
+                        .Select(symptom => Invariant($"; {SymptomText.Noun(symptom.Kind)} in {symptom.Each.Count}")))),
             ]),
         ],
         Points = Precautions is not { } stressed ? [] :
@@ -98,18 +100,40 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         select Minus(own.Downtimes(share, outage), Cells.Where(cell => cell.Strain == own.Strain)
             .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
 
-    private IEnumerable<string> Verdict()
+    private string Lead()
     {
         double regret = MostRegret(Best, Shares);
-        string verdict = Timings.Except(Eligible).Any()
-            ? $"No procedure halts or seals unverified blocks in fewer runs than '{Best.Name}'."
-                + (regret < 1 ? "" : $" It loses at most {Words.Time(regret)} more than the fastest.")
-            : regret < 1 ? $"'{Best.Name}' loses the least time under each of the four conditions."
-            : $"Under each of four conditions, '{Best.Name}' loses at most {Words.Time(regret)} more than the best "
+        if (Timings.Except(Eligible).Any())
+        {
+            return $"No procedure halts or seals unverified blocks in fewer runs than '{Best.Name}'."
+                + (regret < 1 ? "" : $" It loses at most {Words.Time(regret)} more than the fastest.");
+        }
+
+        return regret < 1 ? $"'{Best.Name}' loses the least time under each of the four conditions."
+            : $"Under each of four conditions, '{Best.Name}' loses at most {Words.Time(regret)} more than the fastest "
                 + "procedure there, and no other stays as close.";
-        Analysis.Measures.Measurement[] runs = [.. Of(Best).SelectMany(cell => cell.Runs)];
-        string[] harms = [.. Harm.Of(runs).Select(harm => HarmText.InRuns(harm, runs.Count(harm.IsIn), runs.Length))];
-        yield return HarmText.Inserted(verdict, harms.Length == 0 ? "" : $"it {Words.List(harms)}");
+    }
+
+    /// <summary>
+    /// A sentence for each kind of symptom of the chosen procedure, under the condition where it is most frequent. A
+    /// condition under which a rival avoids the symptom takes precedence.
+    /// </summary>
+    private IEnumerable<string> SymptomsOfBest() =>
+        from cell in Of(Best)
+        from symptom in cell.Symptoms
+        where !symptom.IsConsequence
+        let spared = Cells.Where(rival => rival.Strain == cell.Strain && !rival.Has(symptom.Kind))
+            .Select(rival => $"'{rival.Timing.Name}'").ToArray()
+        group (cell.Strain, Symptom: symptom, Spared: spared) by symptom.Kind into same
+        orderby same.Key
+        let worst = same.MaxBy(one => (one.Spared.Length > 0, one.Symptom.Each.Count, one.Symptom.Worst.Size?.Value))
+        select $"With '{Best.Name}', {SymptomSentences.Clause(worst.Symptom)} {worst.Strain.Where}"
+            + (worst.Spared.Length > 0 ? $", unlike with {Words.List(worst.Spared)}." : ", as with every procedure.");
+
+    private IEnumerable<string> Verdict()
+    {
+        yield return Lead();
+        foreach (string sentence in SymptomsOfBest()) yield return sentence;
         if (Rivals.Select(one => $"'{one.Name}'").ToArray() is [_, ..] open)
             yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(open)}.";
         if (Shares.Length > 1)

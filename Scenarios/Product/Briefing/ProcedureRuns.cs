@@ -14,6 +14,8 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
 
     public Frequency Halts => Frequency.OfRuns(Runs.Select(HasHalted));
 
+    public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Of(Runs);
+
     /// <summary>The runs that sealed a block without approvals.</summary>
     public int Unverified => Runs.Count(Outcome.IsUnverified);
 
@@ -23,6 +25,8 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, Strain Strain, IRead
 
     /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
     public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
+
+    public bool Has(SymptomKind kind) => Symptoms.Any(symptom => symptom.Kind == kind);
 
     /// <summary>The probability of a halt, with its confidence interval.</summary>
     public Estimate Risk(double share) =>

@@ -130,13 +130,10 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     /// <summary>The number of runs that did not recover.</summary>
     public int Stuck => Halted + Unsealed;
 
-    /// <summary>The harms that <see cref="Stuck"/> does not count, as a clause; empty for none.</summary>
-    internal string OtherHarms => Harm.All
-        .Select(harm => (Harm: harm, Runs: harm.In(Runs).Count(run => !(harm == Harm.Halt && IsStuck(run)))))
-        .Where(one => one.Runs > 0).Select(one => HarmText.InRuns(one.Harm, one.Runs, Runs.Count))
-        .Concat(Frequency.OfRuns(Runs.Select(IsUnverified)) is { Events: > 0 } some
-            ? [$"seals blocks unverified in {HaltRisk.Runs(some)}"] : []).ToArray()
-        is [_, ..] harms ? $"the network {Words.List(harms)}" : "";
+    /// <summary>The symptoms that <see cref="Stuck"/> does not count, without mere consequences.</summary>
+    internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Of(Runs)
+        .Select(shared => shared with { Each = [.. shared.Each.Where(one => !IsCountedAsStuck(one))] })
+        .Where(shared => shared.Each.Count > 0 && !shared.IsConsequence);
 
     /// <summary>The rate of runs that did not recover.</summary>
     internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
@@ -162,8 +159,11 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
         RunQuantile.Of(Of(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Bound) : "";
 
     /// <summary>A metric's median over runs, as text.</summary>
-    public string HalfText(MetricDefinition metric) =>
-        Half(metric) is { } half ? Words.Pause(half.Value, half.Bound) : "";
+    public string HalfText(MetricDefinition metric) => HalfText(metric, SimDuration.Zero);
+
+    /// <summary>A delay's median over runs, as text, with the part of a wait that was not simulated.</summary>
+    internal string HalfText(MetricDefinition metric, SimDuration skipped) =>
+        Half(metric) is { } half ? Words.Pause(half.Value + skipped.TotalSeconds, half.Bound) : "";
 
     /// <summary>The diverged execution node processes of one run.</summary>
     public static IEnumerable<ProcessStart> WrongOf(Measurement run) =>
@@ -176,6 +176,9 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     internal static bool IsUnverified(Measurement run) => RunFindings.UnapprovedSealsOf(run) > 0;
 
     private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;
+
+    private static bool IsCountedAsStuck(Symptom symptom) =>
+        symptom.Kind is SymptomKind.Fork or SymptomKind.Halt && IsStuck(symptom.Run);
 
     private Bounded[] Of(MetricDefinition metric) =>
         [.. Runs.Select(run => run.Find(metric.Name)).OfType<Bounded>()];

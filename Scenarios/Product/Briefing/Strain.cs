@@ -16,6 +16,9 @@ internal sealed record Strain(string Name, string Heading)
         new("late-operator", "The operator with most verifiers is 3 min late") { Late = SimDuration.FromSeconds(180) },
     ];
 
+    /// <summary>The condition as the end of a sentence.</summary>
+    public string Where => this == Healthy ? "without a fault" : $"if {Heading.ToLowerInvariant()}";
+
     /// <summary>How long a restart takes; null for as long as by script.</summary>
     public SimDuration? Downtime { get; private init; }
 

@@ -56,8 +56,6 @@ public sealed class HarmTableTests
             + "strategies: [rolling], rollout: { over: 1m }, change: { rules: { broadcast-qc: true } }, "
             + "recovery: runbook }"))),
         ["report and watch"] = Badge,
-        ["brief"] = runs => new Outcome(new Rehearsal("as-planned", "") { Length = SimDuration.Zero },
-            runs.Of(Length, "sets: [ { name: fast } ]").Measured).OtherHarms,
     };
 
     private static readonly Dictionary<string, string> Words = new(StringComparer.Ordinal)

@@ -1,0 +1,44 @@
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>Answers whether the network halts, covering planned stops, temporary stalls and permanent halts.</summary>
+/// <param name="planned">The outcome of the planned upgrade.</param>
+/// <param name="isStop">Whether the plan stops all nodes, as in a spork.</param>
+/// <param name="certain">A failure predicted without simulation, which leads the answer; null if there is none.</param>
+public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
+{
+    private readonly int n = planned.Runs.Count;
+    private readonly double[] pauses = [.. planned.Pauses.Order()];
+
+    /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
+    public string Text => string.Join(' ', ((string[])[certain ?? Gist(), Paused(), Halted(), Unsealed(), Never()])
+        .Where(sentence => sentence.Length > 0));
+
+    private string Gist() =>
+        isStop ? pauses.Length > 0
+            ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
+            : "Yes, as planned."
+        : planned.Halted > 0 ? "Possibly, and without recovering."
+        : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
+        : pauses.Length == n ? "Yes, temporarily."
+        : pauses.Length > 0 ? "Possibly, but only temporarily."
+        : "No, if all goes as planned.";
+
+    private string Paused() => pauses.Length == 0 || isStop ? ""
+        : pauses.Length == n
+            ? $"Finalization stalls for {Words.Time(Median.Of(pauses, "s")!.Value)} (median), then resumes."
+            : $"{In(pauses.Length)} finalization stalled for up to {Words.Time(pauses[^1])}, then resumed.";
+
+    private string Halted() => planned.Halted == 0 ? ""
+        : $"{In(planned.Halted)} finalization halted and had not resumed by the end.";
+
+    private string Unsealed() => planned.Unsealed == 0 ? ""
+        : $"{In(planned.Unsealed)} sealing halted and had not resumed by the end.";
+
+    private string Never() => isStop || pauses.Length + planned.Halted > 0 ? ""
+        : $"Finalization never stalled in {Words.Count(n, "run")}; rare halts may have been missed.";
+
+    private string In(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(n, "run")}");
+}
