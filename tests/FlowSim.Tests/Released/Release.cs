@@ -20,6 +20,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.4.0.</summary>
     public static readonly string Sixth = "d061462e";
 
+    /// <summary>Version 0.5.0.</summary>
+    public static readonly string Seventh = "16ade3ae";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

@@ -9,6 +9,7 @@ namespace FlowSim.Tests.Released;
 [TestFixture("59b6fc07")]
 [TestFixture("a25a2a3a")]
 [TestFixture("d061462e")]
+[TestFixture("16ade3ae")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of

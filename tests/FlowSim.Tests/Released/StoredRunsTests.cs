@@ -65,6 +65,7 @@ public sealed class StoredRunsTests
     [TestCase("a25a2a3a", "upgrade")]
     [TestCase("a25a2a3a", "sets")]
     [TestCase("d061462e", "nightly")]
+    [TestCase("16ade3ae", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
