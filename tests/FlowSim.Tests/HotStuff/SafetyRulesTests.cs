@@ -10,7 +10,7 @@ public sealed class SafetyRulesTests
     [Test]
     public void It_votes_once_per_view_and_locks_the_QC_it_votes_on()
     {
-        SafetyRules rules = Rules();
+        SafetyRules rules = new(new SafetyData(new View(99), new View(100), null), SafetyConstants.FlowGo);
         Assert.That(rules.ProduceVote(Proposal(101, 100), new View(101), Context).Granted, Is.True);
         Assert.That(rules.Data, Is.EqualTo(new SafetyData(new View(100), new View(101), null)));
 
