@@ -1,5 +1,6 @@
 using System.Threading;
 using FlowSim.Tests.Scenarios;
+using Symptom = FlowSim.Scenarios.Shrinking.Symptom;
 
 namespace FlowSim.Tests.Shrinking;
 
