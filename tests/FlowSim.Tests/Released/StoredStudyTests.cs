@@ -317,8 +317,10 @@ public sealed class StoredStudyTests
         string[] columns = [.. File.ReadLines(Path.Combine(released, table)).First().Split(',')
             .Except([.. Origin, .. except], StringComparer.Ordinal)];
         // A table with a row per metric gains rows with each new metric.
+        string[] added = !columns.Contains("metric", StringComparer.Ordinal) ? []
+            : [.. Column(now, table, "metric").Except(Column(released, table, "metric"), StringComparer.Ordinal)];
         Assert.That(Column(now, table, columns)
-                .Where(row => !row.Contains($",{WindowMetrics.Actions.Name},", StringComparison.Ordinal)),
+                .Where(row => !added.Any(metric => row.Contains($",{metric},", StringComparison.Ordinal))),
             Is.EqualTo(Column(released, table, columns)), Path.Combine(now, table));
     }
 
