@@ -90,13 +90,17 @@ internal sealed class Arrivals
         agenda.Push(now + Patience, EventClass.Call, next, next, call);
     }
 
+    /// <summary>Whether a client gives up before its access node answers.</summary>
+    public static bool GivesUp(ClientCall call, SimTime since, SimTime answer) =>
+        call.Contract is null && since + GivenUpAfter <= answer;
+
     /// <summary>A node has started: its waiting clients retry.</summary>
     public void IsBack(SimTime now, int node)
     {
         for (int left = waiting.Count; left > 0; left--)
         {
             (SimTime since, int awaited, ClientCall call) = waiting.Dequeue();
-            if (since + GivenUpAfter <= now) continue;
+            if (GivesUp(call, since, now)) continue;
             if (awaited == node) agenda.Push(now, EventClass.Call, node, node, call);
             else waiting.Enqueue((since, awaited, call));
         }

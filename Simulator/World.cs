@@ -178,6 +178,12 @@ internal sealed partial class World
 
         if (fleet.StandsUntil(due.Node) > now)
         {
+            if (due.Payload is ClientCall call)
+            {
+                observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
+                if (Arrivals.GivesUp(call, now, fleet.StandsUntil(due.Node))) return;
+            }
+
             agenda.Push(fleet.StandsUntil(due.Node), due.Class, due.Node, due.From, due.Payload);
             return;
         }

@@ -44,6 +44,11 @@ internal sealed class CourseRecorder
         return course.Pack();
     }
 
+    /// <summary>The blocks by which a node's work trails the newest finalized block.</summary>
+    public long LagOf(int node) => course.Finalized.Last - nodes[node].Height;
+
+    public bool IsMember(int node) => nodes[node].Membership is Kind.Member;
+
     /// <summary>Handles the first entry into a view.</summary>
     public void Entered(View view, SimTime at)
     {
@@ -160,7 +165,7 @@ internal sealed class CourseRecorder
     private void Compare(int node, SimTime at)
     {
         ref Progress own = ref nodes[node];
-        long height = own.Executes ? Math.Min(own.Finalized, own.Executed) : own.Finalized;
+        long height = own.Height;
         long lag = course.Finalized.Last - height;
         if (own.IsBehind ? lag <= Close : lag >= Far)
         {
@@ -219,5 +224,8 @@ internal sealed class CourseRecorder
     }
 
     private record struct Progress(long Finalized, long Executed, long MostExecuted, bool Executes, bool IsBehind,
-        bool HasReportedFault, Kind Membership);
+        bool HasReportedFault, Kind Membership)
+    {
+        public readonly long Height => Executes ? Math.Min(Finalized, Executed) : Finalized;
+    }
 }

@@ -18,7 +18,8 @@ internal static class HaltCensoring
     /// For each whole-run metric with a preferred direction, whether a halt makes its value a lower or an upper bound.
     /// Without the halt, counts would have grown, and latencies omit whatever never finished.
     /// </summary>
-    private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All.Except(CriticalChunks.Kind.Metrics)
+    private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
+        .Except([.. CriticalChunks.Kind.Metrics, HealthObserver.Symptoms])
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
         .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);
 

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>An outcome of a run that no recommendation may omit. Every kind of study uses these definitions.</summary>
+/// <summary>A symptom that decisions weigh, and that result.json lists under <c>harms</c>.</summary>
 /// <param name="Code">The code of its finding.</param>
 /// <param name="Verb">What a set does that has it.</param>
 /// <param name="Noun">Its name in table cells and lists.</param>
@@ -23,17 +23,16 @@ internal sealed record Harm(
         || (Has(run, WindowMetrics.Halted) && run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is not Bound.None));
 
     public static readonly Harm IncorrectSeal = new("incorrect-seal", "seals an incorrect result", "incorrect seals",
-        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => run.Divergence?.WrongSealAt is not null
-            || Has(run, WindowMetrics.IncorrectSeal) || Has(run, IncorrectSeals.Count)
-            || run[ConsistentButWrong.Kind.Name] > 0);
+        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => RecordedHealth.Of(run).HasIncorrectSeal);
 
-    public static readonly Harm CalledOff =
-        Counted(RecoveryMetrics.CalledOff, "calls the upgrade off", "called-off upgrades");
+    public static readonly Harm CalledOff = new(RecoveryMetrics.CalledOff.Name, "calls the upgrade off",
+        "called-off upgrades", [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
 
-    public static readonly Harm CollectionOutage =
-        Counted(CollectionWatch.Longest, "has a collection outage", "collection outages");
+    public static readonly Harm CollectionOutage = new(CollectionWatch.Longest.Name, "has a collection outage",
+        "collection outages", [CollectionWatch.Longest], run => StallSymptoms.OfCollection(run).Any());
 
-    public static readonly Harm OffSchedule = Counted(ScheduleDrift.OffSchedule, "is off schedule", "off schedule");
+    public static readonly Harm OffSchedule = new(ScheduleDrift.OffSchedule.Name, "is off schedule", "off schedule",
+        [ScheduleDrift.OffSchedule], run => RecordedHealth.Of(run).Drift is not null);
 
     /// <summary>Every harm, the gravest first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
@@ -50,9 +49,6 @@ internal sealed record Harm(
             .SelectMany(set => set.Where(IsIn));
 
     public double ShareOf(IReadOnlyList<Measurement> runs) => In(runs).Count() / (double)runs.Count;
-
-    private static Harm Counted(MetricDefinition metric, string verb, string noun) =>
-        new(metric.Name, verb, noun, [metric], run => Has(run, metric));
 
     private static bool Has(Measurement run, MetricDefinition metric) => run[metric.Name] > 0;
 }

@@ -4,49 +4,176 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Judges runs by their symptoms.</summary>
+/// <summary>Judges runs by their symptoms: the indicators of their health that exceed a threshold in real time.
+/// </summary>
 internal static class Symptoms
 {
+    /// <summary>The shares of unsealed transactions above which a set's mean, and a single run, are a symptom.</summary>
+    private const double UnsealedOfSet = 0.1, UnsealedOfRun = 0.2;
+
+    /// <summary>The share of a run above which a schedule error is a symptom.</summary>
+    private const double LargestScheduleError = 0.1;
+
+    /// <summary>A stall explains the transactions of its own time, and of half as long for the backlog.</summary>
+    private const double Backlog = 1.5;
+
     /// <summary>The symptoms of one run, the gravest first, with at most one of each kind.</summary>
-    public static IReadOnlyList<Symptom> Of(Measurement run) => [.. Found(run).OrderBy(one => one.Kind)];
+    public static IReadOnlyList<Symptom> Of(Measurement run) => Found(run, UnsealedOfRun, countsDrift: true);
 
     /// <summary>The symptoms of one set's runs under one condition, the gravest first.</summary>
-    public static IReadOnlyList<SharedSymptom> Of(IReadOnlyList<Measurement> sample) =>
-    [
-        .. from symptom in sample.SelectMany(Of)
-           where symptom.Kind is not SymptomKind.OffSchedule || Harm.OffSchedule.In(sample).Any()
-           group symptom by symptom.Kind into same
-           orderby same.Key
-           select new SharedSymptom(same.Key, [.. same], sample.Count),
-    ];
+    /// <remarks>The other runs decide whether a run's drift counts, or a share of unsealed transactions below 20%.
+    /// </remarks>
+    public static IReadOnlyList<SharedSymptom> Of(IReadOnlyList<Measurement> sample)
+    {
+        bool losesMany = sample.Average(run => RecordedHealth.Of(run).UnsealedShare) > UnsealedOfSet;
+        bool drifts = Harm.OffSchedule.In(sample).Any();
+        return
+        [
+            .. from run in sample
+               from symptom in Found(run, losesMany ? UnsealedOfSet : UnsealedOfRun, drifts)
+               group symptom by symptom.Kind into same
+               orderby same.Key
+               select new SharedSymptom(same.Key, [.. same], sample.Count),
+        ];
+    }
 
     /// <summary>Whether a run's record has every indicator. If not, having no symptom means "not stored".</summary>
-    public static bool AreStored(Measurement run) => run.Disruptions is not null;
+    public static bool AreStored(Measurement run) => run.Health is { IsPartial: false };
 
     /// <summary>The real seconds of a planned pause that is no symptom, but lasts over a minute; null for none.</summary>
-    public static double? PlannedPause(Measurement run) => null;
+    public static double? PlannedPause(Measurement run) => StallSymptoms.PlannedPause(run);
 
-    private static IEnumerable<Symptom> Found(Measurement run)
+    /// <summary>The code of the finding that reports a kind of symptom.</summary>
+    public static string CodeOf(SymptomKind kind) => kind switch
     {
-        if (run.ForkedSince is not null) yield return new Symptom(SymptomKind.Fork, run);
-        if (Harm.IncorrectSeal.IsIn(run)) yield return new Symptom(SymptomKind.IncorrectSeal, run);
-        if (Harm.Halt.IsIn(run))
+        SymptomKind.Fork => "fork",
+        SymptomKind.IncorrectSeal => Harm.IncorrectSeal.Code,
+        SymptomKind.Halt => Harm.Halt.Code,
+        SymptomKind.FinalizationStall or SymptomKind.ExecutionStall or SymptomKind.SealingStall => "outage",
+        SymptomKind.CollectionStall => Harm.CollectionOutage.Code,
+        SymptomKind.EpochFallback => "epoch-fallback",
+        SymptomKind.UnverifiedSeals => "unapproved-seals",
+        SymptomKind.UnsealedTransactions => "unsealed-transactions",
+        SymptomKind.CalledOff => Harm.CalledOff.Code,
+        SymptomKind.StuckNodes => "stuck-nodes",
+        SymptomKind.NodesBehind => "nodes-behind",
+        SymptomKind.OffSchedule => Harm.OffSchedule.Code,
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    /// <summary>Gives a run its clock, and the metric <c>symptoms</c> if its health is stored.</summary>
+    /// <param name="clock">Null if the run was not compressed.</param>
+    public static Measurement Counted(Measurement run, RealClock? clock)
+    {
+        run = run with { Clock = clock };
+        if (!AreStored(run)) return run;
+        string name = HealthObserver.Symptoms.Name;
+        List<MetricValue> values = [.. run.Values.Where(value => !value.Name.Equals(name, StringComparison.Ordinal))];
+        int place = values.FindIndex(value =>
+            WindowMetrics.All.Any(metric => metric.Name.Equals(value.Name, StringComparison.Ordinal)));
+        values.Insert(place < 0 ? values.Count : place, new MetricValue(name, Of(run).Count));
+        return run with { Values = values };
+    }
+
+    /// <summary>A sort key, greatest for the worst run. Graver symptoms come first, then longer halts, more diverged
+    /// or stuck nodes, a larger symptom, and longer disruptions.</summary>
+    public static (int Kinds, double Halt, int Nodes, double Size, SimDuration Pause) Gravity(Measurement run)
+    {
+        IReadOnlyList<Symptom> all = Of(run);
+        return (
+            all.Where(one => !one.IsConsequence).Sum(one => 1 << (SymptomKind.OffSchedule - one.Kind)),
+            all.FirstOrDefault(one => one.Kind is SymptomKind.Halt)?.Size?.Value ?? 0,
+            run.Divergence?.Cases.Count(one => one.Divergence is not null || one.IsStuck) ?? 0,
+            all is [var gravest, ..] ? Math.Abs(gravest.Size?.Value ?? 0) : 0,
+            run.Disruptions?.MaxBy(one => one.Held)?.Held ?? default);
+    }
+
+    /// <summary>The gravest thing that a run does, such as "halts"; null without symptoms and diverged nodes.
+    /// </summary>
+    public static string? Label(Measurement run) => Of(run).Select(one => (SymptomKind?)one.Kind).FirstOrDefault() switch
+    {
+        null => run.Divergence?.DivergedNodes > 0 ? "has diverged nodes" : null,
+        SymptomKind.Fork => "forks",
+        SymptomKind.FinalizationStall or SymptomKind.ExecutionStall or SymptomKind.SealingStall => "stalls",
+        SymptomKind.EpochFallback => "enters epoch fallback mode",
+        SymptomKind.UnverifiedSeals => "seals without verification",
+        SymptomKind.UnsealedTransactions => "leaves transactions unsealed",
+        SymptomKind.StuckNodes => "has stuck nodes",
+        SymptomKind.NodesBehind => "leaves nodes behind",
+        { } kind => Harm.All.Single(harm => harm.Code.Equals(CodeOf(kind), StringComparison.Ordinal)).Verb,
+    };
+
+    private static List<Symptom> Found(Measurement run, double mostUnsealed, bool countsDrift)
+    {
+        Health health = RecordedHealth.Of(run);
+        List<Symptom> found = [];
+        if (run.ForkedSince is not null) found.Add(new Symptom(SymptomKind.Fork, run));
+        if (health.HasIncorrectSeal) found.Add(new Symptom(SymptomKind.IncorrectSeal, run, (double?)health.IncorrectSeals));
+        if (Harm.Halt.IsIn(run)) found.Add(StallSymptoms.HaltOf(run));
+        found.AddRange(StallSymptoms.Of(run).GroupBy(one => one.Stall.Of)
+            .Select(stage => stage.MaxBy(one => (one.Follows is null, one.Length.Seconds.Value))!.Symptom)
+            .OrderBy(one => one.Kind));
+        if (health.Fallback is { } seconds)
         {
-            Disruption? stall = Disruption.BehindHalt(run);
-            yield return new Symptom(SymptomKind.Halt, run) { Halted = stall?.Of, Cause = stall?.Obstacle };
-        }
-        else if (run.Outages is { } stalls)
-        {
-            yield return stalls.Finalization >= EndedOutages.Shortest
-                ? new Symptom(SymptomKind.FinalizationStall, run, stalls.Finalization.TotalSeconds)
-                : new Symptom(SymptomKind.SealingStall, run, stalls.Sealing.TotalSeconds);
+            found.Add(new Symptom(SymptomKind.EpochFallback, run,
+                run.Clock is null ? seconds : seconds with { Bound = Bound.AtLeast })
+            { Cause = CauseIn(run, Progression.Epochs) });
         }
 
-        if (Harm.CollectionOutage.IsIn(run))
-            yield return new Symptom(SymptomKind.CollectionStall, run, run.Find(CollectionWatch.Longest.Name));
-        if (run["fallback-time"] > 0) yield return new Symptom(SymptomKind.EpochFallback, run, run.Find("fallback-time"));
-        if (Harm.CalledOff.IsIn(run)) yield return new Symptom(SymptomKind.CalledOff, run);
-        if (Harm.OffSchedule.IsIn(run))
-            yield return new Symptom(SymptomKind.OffSchedule, run, (Bounded?)run[ScheduleDrift.Drift.Name]);
+        if (health.UnverifiedSeals > 0) found.Add(new Symptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
+        if (health.UnsealedShare > mostUnsealed) found.Add(Unsealed(run, health, found));
+        if (Harm.CalledOff.IsIn(run)) found.Add(new Symptom(SymptomKind.CalledOff, run));
+        if (health.Stuck.Count > 0) found.Add(new Symptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
+        if (health.Behind.Count > 0) found.Add(Behind(run, health, found));
+        if (OffSchedule(run, health, found, countsDrift) is { } late) found.Add(late);
+        return found;
+    }
+
+    private static bool IsStall(Symptom one) => one.Kind is SymptomKind.Halt or SymptomKind.FinalizationStall
+        or SymptomKind.ExecutionStall or SymptomKind.SealingStall or SymptomKind.CollectionStall;
+
+    private static Obstacle? CauseIn(Measurement run, Progression of) =>
+        run.Disruptions?.Where(one => one.Of == of).MaxBy(one => one.Held)?.Obstacle;
+
+    private static Symptom Unsealed(Measurement run, Health health, List<Symptom> graver)
+    {
+        double share = health.UnsealedShare!.Value;
+        Symptom? stall = graver.Find(IsStall);
+        bool isExplained = stall is not null && (stall.Kind is SymptomKind.Halt || health.End is not { } end
+            || share - Backlog * Outage.Total(Outage.Union(health.Stalls.Select(one => one.During!.Value)), end).Value
+                / end.TotalSeconds <= UnsealedOfSet);
+        return new Symptom(SymptomKind.UnsealedTransactions, run, share)
+        {
+            Cause = isExplained ? stall!.Cause : CauseIn(run, Progression.Collection),
+            IsConsequence = isExplained || run.ForkedSince is not null,
+        };
+    }
+
+    /// <summary>A lag is a consequence if execution as a whole is late, or if the node is behind a stall.</summary>
+    private static Symptom Behind(Measurement run, Health health, List<Symptom> graver)
+    {
+        bool isLate = graver.Exists(one => IsStall(one) || one.Kind is SymptomKind.UnsealedTransactions);
+        HashSet<string> blamed = [.. graver.Where(IsStall).SelectMany(one => one.Cause?.Nodes ?? [], (_, node) => node.Name)];
+        LaggingNode[] own = [.. health.Behind.Where(node =>
+            run.ForkedSince is null && !(node.IsWithRole && isLate) && !blamed.Contains(node.Name))];
+        IReadOnlyList<LaggingNode> nodes = own.Length > 0 ? own : health.Behind;
+        return new Symptom(SymptomKind.NodesBehind, run, nodes.Max(node => node.Blocks))
+        {
+            Nodes = [.. nodes.OrderByDescending(node => node.Blocks).Select(node => node.Name)],
+            IsConsequence = own.Length == 0,
+        };
+    }
+
+    /// <summary>A drift leaves disturbances out, so a stall explains only an error against true time.</summary>
+    private static Symptom? OffSchedule(Measurement run, Health health, List<Symptom> graver, bool countsDrift)
+    {
+        if (countsDrift && health.Drift is { } drift)
+            return new Symptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && run.Halted is not null };
+        if (health.ScheduleError is not { } error || Math.Abs(error) <= LargestScheduleError) return null;
+        return new Symptom(SymptomKind.OffSchedule, run, error)
+        {
+            IsConsequence = error > 0 && graver.Exists(one => one.Halted is Progression.Finalization
+                || one.Kind is SymptomKind.Fork or SymptomKind.FinalizationStall),
+        };
     }
 }

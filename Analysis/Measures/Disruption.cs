@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>What a <see cref="Disruption"/> held up. Run records store the name.</summary>
-internal enum Progression : byte { Finalization, Sealing, Collection, Epochs }
+internal enum Progression : byte { Finalization, Sealing, Collection, Epochs, Execution }
 
 /// <summary>Why progress stopped. Run records and result.json store the name.</summary>
 internal enum StallCause : byte

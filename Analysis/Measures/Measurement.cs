@@ -40,6 +40,12 @@ public sealed record Measurement(
     /// <summary>The longest disruptions and their causes; null in records of releases before 0.5.0.</summary>
     internal IReadOnlyList<Disruption>? Disruptions { get; init; }
 
+    /// <summary>Whether the network worked; null in records of releases before 0.6.0.</summary>
+    internal Health? Health { get; init; }
+
+    /// <summary>What converts its stalls to real time; null unless the plan has set it for a compressed run.</summary>
+    internal RealClock? Clock { get; init; }
+
     /// <summary>The packed <see cref="RunCourse"/>; null in shard files and in records of releases before 0.5.0.
     /// </summary>
     internal byte[]? Course { get; init; }
@@ -211,6 +217,8 @@ public readonly record struct Halt(SimTime Since, SimDuration? Timeout);
 /// <param name="Until">The end; null if the outage outlasted the run.</param>
 public readonly record struct Outage(SimTime From, SimTime? Until)
 {
+    internal bool Overlaps(Outage other) => !(Until <= other.From) && !(other.Until <= From);
+
     /// <summary>Sorts outages and merges those that overlap or touch.</summary>
     public static IReadOnlyList<Outage> Union(IEnumerable<Outage> outages)
     {

@@ -13,8 +13,9 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class CollectionWatch(int clusters, ulong life)
 {
     public static readonly MetricDefinition Longest = new("collection-outage", "s",
-        "Longest period of a minute or more in which transactions waited, and their cluster finalized no collection, "
-        + "or no block included one; 0 without such a period. Outages of finalization are left out.",
+        "Longest period of a minute or more in which transactions waited, also for an access node, and their cluster "
+        + "finalized no collection, or no block included one; 0 without such a period. Outages of finalization are "
+        + "left out.",
         Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
     { IsOccasional = true, IsTrouble = true, Label = "longest collection outage" };
 
@@ -34,10 +35,18 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters + 1];
 
     private readonly Dictionary<ClusterId, Height> newest = [];
+    private readonly List<Stall> stalls = [];
     private Height finalized;
     private SimTime finalizedAt;
-    private Bounded longest = 0;
-    private SimTime? first;
+
+    /// <summary>The outages, and the shorter waits that may be outages in real time.</summary>
+    public IReadOnlyList<Stall> Stalls => stalls;
+
+    /// <summary>Handles a transaction whose client waits for an access node.</summary>
+    public void Unanswered(TransactionId transaction, SimTime at)
+    {
+        if (clusters > 0) Wait(ClusterPlan.PlaceOf(transaction, clusters), at);
+    }
 
     /// <summary>Handles a new transaction. After a long stall of sealing, it has expired already and waits for nothing.
     /// </summary>
@@ -67,8 +76,10 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     public void Report(MetricSheet sheet, SimTime end)
     {
         CloseAll(end, Bound.AtLeast);
-        sheet.Put(Longest, longest);
-        sheet.Put(Start, first?.TotalSeconds);
+        List<Stall> outages = stalls.FindAll(stall => stall.Length >= EndedOutages.Shortest);
+        sheet.Put(Longest, new Bounded(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
+            outages.Exists(stall => stall.IsOpen) ? Bound.AtLeast : Bound.None));
+        sheet.Put(Start, outages.Min(stall => stall.From)?.TotalSeconds);
     }
 
     private void Wait(int cluster, SimTime at)
@@ -89,13 +100,9 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     private void Close(int cluster, SimTime at, Bound bound)
     {
         SimTime until = IsUnfinalized(at) ? finalizedAt : at;
-        if (waiting[cluster] is ({ } since, { } later) && since + EndedOutages.Shortest <= until
-            && later + Patience <= until)
-        {
-            longest = new Bounded(Math.Max(longest.Value, (until - since).TotalSeconds), bound);
-            if (!(first <= since)) first = since;
-        }
-
+        if (waiting[cluster] is ({ } since, var later) && since + Patience <= until
+            && (until < since + EndedOutages.Shortest || later + Patience <= until))
+            stalls.Add(new Stall(Progression.Collection, since, until - since, IsOpen: bound is not Bound.None));
         waiting[cluster] = default;
     }
 }

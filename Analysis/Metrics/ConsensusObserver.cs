@@ -92,8 +92,13 @@ public sealed class ConsensusObserver : IMeter
     /// <summary>The halt or stall at the end of the run; null if none.</summary>
     public Halt? Halted(SimTime end) => halt.At(end);
 
-    /// <inheritdoc cref="HaltWatch.LongestStall"/>
-    internal SimDuration LongestStall => halt.LongestStall;
+    /// <summary>The seconds by which the newest view is late against true time; negative if it is early.</summary>
+    internal double ScheduleError(SimTime at)
+    {
+        EpochTiming epoch = (directory.Epochs.Of(halt.Entered) ?? directory.Epochs.Newest).Timing;
+        double viewsLeft = epoch.FinalView.Value + 1.0 - halt.Entered.Value;
+        return at.TotalSeconds + viewsLeft * epoch.TargetViewTimeSeconds - epoch.TargetEnd;
+    }
 
     internal Saturation Saturation => drift.Saturation;
 

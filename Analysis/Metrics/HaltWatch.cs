@@ -55,17 +55,12 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     /// <summary>The newest view that any node entered.</summary>
     public View Entered { get; private set; } = directory.FirstView;
 
-    /// <summary>The longest stall of finalization that ended.</summary>
-    internal SimDuration LongestStall { get; private set; }
-
     /// <summary>Whether a run whose length is given in views ended early, as no progress was possible.</summary>
     public bool IsGivenUp => directory.Spec.Stop.Time == SimTime.Never && Entered < directory.Spec.Stop.View;
 
     public void Finalized(View view, SimTime at)
     {
-        if (view <= finalized) return;
-        LongestStall = SimDuration.Max(LongestStall, at - finalizedAt);
-        (finalized, finalizedAt) = (view, at);
+        if (view > finalized) (finalized, finalizedAt) = (view, at);
     }
 
     /// <summary>

@@ -25,6 +25,7 @@ public static class MetricCatalogue
         ScriptedRecoveries.Kind,
         IncorrectSeals.Kind,
         CriticalChunks.Kind,
+        HealthObserver.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
@@ -38,7 +39,7 @@ public static class MetricCatalogue
     [
         ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest, CollectionWatch.Start,
         ScriptedRecoveries.Count, PipelineMetrics.UnverifiedSeals, IncorrectSeals.Count,
-        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min,
+        .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min, HealthObserver.Symptoms,
     ];
 
     /// <summary>The first precondition for measuring a metric that the run lacks; null for none.</summary>
@@ -62,6 +63,7 @@ public sealed class RunObserver : IProbe
     private readonly ConsensusObserver consensus;
     private readonly PipelineObserver? pipeline;
     private readonly DivergenceObserver? divergence;
+    private readonly HealthObserver health;
     private SimTime? endedAt;
 
     public RunObserver(RunKey key, RunSpec spec, ulong warmupViews)
@@ -83,6 +85,8 @@ public sealed class RunObserver : IProbe
         consensus = meters.OfType<ConsensusObserver>().Single();
         pipeline = meters.OfType<PipelineObserver>().SingleOrDefault();
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
+        health = meters.OfType<HealthObserver>().Single();
+        health.Use(consensus, pipeline, meters.OfType<CauseObserver>().Single().Course);
     }
 
     public ulong HighestView => consensus.HighestView;
@@ -118,12 +122,11 @@ public sealed class RunObserver : IProbe
         Halt? halted = gossip.Explain(consensus.Halted(end));
         IReadOnlyList<MetricValue> figures = sheet.Measured(
             MetricCatalogue.All, halted is not null, consensus.IsGivenUp);
-        return new Measurement(key, figures, consensus.Finality, consensus.Views)
+        Measurement run = new(key, figures, consensus.Finality, consensus.Views)
         {
             Halted = halted,
             UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
-            Outages = EndedOutages.Of(consensus.LongestStall, pipeline?.LongestSealingStall ?? SimDuration.Zero),
             Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,
             Course = meters.OfType<CauseObserver>().Single().Course.Pack(end),
@@ -137,6 +140,7 @@ public sealed class RunObserver : IProbe
             RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
+        return health.Added(run, end);
     }
 }
 

@@ -18,10 +18,6 @@ public sealed class PipelineObserver : IMeter
     private readonly TransactionTimes transactions;
     private readonly SealingWatch sealing = new();
     private readonly CollectionWatch collections;
-
-    /// <summary>How long a drain plans to wait for verification nodes.</summary>
-    private readonly SimDuration drainWait;
-
     private int emergencySeals;
 
     /// <summary>Null if seals need approvals.</summary>
@@ -44,7 +40,6 @@ public sealed class PipelineObserver : IMeter
     {
         committee = new ObservedCommittee(new NodeDirectory(spec), warmupViews);
         transactions = new TransactionTimes(loads);
-        drainWait = spec.Upgrade?.Drain is { } drain ? drain.Window + drain.Grace : SimDuration.Zero;
         unverifiedSeals = spec.Pipeline?.Sealing.RequiredApprovals is 0 ? 0 : null;
         collections = spec.Pipeline?.Clusters is { } clusters && spec.Nodes.Any(node => node.Role is Role.Collection)
             ? new CollectionWatch(clusters.Count, clusters.TransactionExpiry - clusters.IngestExpiryBuffer)
@@ -53,14 +48,14 @@ public sealed class PipelineObserver : IMeter
 
     public void On(in TraceEvent entry)
     {
-        if (entry.Notice is Notice.Draining { Step: DrainStep.VerifiersDown or DrainStep.VerifierOverdue })
-            sealing.Excuse(entry.At, drainWait);
-        else if (committee.Contains(entry.Node.Index)) OfConsensus(entry.Node.Index, entry.Notice, entry.At);
+        if (committee.Contains(entry.Node.Index)) OfConsensus(entry.Node.Index, entry.Notice, entry.At);
         else OfOthers(entry.Node.Index, entry.Notice, entry.At);
     }
 
-    /// <inheritdoc cref="SealingWatch.LongestStall"/>
-    internal SimDuration LongestSealingStall => sealing.LongestStall;
+    internal TransactionTimes Transactions => transactions;
+
+    /// <inheritdoc cref="CollectionWatch.Stalls"/>
+    internal IReadOnlyList<Stall> CollectionStalls => collections.Stalls;
 
     /// <inheritdoc cref="SealingWatch.At"/>
     public SimTime? UnsealedSince(SimTime end) => sealing.At(end);
@@ -121,8 +116,9 @@ public sealed class PipelineObserver : IMeter
             case Notice.Pledged pledged:
                 collections.Guaranteed(pledged.Guarantee, at);
                 break;
-            case Notice.Unanswered { Call: { IsScript: false, Id: var id } } when since is not null:
-                transactions.Submitted(new TransactionId(id), at);
+            case Notice.Unanswered { Call: { IsScript: false, Id: var id } }:
+                collections.Unanswered(new TransactionId(id), at);
+                if (since is not null) transactions.Submitted(new TransactionId(id), at);
                 break;
             case Notice.StatusChanged changed:
                 transactions.Changed(changed, at);
@@ -174,30 +170,11 @@ public sealed class SealingWatch
     private const double LongestSeconds = 180;
     private Height newest;
     private SimTime sealedAt;
-    private SimTime finalizedAt;
-
-    /// <summary>The part of the current sealing stall that is due to finalization outages.</summary>
-    private SimDuration unfinalized;
-
-    /// <summary>The part of the current sealing stall that operators planned.</summary>
-    private SimDuration planned;
-
-    /// <summary>The longest sealing stall that ended, excluding stalls explained by finalization outages or a planned
-    /// wait.</summary>
-    internal SimDuration LongestStall { get; private set; }
-
-    /// <summary>Counts the current stall so far as planned, up to a limit.</summary>
-    internal void Excuse(SimTime now, SimDuration most) => planned = SimDuration.Min(now - sealedAt, most);
 
     /// <summary>Handles a finalized block, given its sealed height.</summary>
     public void Finalized(Height lastSeal, SimTime at)
     {
-        if (at - finalizedAt >= EndedOutages.Shortest) unfinalized += at - finalizedAt;
-        finalizedAt = at;
-        if (lastSeal <= newest) return;
-        if (at - sealedAt - unfinalized - planned >= EndedOutages.Shortest)
-            LongestStall = SimDuration.Max(LongestStall, at - sealedAt);
-        (newest, sealedAt, unfinalized, planned) = (lastSeal, at, SimDuration.Zero, SimDuration.Zero);
+        if (lastSeal > newest) (newest, sealedAt) = (lastSeal, at);
     }
 
     /// <summary>When the last seal was finalized, if sealing is stalled; otherwise null.</summary>

@@ -34,6 +34,17 @@ public sealed class TransactionTimes(StageLoads loads)
     private long unfinished;
     private long refused;
     private long counted;
+    private long unsealed;
+    private SimDuration? quickestSeal;
+
+    /// <summary>How much of a period was a planned pause; null for none.</summary>
+    internal Func<SimTime, SimTime, SimDuration>? Excused { get; set; }
+
+    /// <summary>
+    /// The share of transactions that were refused, or not sealed within the limit beyond a planned pause; null without
+    /// any. One that is unsealed at the end is still in flight until it is <see cref="Horizon"/> later than the quickest.
+    /// </summary>
+    internal double? UnsealedShare => counted == 0 ? null : unsealed / (double)counted;
 
     /// <summary>
     /// Records a measured transaction's first submission. The client retries if the access node was offline.
@@ -63,6 +74,7 @@ public sealed class TransactionTimes(StageLoads loads)
                 break;
             case TransactionStatus.Sealed:
                 life.Seal = at - life.At;
+                if (!(quickestSeal <= life.Seal)) quickestSeal = life.Seal;
                 break;
             case TransactionStatus.Refused:
                 life.IsRefused = true;
@@ -110,6 +122,7 @@ public sealed class TransactionTimes(StageLoads loads)
         counted++;
         if (life.IsRefused) refused++;
         if (life.Seal is null || life.Seal > Limit) unfinished++;
+        if (life.IsRefused || IsOverdue(life, age)) unsealed++;
         Count(submission, life.Submission, age);
         Count(finality, life.Finality, age);
         Count(execution, life.Execution, age);
@@ -118,6 +131,13 @@ public sealed class TransactionTimes(StageLoads loads)
         Count(toldExecuted, Told(life, life.SoftFinality), age);
         Count(toldSealed, Told(life, life.Seal), age);
         if (life.SoftFinality is { } executed) Count(gap, life.Seal - executed, age - executed);
+    }
+
+    private bool IsOverdue(Life life, SimDuration age)
+    {
+        SimDuration took = life.Seal ?? age;
+        SimDuration most = life.Seal is null && quickestSeal is { } least ? SimDuration.Min(Limit, least + Horizon) : Limit;
+        return took > most && took - (Excused?.Invoke(life.At, life.At + took) ?? SimDuration.Zero) > most;
     }
 
     private static SimDuration? Told(Life life, SimDuration? status) =>

@@ -245,6 +245,7 @@ internal static class MetricsPage
 
     private static readonly (string Heading, IReadOnlyList<MetricDefinition> Metrics)[] Groups =
     [
+        ("Health", HealthObserver.Kind.Metrics),
         ("Transaction latency", ArrivalObserver.Kind.Metrics),
         ("Consensus", [.. ConsensusObserver.Kind.Metrics, .. FinalityLag.Kind.Metrics]),
         ("Transactions, execution and seals", [.. PipelineObserver.Kind.Metrics, IncorrectSeals.Count]),

@@ -102,7 +102,7 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(39, (ulong)Limit, 0, 0);
     }
 
-    /// <summary>A client has called an access node that is down.</summary>
+    /// <summary>A client has called an access node that is down or paused.</summary>
     public sealed record Unanswered(ClientCall Call) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(38, Call.Id, 0, 0);

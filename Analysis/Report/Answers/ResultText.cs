@@ -96,7 +96,7 @@ public static class ResultText
             && diagnostics.FirstOrDefault(one => one.Code is RunFindings.Outage)?.Occurrences
                 .MaxBy(one => one.Evidence.Value) is { } longest)
         {
-            answer = $"{answer.TrimEnd('.')}; {HaltFindings.Stalled(result, [longest])}"
+            answer = $"{answer.TrimEnd('.')}; {HaltFindings.Stalled([longest])}"
                 + $"{FindingText.Where(result, longest.Scope)}.";
         }
 

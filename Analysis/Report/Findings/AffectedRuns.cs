@@ -77,7 +77,6 @@ internal static class AffectedRuns
     private static Func<Measurement, bool>? TestOf(string code, FindingEvidence evidence) => code switch
     {
         "fork" => run => run.ForkedSince is not null,
-        RunFindings.UnapprovedSeals => run => RunFindings.UnapprovedSealsOf(run) > 0,
         Fallback => run => run is { ForkedSince: null, Divergence.FallbackAt: not null },
         "not-activated" => run => run.Halted is null && !Harm.CalledOff.IsIn(run)
             && run.Upgrade?.Changes.Any(one => one.PassedAt is null) is true,
@@ -93,18 +92,13 @@ internal static class AffectedRuns
 
     private static IEnumerable<(RunKey Run, Obstacle Obstacle)> Obstacles(string code, Occurrence one)
     {
-        Progression? of = code is Fallback ? Progression.Epochs
-            : Is(code, Harm.CollectionOutage) ? Progression.Collection
-            : code is not RunFindings.Outage ? null
-            : one.Evidence.Cause is HaltFindings.Sealing ? Progression.Sealing : Progression.Finalization;
+        SymptomKind kind = code is Fallback ? SymptomKind.EpochFallback : SymptomKind.Halt;
+        Func<Measurement, Obstacle?>? causeIn = code is not Fallback && !Is(code, Harm.Halt) ? one.CauseIn
+            : run => Symptoms.Of(run).FirstOrDefault(symptom => symptom.Kind == kind)?.Cause;
         return
-            from run in of is null && !Is(code, Harm.Halt) ? [] : one.Runs
+            from run in causeIn is null ? [] : one.Runs
             where run.Disruptions is not null
-            let found = of is null ? Disruption.BehindHalt(run) : run.Disruptions!.Where(Fits).MaxBy(any => any.Held)
-            select (run.Key, found?.Obstacle ?? new Obstacle(StallCause.NotIdentified, 0, []));
-
-        bool Fits(Disruption any) => any.Of == of
-            && (!any.IsStall || any.During.Until is null == one.Evidence.Cause is HaltFindings.Open);
+            select (run.Key, causeIn!(run) ?? new Obstacle(StallCause.NotIdentified, 0, []));
     }
 
     private static IEnumerable<FindingCause> Divergences(Measurement run) =>

@@ -14,6 +14,12 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Selects the affected runs of the scope; null if the finding's code alone does.</summary>
     public Func<Measurement, bool>? IsIn { get; init; }
 
+    /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
+    public Func<Measurement, Obstacle?>? CauseIn { get; init; }
+
+    /// <summary>Whether the evidence's value is a lower bound.</summary>
+    public bool IsLowerBound { get; init; }
+
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
 

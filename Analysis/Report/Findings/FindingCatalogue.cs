@@ -56,22 +56,23 @@ public static class FindingCatalogue
             + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
             + "outage in seconds as `value`.") { Concern = Concern.Halt },
         new(Harm.IncorrectSeal.Code, Critical,
-            result => UpgradeFindings.IncorrectSeals(result).Concat(HarmFindings.SealsWithoutUpgrade(result)),
+            SymptomFindings.Of(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals),
             text => text.InRuns("An incorrect execution result was sealed"),
             "An incorrect execution result was sealed, in the divergence window or after it.")
         { Concern = Concern.Divergence },
         new(RunFindings.Outage, Critical, HaltFindings.Outages, HaltFindings.SayOutages,
-            "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
-            + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
-            + "count as halted. A drain's planned wait does not count towards the minute.") { Concern = Concern.Halt },
+            "`finalization`, `execution` or `sealing` (the `cause`) stalled for a minute or more beyond a planned "
+            + "pause. `value` is the longest stall in [real seconds](../divergence-study.md#real-durations). With "
+            + "`-to-the-end`, the run ended first, but does not count as halted.") { Concern = Concern.Halt },
         new(Harm.CollectionOutage.Code, Critical, HarmFindings.CollectionOutages,
             text => text.InRuns("A cluster's transactions reached no block"),
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
-            + "longest outage in simulated seconds, and `cause` is `resumed` or `to-the-end`.")
+            + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
         new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule, HarmFindings.SayOffSchedule,
             "Cruise control is saturated and still [loses ground](../read-results.md#harms), so epochs end `early` or "
-            + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled."),
+            + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
+            + "runs end off schedule by over 10% of their length (`value`), and do not recover."),
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
@@ -102,10 +103,14 @@ public static class FindingCatalogue
         new("divergence", Warning, UpgradeFindings.Divergences, text => text.InRuns("Nodes diverged"),
             "A node [computed an incorrect result](../divergence.md). Scenarios without an upgrade report only what "
             + "nodes detect. It is a note if the answer is about divergence.") { Concern = Concern.Divergence },
-        new(RunFindings.UnapprovedSeals, Warning, HaltFindings.UnapprovedSeals,
+        new(RunFindings.UnapprovedSeals, Warning, SymptomFindings.Of(SymptomKind.UnverifiedSeals),
             text => text.InRuns("Blocks were sealed without the approvals of verification nodes"),
             "Blocks were sealed without approvals, by emergency sealing or because none are required. `value` is their "
             + "mean number in the affected runs."),
+        new("unsealed-transactions", Warning, SymptomFindings.Of(SymptomKind.UnsealedTransactions),
+            text => text.InRuns("Transactions were not sealed"),
+            "Over 10% of a set's transactions, or 20% of a run's, were refused or not sealed within 2 min. `value` is "
+            + "the largest share."),
         new("overload", Warning, ProblemFindings.Overloads, text => text.Each(),
             "A stage of the transaction pipeline cannot keep up, so latencies grow with the length of the run."),
         new("leader-only-finality", Warning, StudyFindings.LeaderOnlyFinality, text => text.Each(),
@@ -114,20 +119,23 @@ public static class FindingCatalogue
         new("limit", Warning, StudyFindings.Limits, text => text.Each(),
             "A run breaks one of the scenario's [`limits`](../compare-parameters.md#find-the-best-value) although "
             + "its set is not ruled out, or the only set is not shown to meet a limit."),
-        new("epoch-fallback", Warning, UpgradeFindings.EpochFallbacks,
+        new("epoch-fallback", Warning, SymptomFindings.Of(SymptomKind.EpochFallback, UpgradeFindings.EpochFallbacks),
             text => text.InRuns("The network entered epoch fallback mode"),
-            "The network entered epoch fallback mode (EFM) in a scenario with an upgrade."),
+            "The network entered epoch fallback mode (EFM) during the run."),
         new("not-activated", Warning, UpgradeFindings.NotActivated,
             text => text.InRuns("The upgrade never took effect"),
             "The new rules never took effect, although finalization did not halt."),
-        new(Harm.CalledOff.Code, Warning, UpgradeFindings.CalledOff,
+        new(Harm.CalledOff.Code, Warning, SymptomFindings.Of(SymptomKind.CalledOff, UpgradeFindings.CalledOff),
             text => text.InRuns("The upgrade was called off"),
             "Operators who follow the [runbook](../divergence-study.md#recovery) gave the upgrade up."),
         new("spork", Warning, UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
             "The runbook's repairs did not end an outage, so operators took its last resort."),
-        new("stuck-nodes", Warning, UpgradeFindings.StuckNodes,
+        new("stuck-nodes", Warning, SymptomFindings.Of(SymptomKind.StuckNodes, UpgradeFindings.StuckNodes),
             text => text.InRuns("Nodes stopped working and never recovered"),
             "A node stopped working and never recovered, although the network was live."),
+        new("nodes-behind", Warning, SymptomFindings.Of(SymptomKind.NodesBehind),
+            text => text.InRuns("Nodes fell behind and did not catch up"),
+            "A node ended 100 blocks or more behind, and would not catch up in 5 min. `value` is the largest lag."),
         new("unplanned-change", Warning, UpgradeFindings.UnplannedChanges,
             text => text.InRuns("The new rules took effect at a height that nobody chose"),
             "The sealed chain adopted the new rules at an unplanned height."),

@@ -1,18 +1,19 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detectors and sentences for losses of liveness: halts, outages that ended, and emergency seals.</summary>
+/// <summary>Detectors and sentences for losses of liveness: halts and outages.</summary>
 internal static class HaltFindings
 {
     public const string FormatChange = "after a change of the message format";
 
-    public const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
+    /// <summary>Ends the cause of an outage that outlasted its run.</summary>
+    private const string Open = "-to-the-end";
 
     /// <summary>
     /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,
@@ -52,50 +53,47 @@ internal static class HaltFindings
         })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
     }
 
-    /// <summary>The longest finalization and sealing outages of each set and condition.</summary>
+    /// <summary>The longest outage of each stage, in each set and condition. Sealing has its own if only execution
+    /// explains it.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
-        from layer in ((string Name, Func<Measurement, double?> Longest)[])
-        [
-            (Finalization, run => RunFindings.OutagesOf(run).Finalization),
-            (Sealing, run => RunFindings.OutagesOf(run).Sealing),
-            (Open, run => RunFindings.OutagesOf(run).Open),
-        ]
-        let seconds = sample.Runs.Select(layer.Longest).OfType<double>().ToArray()
-        where seconds.Length > 0
-        select new Occurrence(sample.Scope,
-            new FindingEvidence(seconds.Length, sample.Runs.Count) { Cause = layer.Name, Value = seconds.Max() })
+        from same in sample.Runs.SelectMany(StallSymptoms.Of)
+            .Where(one => one is { Follows: null or SymptomKind.ExecutionStall, Stall.Of: not Progression.Collection })
+            .GroupBy(one => (one.Stall.IsOpen, one.Stall.Of)).OrderBy(same => same.Key)
+        select OfStalls(sample, same, NameOf(same.Key.Of) + (same.Key.IsOpen ? Open : ""));
+
+    /// <summary>The occurrence of some stalls, with the longest in real seconds as its value.</summary>
+    public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<JudgedStall> stalls, string cause)
+    {
+        Dictionary<RunKey, JudgedStall> runs = stalls.OrderByDescending(one => one.Length.Seconds.Value)
+            .DistinctBy(one => one.Run.Key).ToDictionary(one => one.Run.Key);
+        Bounded longest = runs.Values.Select(one => one.Length.Seconds).MaxBy(seconds => seconds.Value);
+        return new Occurrence(sample.Scope, new(runs.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
         {
-            IsIn = run => layer.Longest(run) is not null,
+            IsIn = run => runs.ContainsKey(run.Key),
+            CauseIn = run => runs[run.Key].Cause,
+            IsLowerBound = longest.Bound is not Bound.None,
         };
+    }
 
     public static string SayOutages(FindingText text) => Digits.Capitalized(string.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
         let isSeveral = layer.DistinctBy(one => Length(one.Evidence.Value!.Value), StringComparer.Ordinal).Count() > 1
-        select Stalled(text.Result, layer) + " " + (Everywhere(text.Result, [.. layer]) ?? text.Of(layer.Select(one =>
+        select Stalled(layer) + " " + (Everywhere(text.Result, [.. layer]) ?? text.Of(layer.Select(one =>
             isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places())
-            + (layer.Key is Open ? ", until the run ended" : ", and then resumed"))) + ".";
+            + (layer.Key!.EndsWith(Open, StringComparison.Ordinal) ? ", until the run ended" : ", and then resumed"))) + ".";
 
     /// <summary>Describes the longest stall, as in <c>finalization stalled for up to 10 min</c>.</summary>
-    public static string Stalled(ScenarioResult result, IEnumerable<Occurrence> ofOneLayer) =>
-        (ofOneLayer.First().Evidence.Cause is Open ? $"{Finalization} stalled for at least "
-            : $"{ofOneLayer.First().Evidence.Cause} stalled for "
-                + (ofOneLayer.Sum(one => one.Evidence.Runs) > 1 ? "up to " : ""))
-        + Length(ofOneLayer.Max(one => one.Evidence.Value!.Value))
-        + (result.TimeCompression is null || result.Divergence?.Arms.All(arm => arm.Recovery is not null) is true ? ""
-            : " of compressed time");
+    public static string Stalled(IEnumerable<Occurrence> ofOneLayer) =>
+        $"{ofOneLayer.First().Evidence.Cause!.Split('-')[0]} stalled {For(ofOneLayer)}";
 
-    public static IEnumerable<Occurrence> UnapprovedSeals(ScenarioResult result) =>
-        from sample in result.Samples
-        let blocks = sample.Runs.Select(RunFindings.UnapprovedSealsOf).Where(count => count > 0).ToArray()
-        where blocks.Length > 0
-        select new Occurrence(sample.Scope,
-            new FindingEvidence(blocks.Length, sample.Runs.Count) { Count = blocks.Sum(), Value = blocks.Average() })
-        {
-            Detail = Count((int)Math.Round(blocks.Average()), "block") + (blocks.Length > 1 ? " per run" : "")
-                + (sample.Runs[0][PipelineMetrics.UnverifiedSeals.Name] is null ? ", by emergency sealing"
-                    : ", as required-construction-seal-approvals is 0"),
-        };
+    /// <summary>The longest of some stalls, as in <c>for up to 10 min</c>.</summary>
+    public static string For(params IEnumerable<Occurrence> stalls)
+    {
+        Occurrence longest = stalls.MaxBy(one => one.Evidence.Value)!;
+        string upTo = stalls.Sum(one => one.Evidence.Runs) > 1 ? "up to " : "";
+        return $"for {(longest.IsLowerBound ? "at least " : upTo)}{Length(longest.Evidence.Value!.Value)}";
+    }
 
     internal static string Length(double seconds) => seconds < 120 ? Invariant($"{seconds:0} s")
         : seconds < 600 ? Invariant($"{seconds / 60:0.#} min")

@@ -133,6 +133,6 @@ internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<
         new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)], screen.MoreWarnings)
         {
             Runs = [.. screen.Errors.Concat(screen.First)
-                .Select(one => one.Occurrences.SelectMany(found => found.Runs).MaxBy(RunGravity.Of)?.Key)],
+                .Select(one => one.Occurrences.SelectMany(found => found.Runs).MaxBy(Symptoms.Gravity)?.Key)],
         };
 }

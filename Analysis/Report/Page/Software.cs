@@ -107,7 +107,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     [JsonInclude]
     internal string? Scenario { get; init; }
 
-    /// <inheritdoc cref="RunGravity.Label"/>
+    /// <inheritdoc cref="Symptoms.Label"/>
     [JsonInclude]
     internal string? Harm { get; init; }
 
@@ -141,7 +141,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
         {
             Events = RunEvents.Of(played),
             Played = Playback.Of(played),
-            Harm = RunGravity.Label(run),
+            Harm = Symptoms.Label(run),
             Note = $"{(played.IsInFlowGo ? "" : "This set is not in flow-go.")} {played.Story?.TimeNote}".Trim(),
             IsInFlowGo = played.IsInFlowGo,
             Factor = played.Compression?.Factor ?? 1,

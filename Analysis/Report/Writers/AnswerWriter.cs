@@ -32,7 +32,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         KeyTable? table = story is null ? KeyTable.Of(result, statement) : null;
         Line(statement.Title);
         foreach (Diagnostic error in screen.Errors) Line(error.Line, Tone.Bad);
-        StatementWriter.WriteLine(text, story is null || RunGravity.Label(played!.Run) is null ? statement.Answer
+        StatementWriter.WriteLine(text, story is null || Symptoms.Label(played!.Run) is null ? statement.Answer
             : story.Headline + (played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo), Tone.Strong, width, "");
         string[] counted = [.. table?.Columns.Select(column => column.Code).OfType<string>() ?? []];
         // A grave warning matters more than the values of a single set.

@@ -173,7 +173,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     public static bool IsStuck(Measurement run) => run.ForkedSince is not null || Harm.EndsHalted(run);
 
     /// <summary>Whether a run sealed a block without approvals.</summary>
-    internal static bool IsUnverified(Measurement run) => RunFindings.UnapprovedSealsOf(run) > 0;
+    internal static bool IsUnverified(Measurement run) => RecordedHealth.Of(run).UnverifiedSeals > 0;
 
     private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;
 

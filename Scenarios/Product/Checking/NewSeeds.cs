@@ -135,6 +135,10 @@ internal sealed record RunEvent(string Name, string Verb)
     public static readonly RunEvent OffSchedule = new(Harm.OffSchedule.Code, "ran off schedule");
     public static readonly RunEvent Outage = new(RunFindings.Outage, "had an outage that ended");
     public static readonly RunEvent UnapprovedSeals = new(RunFindings.UnapprovedSeals, "had seals without approvals");
+    public static readonly RunEvent Fallback = Of(SymptomKind.EpochFallback, "entered epoch fallback mode");
+    public static readonly RunEvent Unsealed = Of(SymptomKind.UnsealedTransactions, "left transactions unsealed");
+    public static readonly RunEvent Stuck = Of(SymptomKind.StuckNodes, "had stuck nodes");
+    public static readonly RunEvent Behind = Of(SymptomKind.NodesBehind, "left nodes behind");
     public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
     public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
     public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
@@ -144,7 +148,10 @@ internal sealed record RunEvent(string Name, string Verb)
     [
         Violation, Fork, Halt, IncorrectSeal, Outage, CollectionOutage, CalledOff, OffSchedule, Divergence,
         UnapprovedSeals, Miss, EarlyEnd,
+        Fallback, Unsealed, Stuck, Behind,
     ];
+
+    private static RunEvent Of(SymptomKind kind, string verb) => new(Symptoms.CodeOf(kind), verb);
 }
 
 /// <summary>A run with a new seed.</summary>
@@ -200,7 +207,8 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
             yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, measured)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, WrongRun.Text("cut-short"));
         foreach (ResultFinding finding in RunFindings.Of(measured)
-            .Where(one => !one.Code.Equals(Harm.IncorrectSeal.Code, StringComparison.Ordinal)))
+            .Where(one => !one.Code.Equals(Harm.IncorrectSeal.Code, StringComparison.Ordinal)
+                && !one.Code.Equals(Harm.CalledOff.Code, StringComparison.Ordinal)))
         {
             yield return (RunEvent.All.First(one => one.Name.Equals(finding.Code, StringComparison.Ordinal)),
                 finding.Message.TrimEnd('.'));

@@ -61,7 +61,8 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             from run in Until(known, cancel)
             let record = store.Find(run)
             where record is not null
-            select record.Measurement with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 }, cancel);
+            select run.Judged(record.Measurement) with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 },
+            cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of {runs.Count:N0} runs, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         foreach (Scenario screened in known.Select(run => run.Scenario).Distinct().Where(one => one.Strata is not null))

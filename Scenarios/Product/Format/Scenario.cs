@@ -72,6 +72,9 @@ public sealed record Scenario
     /// <summary>When the chain is expected to reach the study's activation height.</summary>
     internal SimTime? ExpectedActivation { get; init; }
 
+    /// <summary>What converts the stalls of each set to real time; null unless a study was compressed.</summary>
+    internal IReadOnlyDictionary<string, RealClock>? Clocks { get; init; }
+
     /// <summary>
     /// The <c>upgrade-study</c>'s arms (one per set and strategy), in set order; empty without a study.
     /// </summary>

@@ -16,6 +16,9 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.Descriptions"/>
     public IReadOnlyDictionary<string, string>? Descriptions { get; init; }
 
+    /// <inheritdoc cref="Scenario.Clocks"/>
+    public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
+
     /// <inheritdoc cref="Scenario.Premise"/>
     public string? Premise { get; init; }
 

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
@@ -55,6 +56,16 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
 
     /// <summary>Identifies the run in messages.</summary>
     public string Name => FormattableString.Invariant($"{Scenario.Name}, set {Set.Name}, seed {Spec.Seed}");
+
+    /// <summary>Adds what only the plan knows of the run's symptoms: its real time, and so their number.</summary>
+    internal Measurement Judged(Measurement run)
+    {
+        // Releases before 0.5.0 did not store whether a run began in fallback mode.
+        if (run.Disruptions is null && Spec.Protocol is { BeginsInFallback: true })
+            run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
+        return Symptoms.Counted(run, Scenario.Compression is not { } compression ? null
+            : Scenario.Clocks?.GetValueOrDefault(Set.Name) ?? StudyClock.Inferred(compression, Spec.Upgrade?.Operators));
+    }
 }
 
 /// <summary>Expands scenarios into runs, one per set and seed, without side effects.</summary>

@@ -264,6 +264,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Sets = [.. sets.Select(set => text.Compression is null ? set
                 : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, text.Compression) })],
             Compression = text.Compression,
+            Clocks = text.Expanded?.Clocks,
             Map = text.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
             DivergenceWindow = text.DivergenceWindow,

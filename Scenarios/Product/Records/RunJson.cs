@@ -40,6 +40,7 @@ internal sealed class RunJson
     public IReadOnlyList<long>? Clamps { get; init; }
     public IReadOnlyList<long>? SaturatedMs { get; init; }
     public byte[]? Course { get; init; }
+    public JsonElement? Health { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -76,6 +77,7 @@ internal sealed class RunJson
             Clamps = run.Clamps?.Numbers,
             SaturatedMs = run.Saturation?.Numbers,
             Course = run.Course,
+            Health = Element(HealthJson.Of(run.Health)),
         };
     }
 
@@ -102,6 +104,7 @@ internal sealed class RunJson
             Clamps = RuleClamps.Of(Clamps),
             Saturation = Saturation.Of(SaturatedMs),
             Course = Course,
+            Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),
         });
 
     /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>

@@ -83,6 +83,8 @@ public sealed record OnRecord(
             }))];
         }
 
+        runs = [.. runs.Select(run =>
+            (run.Item1, run.Item2 with { Measurement = run.Item1.Judged(run.Item2.Measurement) }))];
         if (runs.Select(run => run.Item2.Measurement.Risk).OfType<RiskBasis.Direct>().FirstOrDefault() is { } direct)
         {
             runs = [.. runs.Select(run =>

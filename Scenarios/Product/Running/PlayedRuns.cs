@@ -33,7 +33,7 @@ internal sealed class PlayedRuns
         }
 
         own = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
-        ranked = [.. own.OrderByDescending(run => (on.Asked?.Contains(run.Key) ?? true, RunGravity.Of(run)))];
+        ranked = [.. own.OrderByDescending(run => (on.Asked?.Contains(run.Key) ?? true, Symptoms.Gravity(run)))];
     }
 
     /// <summary>The run on which the Run tab opens; null without runs.</summary>
@@ -53,7 +53,7 @@ internal sealed class PlayedRuns
         long bytes = 0;
         Add(Beside(warned.Prepend(keys[0]), 2), long.MaxValue);
         Add(worst.Concat(Beside(worst, 2)), MostBytes);
-        Add(Beside([keys[0], .. ranked.Where(run => RunGravity.Label(run) is not null).Select(run => run.Key),
+        Add(Beside([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
             .. keys.Where(key => seeds.Contains(key.Seed))], sets.Length), MostBytesOfOthers);
         foreach (Measurement run in Software.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasCourse: false));

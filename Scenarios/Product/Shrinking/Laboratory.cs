@@ -168,9 +168,9 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// A run's measurements. Adds observation-window metrics, which records lack, if an expectation names one.
     /// </summary>
     private static Measurement Measured(PlannedRun run, RunRecord record) =>
-        run.Scenario.Expectations.Any(one => MetricCatalogue.Named(one.Metric).IsOfWindow)
+        run.Judged(run.Scenario.Expectations.Any(one => MetricCatalogue.Named(one.Metric).IsOfWindow)
             ? run.Scenario.InWindow(record.Measurement, run.Spec, PlannedWindow.Of([run]))
-            : record.Measurement;
+            : record.Measurement);
 
     private string MissedLine(Measurement run)
     {

@@ -149,8 +149,9 @@ internal sealed class StoredReports(
             return;
         }
 
-        ScenarioOutcome outcome = Evaluation.OfStored(
-            runs, scenario?.Runs.Scenario.Criteria ?? names.CriteriaOf(name) ?? Criteria.Usual);
+        RealClock? clock = reports.Compression is { } compression ? StudyClock.Inferred(compression, null) : null;
+        ScenarioOutcome outcome = Evaluation.OfStored([.. runs.Select(run => Symptoms.Counted(run, clock))],
+            scenario?.Runs.Scenario.Criteria ?? names.CriteriaOf(name) ?? Criteria.Usual);
         SummaryTable table = ReportFiles.TableOf(outcome.Judged!);
         if (reports.Compression is { Factor: var factor })
             table = table with

@@ -165,19 +165,6 @@ public sealed partial class EveryFindingTests
             Is.EqualTo("Finalization stalled for at least 3.3 min in 10 of 10 runs, until the run ended."));
     }
 
-    [Test]
-    public void An_outage_of_finalization_explains_only_its_own_stall_of_sealing()
-    {
-        SealingWatch watch = new();
-        watch.Finalized(new Height(1), At(30));
-        watch.Finalized(new Height(1), At(230));
-        watch.Finalized(new Height(2), At(240));
-        Assert.That(watch.LongestStall, Is.EqualTo(SimDuration.Zero));
-        watch.Finalized(new Height(2), At(280));
-        watch.Finalized(new Height(3), At(310));
-        Assert.That(watch.LongestStall, Is.EqualTo(SimDuration.FromSeconds(70)));
-    }
-
     private static ScenarioResult Plain(Func<Measurement, Measurement>? change = null, double? max = null)
     {
         Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3)).Select(change ?? (run => run))];

@@ -1,4 +1,6 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
@@ -141,6 +143,33 @@ internal sealed class StudyClock
     /// The simulated length of a real duration, exact to the nanosecond so that reports can convert it back.
     /// </summary>
     public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
+
+    /// <summary>What converts the stalls of a compressed variant to real time.</summary>
+    public RealClock RealClockOf(StudyVariant variant)
+    {
+        (OperatorSpec real, OperatorSpec simulated) = (OperatorsOf(variant.Real.Study), OperatorsOf(variant.Study));
+        return new RealClock(Factor, Ratio(one => one.Downtime), Ratio(one => one.SwapDelay));
+
+        double Ratio(Func<OperatorSpec, Quantiles> delay) => Median(delay(simulated)) is { Nanoseconds: > 0 } time
+            ? Median(delay(real)).TotalSeconds / time.TotalSeconds
+            : 1;
+    }
+
+    /// <summary>The same for a scenario that only declares its compression. A delay at its floor may stand for any
+    /// longer one.</summary>
+    /// <param name="simulated">Its operators; null if they are unknown.</param>
+    public static RealClock Inferred(TimeCompression compression, OperatorSpec? simulated)
+    {
+        return new RealClock(
+            compression.Factor, Ratio("downtime", simulated?.Downtime), Ratio("swap-delay", simulated?.SwapDelay));
+
+        Bounded Ratio(string key, Quantiles? delay)
+        {
+            SimDuration floor = InputPath.Called(key)!.Field.CompressedDownTo!.Value;
+            if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
+            return delay is not null && Median(delay) > floor ? compression.Factor : new Bounded(1, Bound.AtLeast);
+        }
+    }
 
     /// <summary>The real length of a simulated duration.</summary>
     public SimDuration Real(SimDuration simulated) => simulated.Times(Factor);

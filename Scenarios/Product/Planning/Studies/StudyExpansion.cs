@@ -57,6 +57,8 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                Clocks = clock.Factor == 1 ? null : planned.DistinctBy(one => one.Arm.Set, StringComparer.Ordinal)
+                    .ToDictionary(one => one.Arm.Set, one => clock.RealClockOf(one.Variant), StringComparer.Ordinal),
                 Descriptions = SetFormat.Descriptions(planned.Select(one => (one.Arm.Set, one.Variant.Set))),
                 Premise = isOfRules ? null : StudyText.Premise([.. variants[0].All]),
                 ChangesOnlyRules = isOfRules,

@@ -1,0 +1,67 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A period's length in real seconds.</summary>
+/// <param name="Seconds">A lower bound if the period outlasted the run, or is understated.</param>
+/// <param name="IsUnderstated">Whether time compression may have shortened it by an unknown amount.</param>
+internal readonly record struct RealLength(Bounded Seconds, bool IsUnderstated);
+
+/// <summary>Converts the stalls of a compressed run to real time.</summary>
+/// <remarks>
+/// Compression shortens only the operators' waits, so a stall grows by what they lost: real = simulated − simulated
+/// wait + real wait. No exact rule exists for timeouts that back off while consensus nodes are offline, nor for an
+/// overlap of waits that compression left at their floor. Neither is stretched, and the result is a lower bound.
+/// </remarks>
+internal static class RealLengths
+{
+    /// <summary>A disruption's real length. This and its overload for stalls are the one conversion: never multiply a
+    /// length by the compression factor.</summary>
+    public static RealLength Of(Measurement run, Disruption disruption)
+    {
+        Outage during = disruption.During;
+        SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + disruption.Held;
+        return Of(run, new Stall(disruption.Of, during.From, until - during.From, during.Until is null));
+    }
+
+    /// <summary>A stall's real length.</summary>
+    public static RealLength Of(Measurement run, Stall stall)
+    {
+        (double seconds, bool isUnderstated) = run.Clock is { } clock ? Stretched(run, stall, clock)
+            : (stall.Length.TotalSeconds, false);
+        return new(new Bounded(seconds, stall.IsOpen || isUnderstated ? Bound.AtLeast : Bound.None), isUnderstated);
+    }
+
+    /// <summary>The real seconds that the plan allows a stall.</summary>
+    public static double PlannedOf(Measurement run, Stall stall) => stall.Planned is { } plan
+        ? plan.Rest.TotalSeconds + plan.Wait.TotalSeconds * (run.Clock?.Of(plan.Kind).Value ?? 1)
+        : 0;
+
+    /// <summary>Whether consensus nodes were offline for less than their real time. The longer back-off of their
+    /// timeouts may then cause stalls that the run does not have.</summary>
+    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && RecordedHealth.Of(run).Waits
+        .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
+
+    private static (double Seconds, bool IsUnderstated) Stretched(Measurement run, Stall stall, RealClock clock)
+    {
+        double seconds = stall.Length.TotalSeconds;
+        // Fallback mode ends with a later epoch, and compression shortens epochs.
+        if (stall.Of is Progression.Epochs) return (seconds, true);
+        if (run.Health is not { IsPartial: false } health || stall.During is not { } during)
+            return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
+        (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);
+        foreach (OperatorWait wait in health.Waits.Where(one => one.BearsOn(stall.Of, during) && clock.Shortens(one.Kind)))
+        {
+            bool isExact = wait.Effect is WaitEffect.Blocks
+                || (wait.Effect is WaitEffect.BlocksByOverlap && clock.IsToScale(wait.Kind));
+            isUnderstated |= !isExact || clock.Of(wait.Kind).Bound is not Bound.None;
+            if (!isExact || wait.Until <= stretchedUntil) continue;
+            seconds += (wait.Until - SimTime.Max(wait.From, stretchedUntil)).TotalSeconds * (clock.Of(wait.Kind).Value - 1);
+            stretchedUntil = wait.Until;
+        }
+
+        return (seconds, isUnderstated);
+    }
+}

@@ -1,0 +1,125 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>The indicators of whether a run's network worked, whatever the cause. Times are simulated.</summary>
+internal sealed record Health
+{
+    /// <summary>Whether it was derived from the record of a release before 0.6.0, and so lacks indicators.</summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>When the run ended; null if that was not stored.</summary>
+    public SimTime? End { get; init; }
+
+    public bool HasIncorrectSeal { get; init; }
+
+    /// <summary>The blocks with an incorrect seal; null if they were not counted.</summary>
+    public int? IncorrectSeals { get; init; }
+
+    /// <summary>The blocks that were sealed without approvals.</summary>
+    public int UnverifiedSeals { get; init; }
+
+    /// <summary>The longest stalls of each stage that last a minute, or may do so in real time.</summary>
+    public IReadOnlyList<Stall> Stalls { get; init; } = [];
+
+    /// <summary>The operators' waits that bear on the real length of stalls and disruptions.</summary>
+    public IReadOnlyList<OperatorWait> Waits { get; init; } = [];
+
+    /// <summary>The seconds in epoch fallback mode; null unless the network entered it during the run.</summary>
+    public Bounded? Fallback { get; init; }
+
+    /// <summary>The share of transactions that were refused, or not sealed in time; null without any.</summary>
+    public double? UnsealedShare { get; init; }
+
+    /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
+    public IReadOnlyList<string> Stuck { get; init; } = [];
+
+    /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
+    public IReadOnlyList<LaggingNode> Behind { get; init; } = [];
+
+    /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
+    public double? Drift { get; init; }
+
+    /// <summary>
+    /// How late the last view is against true time, as a share of the run. Null if the error is small, or shrinks fast.
+    /// </summary>
+    public double? ScheduleError { get; init; }
+}
+
+/// <summary>A period in which a stage made no progress.</summary>
+/// <param name="From">When it began; null if the record has only its length.</param>
+/// <param name="IsOpen">Whether it lasted to the end of the run.</param>
+internal sealed record Stall(Progression Of, SimTime? From, SimDuration Length, bool IsOpen)
+{
+    /// <summary>The pause that the plan has at this time; null for none.</summary>
+    public PauseBudget? Planned { get; init; }
+
+    public Outage? During => From is { } from ? new Outage(from, IsOpen ? null : from + Length) : null;
+
+    public bool Overlaps(Outage? other) => During is { } own && other is { } period && own.Overlaps(period);
+}
+
+/// <summary>The planned length of a pause.</summary>
+/// <param name="Wait">The part that is an operator's wait of this kind.</param>
+/// <param name="Rest">The part that time compression never shortens, such as state loading.</param>
+internal readonly record struct PauseBudget(WaitKind Kind, SimDuration Wait, SimDuration Rest)
+{
+    public SimDuration Length => Wait + Rest;
+}
+
+/// <summary>The waits that time compression shortens. Run records store the name.</summary>
+internal enum WaitKind : byte { Downtime, SwapDelay }
+
+/// <summary>How a wait bears on a stall. Run records store the name.</summary>
+internal enum WaitEffect : byte
+{
+    /// <summary>A stage could not work during the whole wait, and could again after it.</summary>
+    Blocks,
+
+    /// <summary>The same, but only from when other nodes went offline too.</summary>
+    BlocksByOverlap,
+
+    /// <summary>Consensus kept its quorum, but its timeouts backed off while leaders were offline.</summary>
+    BacksOff,
+}
+
+/// <summary>A period in which nodes were offline until their operators acted.</summary>
+/// <param name="Of">The first stage that it holds up.</param>
+/// <param name="Until">Its end, or that of the run.</param>
+internal readonly record struct OperatorWait(
+    Progression Of, WaitKind Kind, WaitEffect Effect, SimTime From, SimTime Until)
+{
+    public Outage During => new(From, Until);
+
+    /// <summary>Whether it bears on a stall. Stages are held up by the waits of those that they follow.</summary>
+    public bool BearsOn(Progression stage, Outage stall) => During.Overlaps(stall)
+        && (Effect is WaitEffect.BacksOff || ((Of == stage || stage.Follows(Of)) && !(stall.Until < Until)));
+}
+
+/// <summary>A node and the blocks by which it ends behind.</summary>
+/// <param name="IsWithRole">Whether it executes blocks, and no other node has executed much further.</param>
+internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWithRole);
+
+/// <summary>The real seconds per simulated second in a compressed run.</summary>
+/// <param name="Factor">The factor of the operators' schedule.</param>
+/// <param name="Downtime">That of downtimes, which is smaller if compression reached their floor.</param>
+/// <param name="SwapDelay">That of swap delays.</param>
+internal sealed record RealClock(int Factor, Bounded Downtime, Bounded SwapDelay)
+{
+    public Bounded Of(WaitKind kind) => kind is WaitKind.Downtime ? Downtime : SwapDelay;
+
+    /// <summary>Whether a kind of wait may have been simulated shorter than it is.</summary>
+    public bool Shortens(WaitKind kind) => Of(kind).High > 1;
+
+    /// <summary>Whether a kind of wait shrank with the schedule, apart from rounding.</summary>
+    public bool IsToScale(WaitKind kind) => Of(kind).Value > 0.99 * Factor;
+}
+
+/// <summary>The order of the pipeline's stages.</summary>
+internal static class Stages
+{
+    /// <summary>Whether a stage stalls whenever another one does.</summary>
+    public static bool Follows(this Progression stage, Progression other) => (stage, other)
+        is (Progression.Execution or Progression.Sealing, Progression.Finalization)
+        or (Progression.Sealing, Progression.Execution);
+}

@@ -1,0 +1,93 @@
+using FlowSim.Analysis.Causes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds the operators' waits that held a stage up, in a finished run.</summary>
+/// <remarks>A node that merely returns near the end of a stall did not end it. So a wait counts only if too few nodes
+/// of a role were online without it, or if the stall's obstacle names the node.</remarks>
+internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime end)
+{
+    /// <summary>Nodes that stop at one block or view do so within this time.</summary>
+    private static readonly SimDuration Together = SimDuration.FromSeconds(2);
+
+    public IEnumerable<OperatorWait> Of(IReadOnlyList<Disruption> disruptions)
+    {
+        List<OperatorWait> waits =
+        [
+            .. TooFew(Progression.Finalization, Role.Consensus, node => node.Weight, total => 2 * total / 3 + 1),
+            .. TooFew(Progression.Execution, Role.Execution, _ => 1, _ => 1),
+            // A seal needs two receipts.
+            .. TooFew(Progression.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
+            .. TooFew(Progression.Collection, Role.Access, _ => 1, _ => 1),
+        ];
+        OperatorWait[] named = [.. disruptions.Where(one => !IsCounted(one)).Select(Named).OfType<OperatorWait>()];
+        waits.AddRange(named);
+        return [.. waits, .. BackOffs(waits)];
+
+        bool IsCounted(Disruption one) => one.Obstacle.Cause is StallCause.LostQuorum or StallCause.TooFewExecutionNodes
+            && waits.Exists(wait => wait.Of == one.Of && wait.During.Overlaps(one.During));
+    }
+
+    /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
+    private IEnumerable<OperatorWait> TooFew(
+        Progression of, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
+    {
+        bool Counts(NodeSpec node) => node.Role == role && node.IsMemberIn(0);
+        ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
+        ulong least = needed(online);
+        SimTime? since = null;
+        foreach ((SimTime at, bool isStop, OfflinePeriod period) in offline.All.Where(one => Counts(spec.Nodes[one.Node]))
+            .SelectMany(one => ((SimTime At, bool, OfflinePeriod)[])[(one.From, true, one), (one.Until ?? end, false, one)])
+            .OrderBy(edge => edge.At))
+        {
+            ulong weight = weightOf(spec.Nodes[period.Node]);
+            online = isStop ? online - weight : online + weight;
+            if (online < least) since ??= at;
+            if (online < least || since is not { } from) continue;
+            since = null;
+            if (WaitOf(of, period, from) is { } wait) yield return wait;
+        }
+    }
+
+    /// <summary>The wait of the named node whose return removed an obstacle.</summary>
+    private OperatorWait? Named(Disruption stall)
+    {
+        if (stall.Of is Progression.Epochs
+            || stall.Obstacle.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff) return null;
+        HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
+            is Involvement.Offline or Involvement.StoppedByOperator or Involvement.Outdated).Select(node => node.Name)];
+        OfflinePeriod[] periods = [.. offline.All.Where(one => names.Contains(spec.Nodes[one.Node].Name)
+            && new Outage(one.From, one.Until).Overlaps(stall.During))];
+        SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
+        OfflinePeriod[] back = [.. periods.Where(one => (one.Until ?? end) <= (stall.During.Until ?? end))
+            .OrderBy(one => one.Until ?? end)];
+        if ((back.FirstOrDefault(one => !(one.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
+        SimTime since = periods.Select(one => one.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
+        // Execution needs a collection's guarantors, and sealing follows it.
+        bool isOfExecution = stall.Of is Progression.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
+        return WaitOf(isOfExecution ? Progression.Execution : stall.Of, last, since);
+    }
+
+    /// <summary>The periods in which consensus nodes waited although the others had a quorum.</summary>
+    private IEnumerable<OperatorWait> BackOffs(List<OperatorWait> blocking) =>
+        from period in offline.All
+        where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
+        let during = new Outage(period.From, period.Until ?? end)
+        where !blocking.Exists(wait => wait is { Of: Progression.Finalization, Effect: WaitEffect.Blocks }
+            && wait.From <= during.From + Together && during.From <= wait.From + Together)
+        group during by OfflineNodes.KindOf(period) into kind
+        from merged in Outage.Union(kind)
+        select new OperatorWait(Progression.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
+
+    /// <summary>The part of a node's wait from when a stage depended on it; null if it waited for no operator.</summary>
+    private OperatorWait? WaitOf(Progression of, OfflinePeriod period, SimTime since)
+    {
+        (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? period.Until ?? end);
+        if (period.Cause is StopCause.Fault || until <= from) return null;
+        return from - period.WaitsFrom <= Together
+            ? new OperatorWait(of, OfflineNodes.KindOf(period), WaitEffect.Blocks, period.WaitsFrom, until)
+            : new OperatorWait(of, OfflineNodes.KindOf(period), WaitEffect.BlocksByOverlap, from, until);
+    }
+}

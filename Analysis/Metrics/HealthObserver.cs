@@ -1,0 +1,163 @@
+using FlowSim.Analysis.Causes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Fills a run's <see cref="Health"/>. It ignores divergence windows and the kind of study.</summary>
+/// <remarks>It follows the progress of each stage itself, and takes the rest from the meters that have it.</remarks>
+internal sealed class HealthObserver : IMeter
+{
+    /// <summary>Its value is added with the plan, which knows the real time. Run records do not store it.</summary>
+    public static readonly MetricDefinition Symptoms = new("symptoms", "kinds",
+        "How many kinds of [symptom](../read-results.md#symptoms) the run has, at any time and in real durations. "
+        + "It is not measured in runs of releases before 0.6.0.", Criterion.NoneIsBest, Unfinished.Nothing, 2)
+    { IsOccasional = true, Label = "symptoms" };
+
+    public static readonly MeterKind Kind = new([Symptoms], (spec, _) => new HealthObserver(spec))
+    {
+        Frequent = [typeof(Notice.Finalized)],
+    };
+
+    /// <summary>A record keeps this many stalls of each stage.</summary>
+    private const int MostKept = 16;
+
+    private readonly RunSpec spec;
+    private readonly List<Stall> stalls = [];
+    private readonly Progress finalization, execution, sealing;
+    private readonly OfflineNodes offline;
+    private readonly PlannedPauses pauses;
+    private readonly LagWatch lags;
+    private PipelineObserver? pipeline;
+
+    private HealthObserver(RunSpec spec)
+    {
+        this.spec = spec;
+        // Only an operator's wait can stretch a short stall to a minute.
+        SimDuration shortest = spec.Upgrade is null ? EndedOutages.Shortest : StallTracker.Onset;
+        finalization = new Progress(Progression.Finalization, shortest, stalls);
+        execution = new Progress(Progression.Execution, shortest, stalls);
+        sealing = new Progress(Progression.Sealing, shortest, stalls);
+        offline = new OfflineNodes(spec);
+        pauses = new PlannedPauses(spec, offline);
+        lags = new LagWatch(spec, offline);
+    }
+
+    /// <summary>Connects the run's other meters.</summary>
+    public void Use(ConsensusObserver consensus, PipelineObserver? transactions, CourseRecorder course)
+    {
+        lags.Use(consensus, course);
+        pipeline = transactions;
+        pipeline?.Transactions.Excused = pauses.Within;
+    }
+
+    public void On(in TraceEvent entry)
+    {
+        switch (entry.Notice)
+        {
+            case Notice.Finalized { Block: var block }:
+                if (block.Height > finalization.Height) Finalized(entry.Node.Index, block, entry.At);
+                break;
+            case Notice.Executed executed:
+                execution.Reach(executed.Result.Height, entry.At);
+                break;
+            case Notice.Approved or Notice.StatusChanged or Notice.Submitted or Notice.Published:
+                break;
+            default:
+                if (entry.Notice is Notice.Sporked spork) execution.Height = new Height(spork.FirstExecuted.Value - 1);
+                offline.On(entry.Node.Index, entry.Notice, entry.At);
+                pauses.On(entry.Node.Index, entry.Notice, entry.At);
+                break;
+        }
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
+    {
+    }
+
+    /// <summary>Adds the health to the finished run's other measurements.</summary>
+    public Measurement Added(Measurement run, SimTime end)
+    {
+        Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
+        OperatorWait[] waits = spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).Of(run.Disruptions!)];
+        Stall[] kept = [.. all.Where(stall => stall.Length >= EndedOutages.Shortest || stall.IsOpen && run.Halted is not null
+                || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Bears(wait, stall)))
+            .GroupBy(stall => stall.Of)
+            .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length)).Take(MostKept))];
+        Health counted = RecordedHealth.Counts(run);
+        string[] stuck = [.. counted.Stuck, .. lags.Stuck(end, finalization.Since)];
+        return run with
+        {
+            Outages = EndedOutages.Of(finalization.Longest, LongestOwnSealingStall(all)),
+            Health = counted with
+            {
+                End = end,
+                Stalls = kept,
+                Waits = [.. Relevant(waits, kept, run.Disruptions!)],
+                UnsealedShare = pipeline?.Transactions.UnsealedShare,
+                Stuck = stuck,
+                Behind = [.. lags.Behind(end).ExceptBy(stuck, node => node.Name, StringComparer.Ordinal)],
+                ScheduleError = lags.ScheduleError(end),
+            },
+        };
+    }
+
+    private static bool Bears(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Of, stall.During!.Value);
+
+    /// <summary>The waits behind stalls and disruptions, and one back-off of each kind, which may hide a stall.
+    /// </summary>
+    private static IEnumerable<OperatorWait> Relevant(
+        OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
+        waits.Where(wait => stalls.Any(stall => Bears(wait, stall))
+                || disruptions.Any(one => one.Of is not Progression.Epochs && wait.BearsOn(one.Of, one.During)))
+            .GroupBy(wait => (wait.Of, wait.Effect))
+            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MostKept))
+            .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
+            .OrderBy(wait => wait.From);
+
+    private SimDuration LongestOwnSealingStall(Stall[] all) => (
+        from stall in all
+        where stall is { Of: Progression.Sealing, IsOpen: false }
+        let unfinalized = all.Where(other => other.Of is Progression.Finalization
+            && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During)).Sum(one => one.Length.Nanoseconds)
+        let drained = spec.Upgrade?.Drain is null ? SimDuration.Zero : stall.Planned?.Length ?? SimDuration.Zero
+        where stall.Length - new SimDuration(unfinalized) - drained >= EndedOutages.Shortest
+        select stall.Length).DefaultIfEmpty().Max();
+
+    private IEnumerable<Stall> All(SimTime end)
+    {
+        Progress[] stages = pipeline is null ? [finalization] : [finalization, execution, sealing];
+        return [.. stalls, .. stages.Select(stage => stage.OpenAt(end)).OfType<Stall>(), .. pipeline?.CollectionStalls ?? []];
+    }
+
+    private void Finalized(int node, Block block, SimTime at)
+    {
+        if (spec.Nodes[node].Role is not Role.Consensus) return;
+        finalization.Reach(block.Height, at);
+        if (pipeline is not null && block.Payload is Payload.Main payload) sealing.Reach(payload.LastSeal.Height, at);
+        lags.Sample(at);
+    }
+
+    /// <summary>The highest height that any node has reached in one stage.</summary>
+    private sealed class Progress(Progression of, SimDuration shortest, List<Stall> stalls)
+    {
+        public Height Height { get; set; }
+
+        /// <summary>The time of the last progress.</summary>
+        public SimTime Since { get; private set; }
+
+        /// <summary>The longest time between two heights.</summary>
+        public SimDuration Longest { get; private set; }
+
+        public void Reach(Height height, SimTime at)
+        {
+            if (height <= Height) return;
+            SimDuration gap = at - Since;
+            if (gap >= shortest) stalls.Add(new Stall(of, Since, gap, IsOpen: false));
+            (Height, Since, Longest) = (height, at, SimDuration.Max(Longest, gap));
+        }
+
+        public Stall? OpenAt(SimTime end) =>
+            end - Since >= StallTracker.Onset ? new Stall(of, Since, end - Since, IsOpen: true) : null;
+    }
+}

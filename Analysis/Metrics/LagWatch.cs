@@ -1,0 +1,112 @@
+using FlowSim.Analysis.Causes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Finds the gaps that persist when a run ends: of nodes to the chain, and of the chain to its schedule.
+/// </summary>
+/// <remarks>A gap persists if, at the rate of the last minute, it would not close within five minutes.</remarks>
+internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
+{
+    /// <summary>The smallest lag that counts, in blocks.</summary>
+    private const long Far = 100;
+
+    private const double CatchUpSeconds = 300;
+
+    /// <summary>Smaller schedule errors come from the start of a run, or from a few timeouts.</summary>
+    private const double LeastErrorSeconds = 20;
+
+    private static readonly SimDuration Interval = SimDuration.FromSeconds(10), Period = SimDuration.FromSeconds(60);
+
+    /// <summary>How long the network must stay live without a node for that to be stuck.</summary>
+    private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
+
+    /// <summary>The samples of the last period, and one before it.</summary>
+    private readonly Queue<Gaps> samples = new();
+
+    private ConsensusObserver consensus = null!;
+    private CourseRecorder course = null!;
+    private double firstError;
+    private SimTime due;
+
+    public void Use(ConsensusObserver views, CourseRecorder heights) =>
+        (consensus, course, firstError) = (views, heights, views.ScheduleError(SimTime.Zero));
+
+    /// <summary>Handles a newly finalized height.</summary>
+    public void Sample(SimTime at)
+    {
+        if (at < due) return;
+        due = at + Interval;
+        long[] lags = samples.Count > Period.Nanoseconds / Interval.Nanoseconds + 1 ? samples.Dequeue().Lags
+            : new long[spec.Nodes.Count];
+        for (int node = 0; node < lags.Length; node++) lags[node] = course.LagOf(node);
+        samples.Enqueue(new Gaps(at, lags, consensus.ScheduleError(at)));
+    }
+
+    /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
+    public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
+        from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
+        where course.IsMember(node) && offline.Open(node) is { } down && DisturbedUntil(node, end, links: false) < end
+            && down.From + Patience + (spec.Outages?.Lasting ?? SimDuration.Zero) < finalizedAt
+        select spec.Nodes[node].Name;
+
+    public IEnumerable<LaggingNode> Behind(SimTime end)
+    {
+        int[] executors = [.. Enumerable.Range(0, spec.Nodes.Count)
+            .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
+        bool allLag = executors.All(node => course.LagOf(node) >= Far);
+        return
+            from node in Enumerable.Range(0, spec.Nodes.Count)
+            let lag = course.LagOf(node)
+            where lag >= Far && course.IsMember(node) && Before(end, WorksSince(node, end)) is { } before
+                && Persists(lag, before.Lags[node], end - before.At)
+            select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
+    }
+
+    /// <inheritdoc cref="Health.ScheduleError"/>
+    public double? ScheduleError(SimTime end)
+    {
+        double error = consensus.ScheduleError(end);
+        // An error that the run began with is its set-up.
+        double own = error - Math.Clamp(firstError, Math.Min(0, error), Math.Max(0, error));
+        return Math.Abs(own) >= LeastErrorSeconds && spec.Upgrade is not { Strategy.Spork: not null }
+            && samples.LastOrDefault(one => one.At + Period <= end) is { } before
+            && Persists(Math.Abs(error), Math.Abs(before.ScheduleError), end - before.At)
+                ? own / end.TotalSeconds
+                : null;
+    }
+
+    private static bool Persists(double gap, double before, SimDuration ago) =>
+        gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;
+
+    /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
+    private Gaps? Before(SimTime end, SimTime since) =>
+        samples.LastOrDefault(one => since <= one.At && one.At + Period <= end)
+            ?? samples.FirstOrDefault(one => since <= one.At && one.At + Interval <= end);
+
+    /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
+    private SimTime WorksSince(int node, SimTime end)
+    {
+        SimTime undisturbed = DisturbedUntil(node, end, links: true);
+        if (offline.HasFailed(node)) return undisturbed;
+        if (offline.Open(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
+        bool loads = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
+        return SimTime.Max(undisturbed, loads ? start + offline.Loading(ulong.MaxValue / 1_000 * 999) : start);
+    }
+
+    /// <summary>When the last fault ends that holds a node offline, or when another fault last ended for it.</summary>
+    private SimTime DisturbedUntil(int node, SimTime end, bool links)
+    {
+        IEnumerable<Window> faults =
+        [
+            .. spec.NodeFaults.Where(fault => fault.Nodes.Contains(node)
+                && (fault.Effect.KeepsAway || fault.During.Until < end)).Select(fault => fault.During),
+            .. spec.LinkFaults.Where(fault => links && fault.During.Until < end).Select(fault => fault.During),
+        ];
+        return faults.Where(during => during.From < end).Select(during => during.Until).Append(SimTime.Zero).Max();
+    }
+
+    private sealed record Gaps(SimTime At, long[] Lags, double ScheduleError);
+}

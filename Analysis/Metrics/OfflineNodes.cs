@@ -1,0 +1,85 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Executing;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>A period in which a node's process was down.</summary>
+/// <param name="Cause">Null in a run without an upgrade, where nodes give none.</param>
+internal sealed record OfflinePeriod(int Node, SimTime From, StopCause? Cause)
+{
+    /// <summary>When it was up again; null if the run ended first.</summary>
+    public SimTime? Until { get; set; }
+
+    public WaitKind Kind { get; set; }
+
+    /// <summary>When the operator's wait began, which is after a spork's preparation.</summary>
+    public SimTime WaitsFrom { get; set; } = From;
+
+    /// <summary>When the operator launched it, if a start-up or migration followed.</summary>
+    public SimTime? LaunchedAt { get; set; }
+}
+
+/// <summary>Records when each node was down, and what it waited for.</summary>
+internal sealed class OfflineNodes(RunSpec spec)
+{
+    private readonly Status[] nodes = new Status[spec.Nodes.Count];
+    private readonly List<OfflinePeriod> all = [];
+
+    /// <summary>Every period of a run with an upgrade, in the order in which they began.</summary>
+    public IReadOnlyList<OfflinePeriod> All => all;
+
+    /// <summary>The period in which a node is down now; null if it is up, or has never run.</summary>
+    public OfflinePeriod? Open(int node) => nodes[node].Open;
+
+    /// <summary>When a node last started; null if it has never run.</summary>
+    public SimTime? StartedAt(int node) => nodes[node].StartedAt;
+
+    /// <summary>Whether a node exited on an error, and its operator has changed nothing since.</summary>
+    public bool HasFailed(int node) => nodes[node].HasFailed;
+
+    /// <summary>A quantile of the time that a started execution node needs to load its state.</summary>
+    public SimDuration Loading(ulong draw) => new(spec.AllProcessing.Max(work =>
+        (spec.Pipeline?.Execution.Ledger is LedgerPlace.InProcess ? work.LoadState : work.ReachLedger).Value(draw)));
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        ref Status own = ref nodes[node];
+        switch (notice)
+        {
+            case Notice.Ending ending:
+                own.Cause = ending.Cause;
+                own.HasFailed = ending.Cause is StopCause.Failure;
+                break;
+            case Notice.Stopped:
+                own.Open = new OfflinePeriod(node, at, own.Cause);
+                if (spec.Upgrade is not null) all.Add(own.Open);
+                break;
+            case Notice.Started:
+                own.Open?.Until = at;
+                (own.Open, own.StartedAt) = (null, at);
+                break;
+            case Notice.Installed:
+                own.HasFailed = false;
+                if (own.Open is { Cause: StopCause.Outdated }) own.Open.Kind = WaitKind.SwapDelay;
+                break;
+            case Notice.Restored or Notice.Mended:
+                own.HasFailed = false;
+                break;
+            case Notice.StartsUp or Notice.Migrates:
+                own.Open?.LaunchedAt ??= at;
+                break;
+            case Notice.Sporked:
+                SimDuration preparation = spec.Upgrade!.Strategy.Spork?.Preparation ?? SimDuration.Zero;
+                foreach (OfflinePeriod open in nodes.Select(one => one.Open).OfType<OfflinePeriod>())
+                    (open.Kind, open.WaitsFrom) = (WaitKind.SwapDelay, at + preparation);
+                break;
+        }
+    }
+
+    /// <summary>What a node waited for. One that is still outdated at the end waits for its swap.</summary>
+    public static WaitKind KindOf(OfflinePeriod period) =>
+        period is { Cause: StopCause.Outdated, Until: null } ? WaitKind.SwapDelay : period.Kind;
+
+    private record struct Status(OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed);
+}

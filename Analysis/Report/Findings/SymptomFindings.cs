@@ -1,0 +1,50 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Turns the symptoms of each set and condition into findings.</summary>
+internal static class SymptomFindings
+{
+    /// <summary>A detector for a kind of symptom.</summary>
+    /// <param name="ofArms">Finds it in the arms of an upgrade, where it can also name strata and the window.</param>
+    public static Func<ScenarioResult, IEnumerable<Occurrence>> Of(
+        SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
+    {
+        Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
+        HashSet<FindingScope> told = [.. arms.Select(one => result.AsSampled(new(one.Scope.Set, one.Scope.Condition)))];
+        return [.. arms, .. In(result, kind).Where(one => !told.Contains(one.Sample.Scope)).Select(one => Of(one.Sample, one.Symptom))];
+    };
+
+    public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
+        from sample in result.Samples
+        from symptom in sample.Symptoms
+        where symptom.Kind == kind
+        select (sample, symptom);
+
+    public static Occurrence Of(ScopedRuns sample, SharedSymptom symptom)
+    {
+        HashSet<RunKey> runs = [.. symptom.Each.Select(one => one.Run.Key)];
+        Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns)) { IsIn = run => runs.Contains(run.Key) };
+        (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
+        string upTo = symptom.Each.Count > 1 ? "up to " : "";
+        return symptom.Kind switch
+        {
+            SymptomKind.UnsealedTransactions => With(null, largest, upTo + Digits.Percent(largest)),
+            SymptomKind.StuckNodes => With(nodes, null, Count(nodes, "node")),
+            SymptomKind.NodesBehind => With(nodes, largest, $"{Count(nodes, "node")}, by {upTo}{Count((int)largest, "block")}"),
+            SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(one => (int)one.Size!.Value.Value)]),
+            _ => found,
+        };
+
+        Occurrence With(int? count, double? value, string detail) =>
+            found with { Evidence = found.Evidence with { Count = count, Value = value }, Detail = detail };
+
+        Occurrence Unverified(int[] blocks) => With(blocks.Sum(), blocks.Average(),
+            Count((int)Math.Round(blocks.Average()), "block") + (blocks.Length > 1 ? " per run" : "")
+            + (sample.Runs[0][Metrics.PipelineMetrics.UnverifiedSeals.Name] is null ? ", by emergency sealing"
+                : ", as required-construction-seal-approvals is 0"));
+    }
+}

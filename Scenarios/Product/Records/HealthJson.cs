@@ -1,0 +1,86 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>JSON form of a run's health. An indicator that shows nothing is left out, and lists hold positional arrays.
+/// </summary>
+internal static class HealthJson
+{
+    private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls", Waits = "waits",
+        Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind", Drift = "drift",
+        Error = "scheduleError";
+
+    public static JsonObject? Of(Health? health)
+    {
+        if (health is not { IsPartial: false }) return null;
+        (string Name, JsonNode? Value)[] members =
+        [
+            (Incorrect, health is { HasIncorrectSeal: false, IncorrectSeals: null } ? null
+                : new JsonArray(health.HasIncorrectSeal, health.IncorrectSeals)),
+            (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
+            (Stalls, Rows(health.Stalls, Row)),
+            (Waits, Rows(health.Waits, one => new JsonArray(one.Of.ToString(), one.Kind.ToString(),
+                one.Effect.ToString(), one.From.Nanoseconds, one.Until.Nanoseconds))),
+            (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Bound.ToString()) : null),
+            (Unsealed, health.UnsealedShare),
+            (Stuck, Rows(health.Stuck, name => name)),
+            (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
+            (Drift, health.Drift),
+            (Error, health.ScheduleError),
+        ];
+        return new JsonObject(members.Where(one => one.Value is not null)
+            .Select(one => KeyValuePair.Create(one.Name, one.Value)));
+    }
+
+    /// <summary>Decodes a run's health; null for a record without one.</summary>
+    /// <param name="end">When the run ended.</param>
+    public static Health? Read(JsonElement? stored, SimTime end)
+    {
+        if (stored is not { } health) return null;
+        return new Health
+        {
+            End = end,
+            HasIncorrectSeal = Member(Incorrect)?[0].GetBoolean() ?? false,
+            IncorrectSeals = Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
+            UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
+            Stalls = List(Stalls, StallOf),
+            Waits = List(Waits, row => new OperatorWait(Named<Progression>(row[0]), Named<WaitKind>(row[1]),
+                Named<WaitEffect>(row[2]), new SimTime(row[3].GetInt64()), new SimTime(row[4].GetInt64()))),
+            Fallback = Member(Fallback) is { } time ? new Bounded(time[0].GetDouble(), Named<Bound>(time[1])) : null,
+            UnsealedShare = Member(Unsealed)?.GetDouble(),
+            Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
+            Behind = List(Behind, row =>
+                new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
+            Drift = Member(Drift)?.GetDouble(),
+            ScheduleError = Member(Error)?.GetDouble(),
+        };
+
+        JsonElement? Member(string name) => health.TryGetProperty(name, out JsonElement value) ? value : null;
+
+        T[] List<T>(string name, Func<JsonElement, T> read) =>
+            Member(name) is { } rows ? [.. rows.EnumerateArray().Select(read)] : [];
+    }
+
+    private static JsonArray? Rows<T>(IReadOnlyList<T> all, Func<T, JsonNode?> row) =>
+        all.Count == 0 ? null : new JsonArray([.. all.Select(row)]);
+
+    private static JsonArray Row(Stall stall) => new(
+    [
+        stall.Of.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
+        .. stall.Planned is { } plan ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.Rest.Nanoseconds] : [],
+    ]);
+
+    private static Stall StallOf(JsonElement row) =>
+        new(Named<Progression>(row[0]), new SimTime(row[1].GetInt64()), Duration(row[2]), row[3].GetBoolean())
+        {
+            Planned = row.GetArrayLength() == 4 ? null
+                : new PauseBudget(Named<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),
+        };
+
+    private static SimDuration Duration(JsonElement value) => new(value.GetInt64());
+
+    private static T Named<T>(JsonElement name)
+        where T : struct, Enum => Enum.Parse<T>(name.GetString()!);
+}
