@@ -257,6 +257,10 @@ public sealed record ScenarioResult
     /// the result is complete.</summary>
     public IReadOnlyList<ResultFinding> Findings { get; init; } = [];
 
+    /// <summary>The symptoms of the runs, by condition and set.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<SampleHealth> Health => [.. Samples.Select(SampleHealth.Of)];
+
     /// <summary>The runs, by condition and set.</summary>
     [JsonIgnore]
     public IReadOnlyList<ScopedRuns> Samples { get; init; } = [];

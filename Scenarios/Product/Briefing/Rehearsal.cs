@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;

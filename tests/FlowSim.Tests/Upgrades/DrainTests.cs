@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Tests.Scenarios.Rules;
 using static FlowSim.Chain.DrainStep;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;

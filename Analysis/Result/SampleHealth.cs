@@ -1,0 +1,35 @@
+using System.Text.Json;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The health of one set's runs under one condition, as result.json has it.</summary>
+/// <param name="Condition">Null for the base case.</param>
+/// <param name="NotStored">The indicators that the records of some runs lack.</param>
+/// <param name="PlannedPauseSeconds">The longest planned pause of over a minute that is no symptom.</param>
+/// <param name="MayHideBackOff">Whether time compression may have hidden stalls of finalization.</param>
+internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IReadOnlyList<SymptomResult> Symptoms,
+    IReadOnlyList<Indicator> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
+{
+    public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
+        [.. sample.Symptoms.Select(SymptomResult.Of)], [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],
+        sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff));
+}
+
+/// <summary>A symptom of some runs. Its size, cause and nodes are those of the worst run, which is the example.</summary>
+/// <param name="Code">The code of its finding.</param>
+internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, double? Size, Bound Bound, string? Cause,
+    IReadOnlyList<string> Nodes, bool IsConsequence, bool IsUnderstated, RunKey Example)
+{
+    public static SymptomResult Of(SharedSymptom symptom)
+    {
+        Symptom worst = symptom.Worst;
+        return new SymptomResult(symptom.Kind, Symptoms.CodeOf(symptom.Kind), symptom.Each.Count, worst.Size?.Value,
+            worst.Size?.Bound ?? Bound.None,
+            worst.Cause is { Cause: var cause } ? JsonNamingPolicy.KebabCaseLower.ConvertName(cause.ToString()) : null,
+            worst.Nodes, symptom.IsConsequence, symptom.Each.Any(one => one.IsUnderstated), worst.Run.Key);
+    }
+}
