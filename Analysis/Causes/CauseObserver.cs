@@ -22,7 +22,8 @@ internal sealed class CauseObserver : IMeter
     private readonly EpochObstacles epochs;
     private readonly FinalityObstacles finality;
     private readonly SealingObstacles seals;
-    private readonly ClusterQuorums clusters;
+    private readonly CollectionObstacles collections;
+    private readonly ExecutionBacklog? backlog;
     private readonly StallTracker finalization;
     private readonly StallTracker? sealing;
     private Disruption[]? kept;
@@ -33,13 +34,14 @@ internal sealed class CauseObserver : IMeter
         (directory, nodes) = (new NodeDirectory(spec), new NodeConditions(spec));
         Course = new CourseRecorder(directory);
         epochs = new EpochObstacles(spec, nodes, found);
-        finality = new FinalityObstacles(directory, nodes, epochs);
+        finality = new FinalityObstacles(directory, nodes, epochs, Course);
         seals = new SealingObstacles(spec, nodes);
-        clusters = new ClusterQuorums(spec, nodes, found);
+        collections = new CollectionObstacles(spec, nodes, finality, found);
         finalization = new StallTracker(Progression.Finalization, at => finality.At(at, seals.Fork), found);
         if (spec.Pipeline is null) return;
+        backlog = new ExecutionBacklog(finality, found);
         sealing = new StallTracker(Progression.Sealing,
-            at => at - finalization.Since < StallTracker.Onset ? seals.At(at) : null, found);
+            at => at - finalization.Since < StallTracker.Onset ? seals.At(at, backlog.Obstacle) : null, found);
     }
 
     public CourseRecorder Course { get; }
@@ -72,7 +74,10 @@ internal sealed class CauseObserver : IMeter
                 finalization.WasDiagnosed = true;
                 sealing?.WasDiagnosed = true;
                 break;
-            case not (Notice.StatusChanged or Notice.Submitted or Notice.TcAssembled or Notice.PartialTcAssembled):
+            case Notice.Submitted submitted:
+                collections.Submitted(submitted.Transaction, entry.At);
+                break;
+            case not (Notice.StatusChanged or Notice.TcAssembled or Notice.PartialTcAssembled):
                 OnRare(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
@@ -89,7 +94,8 @@ internal sealed class CauseObserver : IMeter
         SampleUntil(end);
         finalization.End(end, isHalted);
         sealing?.End(end, isHalted: false);
-        clusters.End(end);
+        collections.End(end);
+        backlog?.End(end, null);
         epochs.End(end);
         return kept = [.. found.GroupBy(one => one.Of).SelectMany(same => same
                 .OrderByDescending(one => (one.During.Until ?? SimTime.Never) - one.During.From).Take(MostKept))
@@ -102,9 +108,9 @@ internal sealed class CauseObserver : IMeter
         Course.On(node, notice, at);
         nodes.On(node, notice);
         epochs.On(node, notice, at);
-        finality.On(node, notice);
+        finality.On(node, notice, at);
         seals.On(node, notice, at);
-        clusters.On(node, notice, at);
+        collections.On(node, notice, at);
         Schedule();
     }
 
@@ -115,7 +121,8 @@ internal sealed class CauseObserver : IMeter
         finality.Finalized(block);
         seals.Finalized(block);
         epochs.Finalized(block, at);
-        clusters.Finalized(block, at);
+        collections.Finalized(block, at);
+        backlog?.Finalized(Course.ExecutedHeight, at);
         finalization.Advance(at, finality.View);
         if (seals.Sealed > before) sealing?.Advance(at, finality.View);
         Schedule();
@@ -127,11 +134,11 @@ internal sealed class CauseObserver : IMeter
         for (Schedule(); due < now; Schedule())
         {
             if (due == finalization.Due) finalization.Sample(due);
-            else if (due == clusters.Due) clusters.Sample(due, finality.Final, finality.View);
+            else if (due == collections.Due) collections.Sample(due);
             else sealing!.Sample(due);
         }
     }
 
     private void Schedule() =>
-        due = SimTime.Min(SimTime.Min(finalization.Due, clusters.Due), sealing?.Due ?? SimTime.Never);
+        due = SimTime.Min(SimTime.Min(finalization.Due, collections.Due), sealing?.Due ?? SimTime.Never);
 }

@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class CourseRecorder
 {
     /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
-    private const long Far = (long)StartRecorder.Near, Close = Far / 2;
+    public const long Far = (long)StartRecorder.Near, Close = Far / 2;
 
     private readonly RunCourse course = new();
     private readonly NodeDirectory directory;
@@ -37,6 +37,12 @@ internal sealed class CourseRecorder
         // An observer must not put a question of its own to a user's leader rule.
         course.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
     }
+
+    /// <inheritdoc cref="RunCourse.Executed"/>
+    public long ExecutedHeight => course.Executed.Last;
+
+    /// <summary>Whether a node has yet to finalize the highest block that another one did.</summary>
+    public bool Trails(int node) => nodes[node].Finalized < course.Finalized.Last;
 
     public byte[] Pack(SimTime end)
     {

@@ -5,8 +5,11 @@ using FlowSim.ProtocolState;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Finds what keeps the consensus committee from finalizing its next block.</summary>
-internal sealed class FinalityObstacles(NodeDirectory directory, NodeConditions nodes, EpochObstacles epochs)
+internal sealed class FinalityObstacles(
+    NodeDirectory directory, NodeConditions nodes, EpochObstacles epochs, CourseRecorder course)
 {
+    private readonly Dictionary<int, SimTime> restarts = [];
+
     /// <summary>The nodes that have dropped or rejected consensus messages since the last finalization.</summary>
     private readonly Dictionary<int, Involvement> dissenters = [];
 
@@ -38,7 +41,7 @@ internal sealed class FinalityObstacles(NodeDirectory directory, NodeConditions 
         failedLeaders.Clear();
     }
 
-    public void On(int node, Notice notice)
+    public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)
         {
@@ -49,7 +52,8 @@ internal sealed class FinalityObstacles(NodeDirectory directory, NodeConditions 
             case Notice.Rejected { Reason: RejectReason.WrongLeader or RejectReason.InvalidPayload }:
                 dissenters[node] = Involvement.RejectsProposals;
                 break;
-            case Notice.Started:
+            case Notice.Started started:
+                if (started.IsRestart) restarts[node] = at;
                 dissenters.Remove(node);
                 break;
             case Notice.Oversized { Kind: MessageKind.Proposal }:
@@ -75,15 +79,23 @@ internal sealed class FinalityObstacles(NodeDirectory directory, NodeConditions 
             ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && epochs.HasKey(node, View, at)
                 ? null
                 : Involvement.NoBeaconKey));
-        return committee.Size - keyless.Count < committee.BeaconSharesNeeded
-            ? Of(StallCause.MissingBeaconKeys, keyless)
-            : OfLeaders(at, missing) ?? Of(StallCause.NotIdentified, []);
+        if (committee.Size - keyless.Count < committee.BeaconSharesNeeded)
+            return Of(StallCause.MissingBeaconKeys, keyless);
+        var unready = nodes.Missing(committee, at, node => Absence(node) ?? Lag(node, at));
+        if (!NodeConditions.HasQuorum(committee, unready.Keys)) return Of(StallCause.LostQuorum, unready);
+        return OfLeaders(at, unready) ?? Of(StallCause.NotIdentified, []);
 
         Involvement? Absence(int node) =>
             Final.State is KeyValueSnapshot state && state.Epochs.Current.HasEjected(new NodeId(node))
                 ? Involvement.Ejected
                 : nodes.Absence(node, at);
     }
+
+    /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
+    private Involvement? Lag(int node, SimTime at) =>
+        restarts.TryGetValue(node, out SimTime since) && at - since <= NodeConditions.StartUp && course.Trails(node)
+            ? Involvement.CatchingUp
+            : null;
 
     private Involvement? Dissent(int node) => dissenters.TryGetValue(node, out Involvement how) ? how
         : directory.Spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node))

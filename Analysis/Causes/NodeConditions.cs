@@ -8,6 +8,9 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Tracks which nodes are unavailable, and why.</summary>
 internal sealed class NodeConditions(RunSpec spec)
 {
+    /// <summary>How long a restart explains that a node shows no progress, apart from loading its state.</summary>
+    public static readonly SimDuration StartUp = SimDuration.FromSeconds(60);
+
     private readonly bool[] isUp = new bool[spec.Nodes.Count];
     private readonly string?[] images = new string?[spec.Nodes.Count];
 

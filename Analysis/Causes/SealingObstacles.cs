@@ -8,9 +8,6 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Finds what the lowest unsealed block lacks: its collections, matching receipts, or approvals.</summary>
 internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
 {
-    /// <summary>How long a restart explains that a node shows no progress, apart from loading its state.</summary>
-    private static readonly SimDuration StartUp = SimDuration.FromSeconds(60);
-
     /// <summary>When each node last started, or processed a block that others had processed before.</summary>
     private readonly SimTime[] activeAt = new SimTime[spec.Nodes.Count];
 
@@ -35,6 +32,10 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     /// <summary>The nodes that have dropped their input to sealing, as it was in a format they cannot read.</summary>
     private readonly HashSet<int> unreading = [];
 
+    /// <summary>The verifiers for whose restart a drain waits, and when its window ends.</summary>
+    private readonly SortedDictionary<int, Involvement> awaited = [];
+
+    private SimTime windowEnd;
     private Seal? lastSeal;
     private Obstacle? fork;
 
@@ -92,8 +93,15 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
             case Notice.ChunkCrashed:
                 lags[node] = Involvement.CrashedOnChunk;
                 break;
-            case Notice.Installed when lags[node] is not null:
-                lags[node] = Involvement.CatchingUp;
+            case Notice.Installed:
+                if (lags[node] is not null) lags[node] = Involvement.CatchingUp;
+                awaited.Remove(node);
+                break;
+            case Notice.Draining { Step: DrainStep.Sealed or DrainStep.SealOverdue }:
+                AwaitVerifiers(spec.Upgrade!, at);
+                break;
+            case Notice.Draining { Step: DrainStep.VerifiersDown or DrainStep.VerifierOverdue }:
+                awaited.Clear();
                 break;
             case Notice.Draining { Step: DrainStep.Stopped or DrainStep.Paused, Boundary: var boundary }:
                 drained[node] = boundary;
@@ -119,10 +127,28 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         }
     }
 
-    public Obstacle At(SimTime at) => Fork
-        ?? (unsealed.TryPeek(out Block? block) && block.Height == Sealed.Next ? Of(block, at) ?? OfFormats(block, at)
-            : null)
-        ?? new Obstacle(StallCause.NotIdentified, Sealed.Next.Value, []);
+    /// <param name="backlog">The obstacle of execution, if it is too slow.</param>
+    public Obstacle At(SimTime at, Obstacle? backlog)
+    {
+        if (Fork is { } known) return known;
+        Obstacle unknown = new(StallCause.NotIdentified, Sealed.Next.Value, []);
+        if (!unsealed.TryPeek(out Block? block) || block.Height != Sealed.Next) return unknown;
+        if (awaited.Count > 0 && at > windowEnd && block.Height >= spec.Upgrade!.Drain!.Boundary.Height)
+            return new Obstacle(StallCause.LateVerifiers, block.Height.Value, nodes.Named(awaited));
+        return Of(block, at) ?? OfFormats(block, at) ?? unknown with { Cause = backlog?.Cause ?? unknown.Cause };
+    }
+
+    private void AwaitVerifiers(Upgrades.UpgradeSpec upgrade, SimTime at)
+    {
+        windowEnd = at + upgrade.Drain!.Window;
+        string[] old = [.. upgrade.Images.Where(one => !one.Meets(upgrade.Drain.Boundary.Version))
+            .Select(one => one.Name)];
+        foreach (NodeId node in Roster.Of(Role.Verification))
+        {
+            if (old.Contains(nodes.ImageOf(node.Index), StringComparer.Ordinal))
+                awaited[node.Index] = Involvement.Outdated;
+        }
+    }
 
     private Obstacle Of(Notice.ExecutionFork found) => new(StallCause.ExecutionFork, found.Seal.Height.Value,
     [
@@ -241,7 +267,8 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         : Pending(node, at);
 
     private Involvement? Pending(int node, SimTime at) => lags[node] is Involvement.CatchingUp
-        && at - activeAt[node] > StartUp + (spec.Nodes[node].Role is Role.Execution ? LongestLoad : SimDuration.Zero)
+        && at - activeAt[node] > NodeConditions.StartUp
+            + (spec.Nodes[node].Role is Role.Execution ? LongestLoad : SimDuration.Zero)
             ? null
             : lags[node];
 

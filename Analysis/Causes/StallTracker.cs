@@ -65,15 +65,28 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
 
     private static IEnumerable<string> NamesIn(Obstacle obstacle) => obstacle.Nodes.Select(node => node.Name);
 
-    private StallCause Longest(int from = 0) => samples.Skip(from).GroupBy(one => one.Obstacle.Cause).MaxBy(Total)!.Key;
+    /// <summary>The cause that lasted longest. The aftermath of an obstacle does not count against it, and neither does
+    /// a drain's planned stop against its unplanned wait.</summary>
+    private StallCause Longest(int from = 0)
+    {
+        var causes = samples.Skip(from).ToLookup(one => one.Obstacle.Cause);
+        StallCause longest = causes
+            .MaxBy(same => (same.Key is not StallCause.NotIdentified || Total(same) > Aftermath, Total(same)))!.Key;
+        return longest is StallCause.TooFewExecutionNodes && Total(causes[StallCause.LateVerifiers]) > Layer.Tolerance
+            ? StallCause.LateVerifiers
+            : longest;
+    }
 
     private void Add(SimTime? until, StallCause cause)
     {
+        // A run's first seal needs the whole pipeline to fill.
+        if (of is Progression.Sealing && Since == SimTime.Zero && cause is StallCause.NotIdentified
+            && sampledAt - Since < Aftermath) return;
         var own = samples.FindAll(one => one.Obstacle.Cause == cause);
         SimDuration held = Total(own);
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
         var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle)), StringComparer.Ordinal).MaxBy(Total)!;
-        if (cause is not (StallCause.UnavailableLeaders or StallCause.RefusedChunk)
+        if (cause is not (StallCause.UnavailableLeaders or StallCause.RefusedChunk or StallCause.LateVerifiers)
             && NamesIn(own[0].Obstacle).Except(NamesIn(usual.First().Obstacle), StringComparer.Ordinal).Any())
             own = [.. usual];
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.

@@ -1,7 +1,17 @@
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>What a <see cref="Disruption"/> held up. Run records store the name.</summary>
-internal enum Progression : byte { Finalization, Sealing, Collection, Epochs, Execution }
+internal enum Progression : byte
+{
+    Finalization,
+    Sealing,
+    Collection,
+    Epochs,
+    Execution,
+
+    /// <summary>The calls of some clients, while other access nodes serve theirs.</summary>
+    Clients,
+}
 
 /// <summary>Why progress stopped. Run records and result.json store the name.</summary>
 internal enum StallCause : byte
@@ -52,6 +62,26 @@ internal enum StallCause : byte
 
     /// <summary>An invalid epoch service event triggered epoch fallback mode.</summary>
     InvalidEpochEvent,
+
+    /// <summary>A drain keeps execution stopped beyond its window, for verifiers with the old image.</summary>
+    LateVerifiers,
+
+    UnavailableAccessNodes,
+
+    /// <summary>A cluster has its quorum, but its guarantees reach too few consensus nodes.</summary>
+    UnreachableCluster,
+
+    /// <summary>Collection nodes refuse the transactions for their gas limit.</summary>
+    TransactionGasLimit,
+
+    /// <summary>Collection nodes refuse the transactions for their size.</summary>
+    TransactionSizeLimit,
+
+    /// <summary>Collection nodes refuse the transactions for the age of their reference block.</summary>
+    ExpiredTransactions,
+
+    /// <summary>Blocks are executed, but more slowly than they are finalized.</summary>
+    SlowExecution,
 }
 
 /// <summary>What a node contributed to a disruption. Run records store the name.</summary>
@@ -96,12 +126,15 @@ internal sealed record Obstacle(StallCause Cause, ulong Height, IReadOnlyList<In
     public SimDuration Timeout { get; init; }
 }
 
-/// <summary>A stall, a cluster's time without a quorum, or a period in epoch fallback mode, with its cause.</summary>
+/// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>
 /// <param name="View">The newest view when it began.</param>
 /// <param name="Held">How long the obstacle existed. Others may have preceded or followed it.</param>
 internal sealed record Disruption(Progression Of, Outage During, ulong View, Obstacle Obstacle, SimDuration Held)
 {
     public bool IsStall => Of is Progression.Finalization or Progression.Sealing;
+
+    /// <summary>Whether a whole stage stops, so that its length is a time that clients wait.</summary>
+    public bool HasLength => IsStall || Of is Progression.Collection;
 
     /// <summary>When the obstacle was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;

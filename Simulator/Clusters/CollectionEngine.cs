@@ -144,15 +144,22 @@ public sealed class IngestRules(ClusterSpec spec, MainChain main)
 {
     /// <summary>The transaction's reference block, whose epoch determines the cluster; null if the transaction is
     /// rejected.</summary>
-    public Block? Admit(Transaction transaction)
+    public Block? Admit(Transaction transaction) => RefusalOf(spec, transaction, main.Finalized.Height) is null
+        ? main.Find(transaction.ReferenceId, transaction.ReferenceHeight)
+        : null;
+
+    /// <summary>The rule that a transaction breaks at a finalized height; null for none.</summary>
+    internal static IngestRefusal? RefusalOf(ClusterSpec spec, Transaction transaction, Height finalized)
     {
-        if (transaction.Bytes > spec.MaxTransactionBytes || transaction.Gas > spec.MaxTransactionGas) return null;
+        if (transaction.Bytes > spec.MaxTransactionBytes) return IngestRefusal.Size;
+        if (transaction.Gas > spec.MaxTransactionGas) return IngestRefusal.Gas;
         ulong oldest = transaction.ReferenceHeight.Value + spec.TransactionExpiry - spec.IngestExpiryBuffer;
-        return oldest < main.Finalized.Height.Value
-            ? null
-            : main.Find(transaction.ReferenceId, transaction.ReferenceHeight);
+        return oldest < finalized.Value ? IngestRefusal.Expired : null;
     }
 }
+
+/// <summary>Why collection nodes refuse a transaction.</summary>
+internal enum IngestRefusal : byte { Size, Gas, Expired }
 
 /// <summary>Forwards submitted transactions to members of the responsible cluster.</summary>
 /// <remarks>

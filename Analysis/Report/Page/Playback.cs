@@ -21,7 +21,7 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
             .OrderBy(one => one.Index).Select(one => one.Item)];
         var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index, StringComparer.Ordinal);
         return new Playback(story.Headline,
-            [.. kept.Select(one => new DrawnChapter(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Compression),
+            [.. kept.Select(one => new DrawnChapter(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Clock),
                 one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],
             Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, course.Series.Max(one => one.Resolution),
             [.. course.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],

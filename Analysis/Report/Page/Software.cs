@@ -118,9 +118,9 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     [JsonInclude]
     internal bool IsInFlowGo { get; init; } = true;
 
-    /// <summary>Real seconds per simulated second.</summary>
+    /// <inheritdoc cref="RunClock.Knots"/>
     [JsonInclude]
-    internal int Factor { get; init; }
+    internal IReadOnlyList<RunClock.Knot>? Clock { get; init; }
 
     public static SoftwareOfRun Of(Measurement run, IReadOnlyList<int> place) => Of(new PlayedRun(run), place);
 
@@ -144,7 +144,7 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
             Harm = Symptoms.Label(run),
             Note = $"{(played.IsInFlowGo ? "" : "This set is not in flow-go.")} {played.Story?.TimeNote}".Trim(),
             IsInFlowGo = played.IsInFlowGo,
-            Factor = played.Compression?.Factor ?? 1,
+            Clock = played.Clock?.Knots,
         };
     }
 

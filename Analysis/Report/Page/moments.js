@@ -111,7 +111,10 @@ const chapterAt = ({ chapters, opens }, at, preferred = opens) => {
  * @param {number} at
  */
 const clockText = (run, at) => {
-  const real = Math.round(at * (run.factor ?? 1));
-  return real < 7200 && (run.factor ?? 1) === 1 ? `${real.toLocaleString('en')} s`
+  const knots = run.clock ?? [{ simulated: 0, real: 0 }, { simulated: 1, real: run.factor ?? 1 }];
+  const next = Math.min(knots.filter(one => one.simulated <= at).length, knots.length - 1);
+  const from = knots[next - 1], to = knots[next];
+  const real = Math.round(from.real + (to.real - from.real) * (at - from.simulated) / (to.simulated - from.simulated));
+  return real < 7200 && to.real === to.simulated && !run.clock ? `${real.toLocaleString('en')} s`
     : `${Math.floor(real / 3600)}:${new Date(1000 * real).toISOString().slice(14, 19)} h`;
 };

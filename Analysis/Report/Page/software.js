@@ -91,10 +91,9 @@ const drawTimeline = (host, scenario, run, seconds, height, now, seek) => {
   chart.dataset.subject = `${run.set}, seed ${run.seed}`;
   const cursor = shape('path', { class: 'now' }), chosen = shape('rect', { class: 'chosen' });
   const drawn = placed.flatMap(row => row.draw(x, row.y, row.tall));
-  const factor = run.factor ?? scenario.divergences?.factor ?? 1;
   chart.append(fill(legend.group, { transform: `translate(0 ${bottom + foot})` }, []), chosen,
     xAxis(x, top, bottom, '', width), shape('text', { x: left - 12, y: bottom + 14, 'text-anchor': 'end' },
-      factor > 1 ? `real time (s) ÷ ${factor}` : 'simulated time (s)'),
+      'simulated time (s)'),
     ...placed.filter(row => row.label).map(row => clipped({ x: left - 8, 'text-anchor': 'end',
       y: row.node && !row.isNamed ? row.y + 11 : row.y + row.tall / 2 + 4.5, class: row.isNamed ? 'bad' : '' },
     row.label, left - 10, 13, row.isNamed)),

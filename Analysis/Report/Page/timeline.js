@@ -11,7 +11,7 @@
  * @typedef {{ place: number[], set: string, seed: number, seconds: number, images: string[], layers: Layer[],
  *   changes: { height: number | null, announced: number | null, passed: number | null }[], all: NodeHistory[],
  *   events: RunEvents | null, played?: Playback | null, scenario?: string | null, harm?: string | null,
- *   factor?: number, note?: string, isInFlowGo?: boolean }} Run
+ *   factor?: number, clock?: { simulated: number, real: number }[] | null, note?: string, isInFlowGo?: boolean }} Run
  *   The optional members are absent in a scenario that an earlier release left in the report.
  *
  * @typedef {object} TimelineRow

@@ -105,7 +105,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         {
             double left = Left + i * (width + Gap), y = first;
             Badge(canvas, i, left + 14, top);
-            canvas.Write($"{StoryWords.Time(moment.ShownAt, Played.Compression)} · "
+            canvas.Write($"{StoryWords.Time(moment.ShownAt, Played.Clock)} · "
                 + Played.Epochs().Last(one => one.From <= moment.ShownAt).Text, left + 38, top, Alignment.MiddleLeft,
                 Small, Ink);
             int[] columns = Columns(cuts[i]);
@@ -162,8 +162,8 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         const double Right = Width - Edge - 170;
         RunCourse course = Played.Course!;
         double seconds = Math.Max(0.001, Played.End.TotalSeconds), most = Math.Max(4, course.Finalized.Last);
-        double real = seconds * (Played.Compression?.Factor ?? 1);
-        (string unit, double length) = real < CompressionText.HoursFrom.TotalSeconds ? ("s", real) : ("h", real / 3600);
+        double real = seconds * (Played.Clock?.Factor ?? 1);
+        (string unit, double size) = real < CompressionText.HoursFrom.TotalSeconds ? ("s", 1) : ("h", 3600);
         foreach (Outage stall in Outage.Union(Played.Layers.SelectMany(layer => layer.Standstills)))
             Band(stall.From, stall.Until ?? Played.End, top, bottom, Marked, "stall");
         IReadOnlyList<EpochPeriod> epochs = Played.Epochs();
@@ -176,9 +176,9 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
             canvas.Write(Invariant($"block {tick:N0}"), Left - 14, Y(tick), Alignment.MiddleRight, Small, Soft);
         }
 
-        foreach (double tick in Ticks(length, 10))
-            canvas.Write(Invariant($"{tick:#,0.#} {unit}"), Left + (Right - Left) * tick / length, bottom + 50,
-                Alignment.MiddleCenter, Small, Soft);
+        foreach (double at in Ticks(real / size, 10).Select(tick => tick * size * seconds / real))
+            canvas.Write(Invariant($"{(Played.Clock?.Real(at) ?? at) / size:#,0.#} {unit}"),
+                Left + (Right - Left) * at / seconds, bottom + 50, Alignment.MiddleCenter, Small, Soft);
         double label = Math.Min(bottom - 26, Y(course.Finalized.Last));
         Curve(course.Finalized, "finalized", New, 6, label);
         if (Played.HasPipeline) Curve(course.Sealed, "sealed", Warn, 3, Math.Max(label + 26, Y(course.Sealed.Last)));

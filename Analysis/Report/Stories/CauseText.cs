@@ -25,7 +25,7 @@ internal static class CauseText
     private static (string Name, string? Reason) Words(Obstacle found)
     {
         string block = Invariant($"block {found.Height}");
-        string chunk = Invariant($"chunk {found.Index} of {block}");
+        string chunk = Invariant($"chunk {found.Index} of {block}"), cluster = Invariant($"cluster {found.Index}");
         return found.Cause switch
         {
             StallCause.NotIdentified => ("cause not identified", null),
@@ -37,7 +37,7 @@ internal static class CauseText
                 ("too few execution nodes", $"too few execution nodes could supply a result for {block}"),
             StallCause.ExecutionFork => ("an execution fork", $"of an execution fork at {block}"),
             StallCause.LostQuorum => ("a lost quorum", "consensus lost its quorum"),
-            StallCause.LostClusterQuorum => ("a lost cluster quorum", "it lost its quorum"),
+            StallCause.LostClusterQuorum => ("a lost cluster quorum", $"{cluster} lost its quorum"),
             StallCause.MissingBeaconKeys => ("missing beacon keys", "too few nodes had a random beacon key"),
             StallCause.UnavailableLeaders => ("unavailable leaders", "leaders were unavailable"),
             StallCause.TimeoutBackOff => ("timeout back-off", "leaders were unavailable and "
@@ -48,8 +48,18 @@ internal static class CauseText
             StallCause.EpochFallback =>
                 ("a missed commit deadline", Invariant($"epoch {found.Index} was not committed by its deadline")),
             StallCause.InvalidEpochEvent => ("an invalid epoch event", $"{block} sealed an invalid epoch event"),
+            StallCause.LateVerifiers => ("late verifiers", "the drain waited for late verifiers"),
+            StallCause.UnavailableAccessNodes => ("unavailable access nodes", "access nodes were unavailable"),
+            StallCause.UnreachableCluster => ("an unreachable cluster", $"{cluster} was cut off from consensus"),
+            StallCause.TransactionGasLimit => Refused("exceed ingest-max-gas-limit"),
+            StallCause.TransactionSizeLimit => Refused("exceed ingest-max-tx-byte-size"),
+            StallCause.ExpiredTransactions => Refused("refer to an expired block"),
+            StallCause.SlowExecution => ("slow execution", "blocks were executed more slowly than they were finalized"),
             _ => throw new ArgumentOutOfRangeException(nameof(found)),
         };
+
+        static (string, string) Refused(string why) =>
+            ($"refused transactions that {why}", $"collection nodes refused transactions that {why}");
     }
 
     private static bool DependsOnImage(Involvement how) => how is Involvement.Outdated or Involvement.CrashedOnChunk
@@ -64,7 +74,7 @@ internal static class CauseText
         Involvement.Paused => "are paused",
         Involvement.CutOff => "are cut off",
         Involvement.Ejected => "are ejected",
-        Involvement.CatchingUp => "have done no new work since restarting",
+        Involvement.CatchingUp => "have not caught up since restarting",
         Involvement.CrashedOnChunk => "crash on a chunk",
         Involvement.SealPoolFull => "have exited with too many candidate seals",
         Involvement.SawFork => "have exited on conflicting seals",

@@ -24,9 +24,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         .. from same in log.Events.GroupBy(Decision, StringComparer.Ordinal)
            where same.Key is not null
            from one in same.Index()
-           let kind = one.Index > 0 ? ChapterKind.Detail
-               : one.Item.At == Responses.LastOrDefault() ? ChapterKind.Outcome : ChapterKind.Response
-           select new Chapter(one.Item.At, kind, same.Key),
+           let kind = one.Item.At == Responses.LastOrDefault() ? ChapterKind.Outcome : ChapterKind.Response
+           select new Chapter(one.Item.At, one.Index > 0 ? ChapterKind.Detail : kind, same.Key),
         .. Steps().GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
     ];
 
@@ -77,13 +76,19 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
         string where = step.Block is not { } block ? ""
             : Invariant($"{(same.All(one => one.Step.Block == block) ? "" : ", first")} at block {block}");
+        if (first.Kind is LandmarkKind.ExecutionFork)
+        {
+            return new Chapter(first.At, ChapterKind.Cause, "From now on, each leader exits when it builds a block, on "
+                + $"conflicting seals{where}: {words.Nodes(nodes, hasExamples: false)} by {words.Time(last)}.")
+            { Nodes = nodes, Block = step.Block };
+        }
+
         string until = last - first.At < Divergence.Layer.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is ChapterKind.Plan && spec.Pipeline is not null
             && !same.Any(one => spec.Nodes[one.Entry.Node].Role is Role.Execution or Role.Verification);
-        ChapterKind kind = isAside ? ChapterKind.Progress
-            : step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
-        return new Chapter(first.At, kind, Text(hasExamples: true, until))
+        ChapterKind kind = step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
+        return new Chapter(first.At, isAside ? ChapterKind.Progress : kind, Text(hasExamples: true, until))
         {
             Gist = Text(hasExamples: false, step.Kind is ChapterKind.Plan ? "" : until),
             Nodes = nodes,
@@ -168,15 +173,13 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
     /// <summary>A switch of images before any incident: by wave if the rollout has waves, and else by role.</summary>
     private Step Planned(int node, int image, SimTime at)
     {
-        WavePeriod? wave = run.Divergence?.Waves.LastOrDefault(one => one.From < at && !(one.Until < at)
-            && spec.Upgrade!.Rollouts[one.Rollout] is { Waves.Count: > 1 and <= MostWaves, Restarts: true } rollout
-            && rollout.Image == image && rollout.Nodes.Contains(node));
-        Role role = spec.Nodes[node].Role;
         Step step = new(ChapterKind.Plan, Restart(image));
+        var wave = WaveNumbers.Of(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
+        if (wave is (0, _)) return step with { Lead = "Canaries: " };
+        if (wave is (var number, > 1 and <= MostWaves)) return step with { Lead = Invariant($"Wave {number}: ") };
+        if (spec.Nodes[node].Role is not (Role.Execution or Role.Verification)) return step;
         int activations = run.Upgrade?.Changes.Count(change => change.PassedAt <= at) ?? 0;
-        return wave is not null ? step with { Lead = Invariant($"Wave {wave.Wave + 1}: ") }
-            : role is Role.Execution or Role.Verification ? step with { Role = role, Activations = activations }
-            : step;
+        return step with { Role = spec.Nodes[node].Role, Activations = activations };
     }
 
     private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";

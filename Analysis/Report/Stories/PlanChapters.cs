@@ -10,12 +10,14 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
     /// <summary>Later faults give way to other chapters.</summary>
-    private const int MainFaults = 3;
+    private const int MainFaults = 3, MostLinks = 2;
+
+    private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
 
     public IEnumerable<Chapter> All() =>
     [
         Start(),
-        .. Faults().Where(one => one.At < log.EndedAt).OrderBy(one => one.At)
+        .. Faults().OfType<Chapter>().Where(one => one.At < log.EndedAt).OrderBy(one => one.At)
             .Select((one, i) => i < MainFaults ? one : one with { Kind = ChapterKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
         .. log.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(Switchover),
@@ -49,50 +51,64 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
             + (plans.Length == 0 ? "" : $" Plan: {string.Join("; ", plans)}."));
     }
 
-    private IEnumerable<Chapter> Faults() =>
+    private IEnumerable<Chapter?> Faults() =>
     [
-        .. from liar in spec.Liars
-           where liar.Nodes.Members.Length > 0
-           select OfNodes(new Window(SimTime.Zero, SimTime.Never), liar.Nodes,
-               $"are Byzantine ({NoticeText.Words(liar.GetType().Name)})"),
-        .. spec.Nodes.Select(node => node.TwinOf).OfType<string>().ToArray() is [_, ..] twins
-            ? [Injected(new Window(SimTime.Zero, SimTime.Never), words.Clause(twins, "are Byzantine (twins)"), twins)]
-            : (Chapter[])[],
-        .. from fault in spec.NodeFaults
-           where fault.Nodes.Members.Length > 0
-           select OfNodes(fault.During, fault.Nodes, fault.Effect switch
-           {
-               { Loses: DiskLoss.BeaconKeys } => "are offline, with beacon keys lost",
-               { Loses: DiskLoss.Everything } => "are offline, with all data lost",
-               { IsDown: true } => "are offline",
-               { IsFrozen: true } => "are paused",
-               { CostPerMillion: not Impairment.UsualCost and var cost } =>
-                   Invariant($"take {cost / 1e6:0.##} times the processing time"),
-               { ClockOffset: var offset } => Invariant($"have a clock offset of {offset.TotalSeconds:0.###} s"),
-           }),
-        .. from fault in spec.LinkFaults
-           group fault by (fault.During, Text: fault switch
-           {
-               { LosesAll: true } => "the network is partitioned",
-               { MayLose: true } => "links lose packets",
-               LinkFault.Duplicate => "links duplicate messages",
-               _ => "links are slow",
-           }) into same
-           select Injected(same.Key.During, same.Key.Text,
-               words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray()))),
+        .. spec.Liars.Select(liar =>
+            OfNodes(Always, liar.Nodes.Members.ToArray(), $"are Byzantine ({NoticeText.Words(liar.GetType().Name)})")),
+        OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(one => one.Index).Where((own, node) => own != node)],
+            "are Byzantine (twins)"),
+        OfNodes(Always, spec.Outages?.Nodes.Members.ToArray() ?? [], "go offline at random"),
+        .. spec.NodeFaults.Select(fault => OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect switch
+        {
+            { Loses: DiskLoss.BeaconKeys } => "are offline, with beacon keys lost",
+            { Loses: DiskLoss.Everything } => "are offline, with all data lost",
+            { IsDown: true } => "are offline",
+            { IsFrozen: true } => "are paused",
+            { CostPerMillion: not Impairment.UsualCost and var cost } =>
+                Invariant($"take {cost / 1e6:0.##} times the processing time"),
+            { ClockOffset: var offset } => Invariant($"have a clock offset of {offset.TotalSeconds:0.###} s"),
+        })),
+        .. spec.LinkFaults.Where(one => one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)
+            .GroupBy(one => (one.During, Effect: Effect(one))).Select(same => OfLinks([.. same], same.Key.Effect)),
     ];
 
-    private Chapter OfNodes(Window during, NodeSet nodes, string predicate)
+    private static string Effect(LinkFault fault) => fault switch
     {
-        string[] names = words.Names(nodes.Members.ToArray());
-        return Injected(during, words.Clause(names, predicate), names);
+        { LosesAll: true } => "are lost",
+        LinkFault.Loss loss => $"lose {Digits.Percent(loss.ChancePerMillion / 1e6)} of their packets",
+        LinkFault.Slow(_, _, _, 1_000_000, var extra) => Invariant($"take {extra.TotalSeconds:0.###} s longer"),
+        LinkFault.Slow(_, _, _, var factor, { Nanoseconds: 0 }) => Invariant($"take {factor / 1e6:0.##} times as long"),
+        LinkFault.Duplicate => "may arrive twice",
+        _ => "are delayed",
+    };
+
+    /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
+    private Chapter OfLinks(LinkFault[] same, string effect)
+    {
+        var ends = same.Select(one => (From: one.Senders, To: one.Receivers)).Distinct().ToList();
+        string[] links = [.. ends.Select((link, i) => (ends.IndexOf((link.To, link.From)) - i) switch
+        {
+            _ when !ends.Contains((link.To, link.From)) => $"from {Side(link.From)} to {Side(link.To, link.From)}",
+            0 => $"among {Side(link.From)}",
+            > 0 => $"between {Side(link.From)} and {Side(link.To, link.From)}",
+            _ => null,
+        }).OfType<string>()];
+        string more = links.Length > MostLinks ? Invariant($", and on {links.Length - MostLinks} more routes") : "";
+        return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MostLinks))}{more} {effect}",
+            words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray())));
+
+        string Side(NodeSet nodes, NodeSet? others = null) => nodes.Members.Length > 1 && others is not null
+            && Enumerable.Range(0, spec.Nodes.Count).All(node => nodes.Contains(node) != others.Contains(node))
+                ? "all other nodes"
+                : words.Nodes(words.Names(nodes.Members.ToArray()));
     }
+
+    private Chapter? OfNodes(Window during, int[] nodes, string predicate) =>
+        words.Names(nodes) is [_, ..] names ? Injected(during, words.Clause(names, predicate), names) : null;
 
     private Chapter Injected(Window during, string what, string[] nodes) => new(during.From, ChapterKind.Plan,
         $"Injected fault{(during.Until < log.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
-    {
-        Nodes = nodes,
-    };
+    { Nodes = nodes };
 
     private Chapter Switchover(Landmark one)
     {

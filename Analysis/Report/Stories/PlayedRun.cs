@@ -13,7 +13,8 @@ internal sealed class PlayedRun
     /// <param name="spec">The run's inputs; null to leave out its course.</param>
     public PlayedRun(Measurement run, RunSpec? spec = null, TimeCompression? compression = null)
     {
-        (Run, Compression, Course) = (run, compression, spec is null ? null : RunCourse.Of(run.Course));
+        (Run, Course) = (run, spec is null ? null : RunCourse.Of(run.Course));
+        Clock = RunClock.Of(compression, run, spec, Course);
         IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started, StringComparer.Ordinal)];
@@ -34,7 +35,8 @@ internal sealed class PlayedRun
 
     public bool IsInFlowGo { get; init; } = true;
 
-    public TimeCompression? Compression { get; }
+    /// <summary>Null without time compression.</summary>
+    public RunClock? Clock { get; }
 
     /// <summary>Null if the record has none, or the report has no room for it.</summary>
     public RunCourse? Course { get; }

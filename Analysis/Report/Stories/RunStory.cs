@@ -47,12 +47,11 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     private const int Width = 120;
 
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
-    public TimeCompression? Compression { get; private init; }
+    public RunClock? Clock { get; private init; }
 
     /// <summary>How to read its times; null without time compression.</summary>
-    public string? TimeNote => Compression is { Factor: var factor }
-        ? Invariant($"Time is compressed {factor}x: timestamps are scaled up by that; durations and blocks are not.")
-        : null;
+    public string? TimeNote => Clock is null ? null
+        : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
     /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>
     public Chapter KeyChapter => Chapters.FirstOrDefault(one => one.IsKey)
@@ -61,8 +60,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>Tells the story of a run.</summary>
     public static RunStory Of(RunSpec spec, Measurement run, RunCourse log, TimeCompression? compression)
     {
-        StoryWords words = new(spec, compression);
-        TroubleChapters troubles = new(run, log, words);
+        var clock = RunClock.Of(compression, run, spec, log);
+        StoryWords words = new(spec, clock);
+        TroubleChapters troubles = new(spec, run, log, words, compression);
         Chapter[] chapters =
         [
             .. new PlanChapters(spec, run, log, words).All(), .. new NodeChapters(spec, run, log, words).All(),
@@ -71,10 +71,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         // A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
         chapters = [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At), StringComparer.Ordinal)
             .SelectMany(same => same.OrderBy(one => one.ShownAt))];
-        return new RunStory(troubles.Headline, chapters, troubles.View)
-        {
-            Compression = compression,
-        };
+        return new RunStory(troubles.Headline, chapters, troubles.View) { Clock = clock };
     }
 
     /// <summary>The story as at most so many lines. It omits the least important chapters, and says so.</summary>
@@ -117,31 +114,29 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             || (one.Kind is not ChapterKind.Cause && events.Take(i).Any(other => other.Kind == one.Kind)), one.Kind);
     }
 
-    private int Margin => Chapters.Max(one => StoryWords.Time(one.At, Compression).Length) + 2;
+    private int Margin => Chapters.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
 
     private string[] Wrapped(Chapter one, int margin, int width) => [.. StatementWriter.Wrapped(
-        $"{StoryWords.Time(one.At, Compression).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
+        $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
 }
 
 /// <summary>Formats the nodes and times of a story.</summary>
-internal sealed class StoryWords(RunSpec spec, TimeCompression? compression)
+internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 {
-    private const int MostNamed = 5;
+    private const int MostNamed = 5, MostRegions = 2;
 
     private readonly Dictionary<string, int> indexes =
         spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index, StringComparer.Ordinal);
 
     /// <summary>The real time of an event. Hours keep their seconds, so that close events stay distinct.</summary>
-    public static string Time(SimTime at, TimeCompression? compression)
+    public static string Time(SimTime at, RunClock? clock)
     {
-        long seconds = (long)Math.Round((compression?.RealTime(at) ?? at).TotalSeconds, MidpointRounding.AwayFromZero);
-        return compression is null && seconds < CompressionText.HoursFrom.TotalSeconds ? Invariant($"{seconds:N0} s")
+        long seconds = (long)Math.Round(clock?.Real(at.TotalSeconds) ?? at.TotalSeconds, MidpointRounding.AwayFromZero);
+        return clock is null && seconds < CompressionText.HoursFrom.TotalSeconds ? Invariant($"{seconds:N0} s")
             : Invariant($"{seconds / 3_600}:{seconds / 60 % 60:00}:{seconds % 60:00} h");
     }
 
-    public static string Length(SimDuration length) => HaltFindings.Length(length.TotalSeconds);
-
-    public string Time(SimTime at) => Time(at, compression);
+    public string Time(SimTime at) => Time(at, clock);
 
     public string[] Names(IEnumerable<int> nodes) =>
         [.. nodes.Distinct().Order().Select(node => spec.Nodes[node].Name)];
@@ -151,28 +146,34 @@ internal sealed class StoryWords(RunSpec spec, TimeCompression? compression)
     public string Clause(IReadOnlyList<string> nodes, string predicate, bool hasExamples = true)
     {
         string verb = predicate.Split(' ')[0];
-        return $"{Nodes(nodes, hasExamples)} " + (nodes.Count > 1 ? verb : verb switch
+        return $"{Nodes(nodes, hasExamples)} " + verb switch
         {
+            _ when nodes.Count > 1 || verb is "cannot" => verb,
             "are" => "is",
             "have" => "has",
-            "cannot" => verb,
-            "crash" => "crashes",
+            "crash" or "go" => verb + "es",
             _ => verb + "s",
-        }) + predicate[verb.Length..];
+        } + predicate[verb.Length..];
     }
 
-    /// <summary>A few nodes by name; more by their number and role, with the first names.</summary>
+    /// <summary>A few nodes by name; more by their number and role, with their regions or the first names.</summary>
     public string Nodes(IEnumerable<string> names, bool hasExamples = true)
     {
         NodeSpec[] nodes = [.. names.Select(name => indexes[name]).Distinct().Order().Select(node => spec.Nodes[node])];
         bool isOneRole = nodes.All(node => node.Role == nodes[0].Role);
-        int all = spec.Nodes.Count(node => !isOneRole || node.Role == nodes[0].Role);
+        NodeSpec[] all = [.. spec.Nodes.Where(node => !isOneRole || node.Role == nodes[0].Role)];
         string kind = isOneRole ? DivergenceText.NodesOf(nodes[0].Role) : "nodes";
+        if (nodes.Length == all.Length && all.Length > 2) return Invariant($"all {all.Length} {kind}");
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
-        return nodes.Length == all && all > 2 ? Invariant($"all {all} {kind}")
-            : nodes.Length <= MostNamed ? DivergenceText.Joined(listed, "and")
-            : Invariant($"{nodes.Length} of {all} {kind}")
-                + (isOneRole && hasExamples ? $" ({listed[0]}, {listed[1]}, …)" : "");
+        int[] regions = [.. nodes.Select(node => node.Region).Distinct().Order()];
+        string place = DivergenceText.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
+        bool fillsRegions = nodes.Length > regions.Length && nodes.Length < all.Length && regions.Length <= MostRegions
+            && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
+        if (nodes.Length <= MostNamed)
+            return DivergenceText.Joined(listed, "and") + (fillsRegions && regions is [_] ? $" (in {place})" : "");
+        if (fillsRegions) return Invariant($"all {nodes.Length} {kind} in {place}");
+        return Invariant($"{nodes.Length} of {all.Length} {kind}")
+            + (isOneRole && hasExamples ? $" ({listed[0]}, {listed[1]}, …)" : "");
     }
 
     /// <summary>Completes a sentence. A node's name keeps its case.</summary>

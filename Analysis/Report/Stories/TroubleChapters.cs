@@ -1,7 +1,9 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
 using FlowSim.Analysis.Timeline;
+using FlowSim.Specs;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.StoryWords;
@@ -9,51 +11,64 @@ using static FlowSim.Analysis.Report.StoryWords;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
-internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords words)
+internal sealed class TroubleChapters(
+    RunSpec spec, Measurement run, RunCourse log, StoryWords words, TimeCompression? compression)
 {
-    private readonly bool isHalted = Harm.Halt.IsIn(run);
-
-    /// <summary>The disruptions, without short pauses of which there is nothing to say.</summary>
-    private readonly Disruption[] disruptions = [.. (run.Disruptions ?? []).Where(one => one.WasDiagnosed
-        || one.Obstacle.Cause is not StallCause.NotIdentified || !IsShort(one))];
+    private readonly IReadOnlyList<Symptom> symptoms = Symptoms.Of(run);
 
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
 
-    public string Headline => string.Join(' ', Outcomes().Take(2).DefaultIfEmpty(
-        run.Upgrade is null ? "The run did not halt." : "The run did not halt, and no node diverged.")
-        .Concat(disruptions.Where(IsPlanned).Take(isHalted ? 0 : 1).Select(pause =>
-            $"Sealing paused for {Length(pause.During.Until!.Value - pause.During.From)} at the activation.")));
+    public string Headline => string.Join(' ', Outcomes()
+        .DefaultIfEmpty(run.Upgrade is null ? "The run did not halt." : "The run did not halt, and no node diverged.")
+        .Concat(Disruptions.Where(IsPlanned).Take(IsHalted ? 0 : 1)
+            .Select(pause => $"Sealing paused for {Length(pause)} at the activation.")));
 
     /// <inheritdoc cref="RunStory.View"/>
-    public ulong? View => Main?.View ?? (diverged is [{ Divergence.At: var at }, ..]
-        ? (ulong)log.Views.After(at)
-        : null);
+    public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)log.Views.After(one.Divergence!.At));
 
-    /// <summary>The disruption behind a halt or a collection outage, or else the longest.</summary>
-    private Disruption? Main => isHalted ? Disruption.BehindHalt(run)
-        : disruptions.MaxBy(one => (one.Of is Progression.Collection && Harm.CollectionOutage.IsIn(run), one.Held));
+    private bool IsHalted => symptoms.Any(one => one.Kind is SymptomKind.Halt);
 
-    /// <summary>The first stall from the cause of a final halt, if a few blocks followed it; else null.</summary>
-    private Disruption? Onset => Main is { During.Until: null, Obstacle.Cause: StallCause.ExecutionFork } main
-        ? disruptions.Where(one => one.During.From < main.During.From && (one.Of, one.Obstacle.Cause,
-            one.Obstacle.Height) == (main.Of, main.Obstacle.Cause, main.Obstacle.Height)).MinBy(one => one.During.From)
-        : null;
+    /// <summary>The disruptions, without the short downtimes of access nodes.</summary>
+    private Disruption[] Disruptions => field ??= [.. (run.Disruptions ?? [])
+        .Where(one => one.Obstacle.Cause is not StallCause.UnavailableAccessNodes || !IsShort(one) || IsGrave(one))];
+
+    /// <summary>The disruption behind the gravest symptom that has one, or else the longest.</summary>
+    private Disruption? Main => field ??= symptoms.Select(Behind).FirstOrDefault(one => one is not null)
+        ?? Disruptions.MaxBy(one => (one.HasLength, Seconds(one).Value));
+
+    /// <summary>The stalls from the execution fork that halts the run, between which a few blocks are finalized.
+    /// </summary>
+    private Disruption[] Onset => Main is { During.Until: null, Obstacle.Cause: StallCause.ExecutionFork } main
+        ? Array.FindAll(Disruptions, one => one is { During.Until: not null, Obstacle.Cause: StallCause.ExecutionFork }
+            && (one.Of, one.Obstacle.Height) == (main.Of, main.Obstacle.Height))
+        : [];
 
     private (SimTime At, ulong Block)? FirstIncorrectSeal =>
         log.Events.FindAll(one => one.Kind is LandmarkKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
         : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
         : null;
 
-    private bool LeadsWithDivergence => diverged.Length > 0 && !isHalted && !Harm.CollectionOutage.IsIn(run);
+    private bool LeadsWithDivergence => diverged.Length > 0 && (Main is null || !IsGrave(Main));
 
     public IEnumerable<Chapter> All() =>
-        [.. Divergences(), .. Stuck(), .. disruptions.SelectMany(Of), .. Others(), End()];
+        [.. Divergences(), .. Stuck(), .. Disruptions.Except(Onset.Skip(1)).SelectMany(Of), .. Others(), End()];
 
-    private static bool IsShort(Disruption one) => one.During.Until - one.During.From < EndedOutages.Shortest;
+    private Disruption? Behind(Symptom symptom) =>
+        run.Disruptions?.FirstOrDefault(one => ReferenceEquals(one.Obstacle, symptom.Cause))
+        ?? run.Disruptions?.Where(one => (symptom.Kind, one.Of) is (SymptomKind.EpochFallback, Progression.Epochs)
+            or (SymptomKind.FinalizationStall, Progression.Finalization)
+            or (SymptomKind.SealingStall, Progression.Sealing)
+            or (SymptomKind.CollectionStall, Progression.Collection)).MaxBy(one => Seconds(one).Value);
 
-    private static string Subject(Disruption one) =>
-        one.Of is Progression.Collection ? Invariant($"Cluster {one.Obstacle.Index}") : one.Of.ToString();
+    private bool IsGrave(Disruption one) => symptoms.Any(symptom => Behind(symptom) == one);
+
+    private Bounded Seconds(Disruption one) => RunClock.LengthOf(one, log.EndedAt, compression);
+
+    private bool IsShort(Disruption one) => Seconds(one).Value < EndedOutages.Shortest.TotalSeconds;
+
+    private string Length(Disruption one) =>
+        (Seconds(one).Bound is Bound.None ? "" : "at least ") + HaltFindings.Length(Seconds(one).Value);
 
     private string Occasion(DivergenceCase one) => one.Kind switch
     {
@@ -65,91 +80,94 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
         CaseKind.OldVersion => "by passing the activation on",
         CaseKind.FirstStart => "on the initial",
         _ => throw new ArgumentOutOfRangeException(nameof(one)),
-    } + $" image {one.Image}"
-        + (one.Group is { IsImageNew: true, IsStateOld: true }
-            && !(one.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height))
-                ? " with a pre-activation state"
-                : "");
+    } + $" image {one.Image}" + one switch
+    {
+        not { Group: { IsImageNew: true, IsStateOld: true } } => "",
+        _ when one.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height) => "",
+        _ when spec.Upgrade!.HasNetworkReference => ", while the network still follows the old rules",
+        _ => " with a pre-activation state",
+    };
 
-    /// <summary>What happened, the gravest first.</summary>
+    /// <summary>What happened: every symptom, the gravest first, and then what else a reader must know.</summary>
     private IEnumerable<string> Outcomes()
     {
-        if (run.ForkedSince is not null) yield return "Two blocks of one height were finalized.";
-        if (isHalted && FirstIncorrectSeal is null && Array.Find(disruptions, Precedes) is { } first)
-            yield return Outcome(first);
-        if (isHalted)
-            yield return Main is { } halt ? Outcome(halt) : $"The run halted: {CauseText.Name(default)}.";
-        if (FirstIncorrectSeal is var (_, height))
-            yield return Invariant($"An incorrect result was sealed for block {height}.");
-        if (Harm.CalledOff.IsIn(run)) yield return "The upgrade was called off.";
-        if (isHalted) yield break;
-        if (Harm.CollectionOutage.IsIn(run) && Main is not { Of: Progression.Collection })
-            yield return $"A cluster's transactions reached no block: {CauseText.Name(default)}.";
-        if (ScheduleDrift.Of([run]) is { } drift)
-            yield return $"The run is off schedule: views were {Digits.Percent(Math.Abs(drift))} too "
-                + $"{(drift > 0 ? "long" : "short")}, and cruise control could do no more.";
+        HashSet<StallCause> told = [];
+        foreach (Symptom one in symptoms)
+        {
+            if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
+                yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
+            yield return Digits.Capitalized(Clause(one))
+                + (Behind(one)?.Obstacle is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
+        }
+
+        if (IsHalted) yield break;
         if (diverged.Length > 0) yield return Sentence($"{words.Nodes(diverged.Select(one => one.Node))} diverged");
         else if (run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
             yield return "Nodes disagreed on execution results.";
-        if (Main is { } longest && !IsPlanned(longest)) yield return Outcome(longest);
+        if (symptoms is [] && Main is { HasLength: true } longest && !IsPlanned(longest))
+            yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
+    }
+
+    /// <summary>A symptom, with the details that only a single run has.</summary>
+    private string Clause(Symptom one)
+    {
+        string clause = SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1));
+        return (one.Kind, Behind(one)) switch
+        {
+            (SymptomKind.Halt, { } halt) when Onset is [var first, ..] =>
+                $"{halt.Of} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
+            (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
+            (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
+            ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) => $"{clause}: {CauseText.Name(default)}",
+            (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
+                Invariant($"{clause} for block {block}"),
+            (SymptomKind.NodesBehind, _) when one.Nodes.Count > 0 =>
+                $"{clause}: {words.Nodes(one.Nodes)} had not caught up by the end",
+            (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
+                $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
+                + $"cruise control {(spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled")}",
+            (SymptomKind.OffSchedule, _) => $"{clause}, and had not recovered by the end",
+            _ => clause,
+        };
     }
 
     /// <summary>Whether a stall with another cause began before the main one, and never ended.</summary>
     private bool Precedes(Disruption one) => one is { IsStall: true, During.Until: null } && Main is { } main
         && one.Obstacle.Cause != main.Obstacle.Cause && one.During.From + EndedOutages.Shortest <= main.During.From;
 
-    private string Outcome(Disruption one) => (one.Of is Progression.Epochs ? "The network entered epoch fallback mode"
-        : one.During.Until is { } until
-            ? $"{Subject(one)} {(isHalted ? "stopped" : "stalled")} for {Length(until - one.During.From)}"
-        : ReferenceEquals(one, Main) && Onset is { During.From: var first }
-            ? $"{Subject(one)} stalled at {words.Time(first)} and stopped at {words.Time(one.During.From)}"
-        : $"{Subject(one)} stopped from {words.Time(one.During.From)} to the end of the run")
-        + $"{CauseText.Because(one.Obstacle)}.{(IsStillBehind(one) ? " It had not caught up by the end." : "")}";
-
-    /// <summary>Whether a stall is the pause in which execution nodes switch images at a version boundary.</summary>
+    /// <summary>Whether a stall is no more than the pause in which execution nodes switch images at a boundary.
+    /// </summary>
     private bool IsPlanned(Disruption one) =>
         one is { Obstacle.Cause: StallCause.TooFewExecutionNodes, WasDiagnosed: false, During.Until: not null }
-        && !(isHalted && ReferenceEquals(one, Main))
-        && one.Obstacle.Nodes.All(node => node.How is Involvement.Outdated or Involvement.Result)
+        && !IsGrave(one) && one.Obstacle.Nodes.All(node => node.How is Involvement.Outdated or Involvement.Result)
         && log.Events.Any(entry => entry.At <= one.SeenAt
             && (entry.Kind, entry.Value) is (LandmarkKind.StoppedAtBoundary, _)
                 or (LandmarkKind.OutsideVersionRange, 0) or (LandmarkKind.Draining, (long)DrainStep.Stopped));
 
-    private bool IsStillBehind(Disruption one) => one is { Of: Progression.Sealing, During.Until: { } until }
-        && log.Sealed.Last < log.Finalized.At(until);
-
     private IEnumerable<Chapter> Of(Disruption one)
     {
-        bool isMain = ReferenceEquals(one, Onset ?? Main);
-        if (Onset is not null && ReferenceEquals(one, Main))
+        bool isMain = one == Onset.FirstOrDefault(Main);
+        if (one == Main && Onset is not [])
         {
-            yield return new Chapter(one.During.From, ChapterKind.Trouble,
-                Invariant($"{Subject(one)} stops again before block {NextAt(one)}, until the end."));
+            yield return new Chapter(one.During.From, ChapterKind.Trouble, "Leaders that still run finalize "
+                + Invariant($"up to block {log.Finalized.At(one.During.From)}, as two consecutive views suffice. ")
+                + $"Then {NameOf(one.Of)} halts.");
             yield break;
         }
 
-        string effect = one.Of is Progression.Epochs
-            ? Invariant($"Epoch fallback mode begins with block {one.Obstacle.Height}")
-            : $"{Subject(one)} stops"
-                + (!isMain && one.During.Until is { } end ? $" for {Length(end - one.During.From)}" : "")
-                + (one.Of is Progression.Finalization || one.Obstacle.Cause is StallCause.NotIdentified
-                    ? Invariant($" before block {NextAt(one)}")
-                    : "");
-        bool isNotable = (one.Of is Progression.Epochs || !IsShort(one))
-            && ReferenceEquals(one, disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
-        ChapterKind kind = isMain || Precedes(one) ? ChapterKind.Cause
-            : isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
+        bool isNotable = IsGrave(one) || IsPlanned(one) || (!IsShort(one)
+            && one == Disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
+        ChapterKind kind = isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
+        if (isMain || Precedes(one)) kind = ChapterKind.Cause;
+        (string begins, string ends) = Effect(one, hasLength: !isMain && one.During.Until is not null);
         // An obstacle that arose later did not begin the stall.
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
-        if (isLater)
-        {
-            yield return new Chapter(one.During.From, kind, $"{effect}.");
-            effect = $"{Subject(one)} stays stopped";
-        }
-
-        yield return new Chapter(isLater ? one.SeenAt : one.During.From, kind,
-            IsPlanned(one) ? $"{effect}, as planned, while execution nodes switch images."
-            : $"{effect}{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
+        string planned = one.Obstacle.Cause is StallCause.LateVerifiers ? ", as planned, for the drain's window" : "";
+        if (isLater) yield return new Chapter(one.During.From, kind, $"{begins}{planned}.");
+        string cause = IsPlanned(one) ? ", as planned, while execution nodes switch images."
+            : $"{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}";
+        yield return new Chapter(
+            isLater ? one.SeenAt : one.During.From, kind, (isLater ? $"{one.Of} stays stopped" : begins) + cause)
         {
             Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
             Block = one.Obstacle.Height,
@@ -158,16 +176,28 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
             ShownAt = one.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
         };
-        if (one.During.Until is not { } until) yield break;
-        if (one.Of is Progression.Epochs)
-            yield return new Chapter(until, ChapterKind.Outcome, "Epoch fallback mode ends.");
-        else if (isMain)
-            yield return new Chapter(until, ChapterKind.Outcome,
-                $"{Subject(one)} {(one.IsStall ? "resumes" : "has a quorum again")}.");
+        if (one.During.Until is { } until && (one == Main || !one.HasLength))
+            yield return new Chapter(until, kind is ChapterKind.Detail ? kind : ChapterKind.Outcome, $"{ends}.");
     }
 
-    private ulong NextAt(Disruption stall) => stall.Of is Progression.Sealing ? stall.Obstacle.Height
-        : (ulong)log.Finalized.At(stall.During.From) + 1;
+    /// <summary>How a disruption begins and ends.</summary>
+    private (string Begins, string Ends) Effect(Disruption one, bool hasLength)
+    {
+        string stops = $"{one.Of} stops" + (hasLength ? $" for {Length(one)}" : "");
+        long next = log.Finalized.At(one.During.From) + 1;
+        string block = Invariant($"block {(one.Of is Progression.Finalization ? next : (long)one.Obstacle.Height)}");
+        string resumes = $"{one.Of} resumes" + (Array.Exists(Disruptions, other => other.Of == one.Of
+            && (other.During.From - one.During.Until)?.TotalSeconds is >= 0 and < 5) ? " for a few blocks" : "");
+        return one.Of switch
+        {
+            Progression.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
+            Progression.Execution => ($"Execution falls behind from {block}", "Execution begins to catch up"),
+            Progression.Clients => ("Some clients are not served", "These clients are served again"),
+            Progression.Collection => (stops, "Collection can resume"),
+            Progression.Sealing when one.Obstacle.Cause is not StallCause.NotIdentified => (stops, resumes),
+            _ => ($"{stops} before {block}", resumes),
+        };
+    }
 
     /// <summary>A chapter for each role and cause. It gives the first block, and the nodes that diverged there.
     /// </summary>
@@ -179,9 +209,9 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
             .Distinct(StringComparer.Ordinal)];
         string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {same.Key.Item2}"))
             + (all.Length > there.Length ? Invariant($" ({all.Length - there.Length} more later)") : ""));
-        string detection = same.Key.Role is Role.Verification ? ""
-            : first.DetectedAt is { } at ? $" Detected after {Length(at - first.At)} by {Detectors([same.First()])}."
-            : " Never detected.";
+        string detection = first.DetectedAt - first.At is not { TotalSeconds: var after } ? " Never detected."
+            : $" Detected after {HaltFindings.Length(after)} by {Detectors([same.First()])}.";
+        if (same.Key.Role is Role.Verification) detection = "";
         return new Chapter(first.At, i == 0 ? ChapterKind.Cause : ChapterKind.Trouble, text + detection)
         {
             Gist = text,
@@ -228,9 +258,6 @@ internal sealed class TroubleChapters(Measurement run, RunCourse log, StoryWords
             return new Chapter(log.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
         string text = Invariant($"The run ends with block {log.Finalized.Last} finalized")
             + (run.FinalizedBlocks is null ? Invariant($" and block {log.Sealed.Last} sealed.") : ".");
-        if (Main is { Of: Progression.Finalization, During.Until: null, Obstacle.Cause: StallCause.ExecutionFork }
-            && log.Events.Exists(one => one.Kind is LandmarkKind.ExecutionFork))
-            text += " Consensus nodes have exited on the conflicting seals.";
         return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = (ulong)log.Finalized.Last };
     }
 }

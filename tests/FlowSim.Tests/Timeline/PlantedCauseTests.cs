@@ -58,7 +58,7 @@ public sealed class PlantedCauseTests
     [TestCase("{ crash: { role: verification }, during: 20s..22s }, { slow-link: { extra: 30m }, "
         + "from: { role: execution }, to: { role: verification }, during: 18s.. }", "cause not identified")]
     [TestCase("{ crash: { role: verification }, during: 20s.. }, { crash: { role: consensus }, during: 160s.. }",
-        "^Sealing stopped[^.]*verifiers")]
+        "^Sealing halted[^.]*verifiers")]
     public void The_headline_blames_no_bystander(string faults, string headline) =>
         Assert.That(new Told($"faults: [ {faults} ]", "", seconds: 200).Story.Headline, Does.Match(headline));
 

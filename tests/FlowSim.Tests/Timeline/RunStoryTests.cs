@@ -96,7 +96,7 @@ public sealed class RunStoryTests
     }
 
     [TestCase("plain", "5", @"(?s)123 s  verification-\d+ and -\d+ restart.*Repair: [^\n]*verif[^\n]*old.*resumes")]
-    [TestCase("max-version", "3", @"(?s)did not halt.* paused for 37 s at the activation.*as planned")]
+    [TestCase("max-version", "3", @"(?s)Sealing paused for 37 s at the activation.*as planned")]
     [Long]
     public void A_story_tells_early_nodes_the_repair_that_worked_and_a_planned_pause(
         string set, string seed, string pattern)
@@ -125,5 +125,5 @@ public sealed class RunStoryTests
 
     [Test]
     public void Times_are_real_ones() =>
-        Assert.That(StoryWords.Time(SimTime.FromSeconds(125), new TimeCompression(60)), Is.EqualTo("2:05:00 h"));
+        Assert.That(StoryWords.Time(SimTime.FromSeconds(125), new RunClock(60, [])), Is.EqualTo("2:05:00 h"));
 }

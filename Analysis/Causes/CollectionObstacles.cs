@@ -1,0 +1,149 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Clusters;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Records what keeps transactions from reaching blocks: access nodes, refusals and clusters.</summary>
+internal sealed class CollectionObstacles(
+    RunSpec spec, NodeConditions nodes, FinalityObstacles chain, List<Disruption> found)
+{
+    /// <summary>The keys of <see cref="open"/> that are no cluster's index.</summary>
+    private const int AllClients = -1, SomeClients = -2;
+
+    private readonly SortedDictionary<int, Disruption> open = [];
+
+    /// <summary>The period since which collection nodes have refused every transaction; null for none.</summary>
+    private Disruption? refusals;
+
+    private SimTime lastRefusal;
+    private ulong epoch;
+
+    /// <summary>When a node's availability may change next.</summary>
+    public SimTime Due { get; private set; } = spec.Pipeline is null ? SimTime.Never : SimTime.Zero;
+
+    private ClusterPlan Plan => field ??= spec.PlanClusters();
+
+    private NodeId[] Consensus => field ??= [.. Founders(Role.Consensus)];
+
+    /// <summary>The access nodes that clients call.</summary>
+    private NodeId[] Called => field ??= [.. Founders(Role.Access)];
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        if (notice is Notice.Started or Notice.Stopped && spec.Pipeline is not null
+            && spec.Nodes[node].Role is Role.Collection or Role.Access) Due = at;
+    }
+
+    public void Submitted(Transaction transaction, SimTime at)
+    {
+        if (IngestRules.RefusalOf(spec.Pipeline!.Clusters, transaction, chain.Final.Height) is not { } refusal)
+        {
+            if (refusals is not null) EndRefusals(at, at);
+            return;
+        }
+
+        lastRefusal = at;
+        refusals ??= Begun(Progression.Collection, at, Of(refusal switch
+        {
+            IngestRefusal.Size => StallCause.TransactionSizeLimit,
+            IngestRefusal.Gas => StallCause.TransactionGasLimit,
+            _ => StallCause.ExpiredTransactions,
+        }, []));
+    }
+
+    public void Finalized(Block block, SimTime at)
+    {
+        if (spec.Pipeline is null) return;
+        ulong now = block.State?.EpochCounter ?? (ulong)Plan.EpochOf(block);
+        if (now != epoch) (epoch, Due) = (now, at);
+    }
+
+    public void Sample(SimTime at)
+    {
+        List<NodeId> reachable = [];
+        foreach ((int index, IReadOnlyList<NodeId> members) in
+            (chain.Final.State?.Clusters ?? Plan.Table[Plan.EpochOf(chain.Final)].Clusters).Index())
+        {
+            Obstacle? obstacle = OfCluster(members, at);
+            if (obstacle is null) reachable.AddRange(members);
+            Set(index, Progression.Collection, at, obstacle is null ? null : obstacle with { Index = index });
+        }
+
+        var clients = spec.Pipeline!.Workload;
+        var calling = new Window(clients.From, clients.Until);
+        var absent = Absent(clients.CallsPerThousandSeconds > 0 && calling.Contains(at) ? Called : [], reachable, at);
+        Obstacle? access = absent.Count > 0 ? Of(StallCause.UnavailableAccessNodes, absent) : null;
+        Set(AllClients, Progression.Collection, at, absent.Count == Called.Length ? access : null);
+        Set(SomeClients, Progression.Clients, at, absent.Count < Called.Length ? access : null);
+        Due = spec.LinkFaults.Select(fault => fault.During).Concat(spec.NodeFaults.Select(fault => fault.During))
+            .Append(calling).Select(during => during.From > at ? during.From : during.Until).Where(edge => edge > at)
+            .Append(SimTime.Never).Min();
+    }
+
+    public void End(SimTime at)
+    {
+        foreach (Disruption lasting in open.Values) Add(lasting, at, null);
+        if (refusals is not null) EndRefusals(at, null);
+    }
+
+    private IEnumerable<NodeId> Founders(Role role) => spec.Nodes.Index()
+        .Where(node => node.Item.Role == role && node.Item.FirstEpoch == 0).Select(node => new NodeId(node.Index));
+
+    private Obstacle? OfCluster(IReadOnlyList<NodeId> members, SimTime at)
+    {
+        var cluster = Committee.OfCluster(spec.Nodes, members);
+        var missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at));
+        if (!NodeConditions.HasQuorum(cluster, missing.Keys)) return Of(StallCause.LostClusterQuorum, missing);
+        missing = Absent(members, Consensus, at);
+        return missing.Count == members.Count ? Of(StallCause.UnreachableCluster, missing) : null;
+    }
+
+    private SortedDictionary<int, Involvement> Absent(IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
+    {
+        SortedDictionary<int, Involvement> absent = [];
+        foreach (NodeId node in some)
+        {
+            if (nodes.Absence(node.Index, at, peers) is { } why) absent.Add(node.Index, why);
+        }
+
+        return absent;
+    }
+
+    private Obstacle Of(StallCause cause, SortedDictionary<int, Involvement> involved) =>
+        new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));
+
+    private Disruption Begun(Progression of, SimTime at, Obstacle obstacle) =>
+        new(of, new Outage(at, null), chain.View.Value, obstacle, default);
+
+    /// <summary>Continues a disruption while its cause stays, and one of the nodes that it names.</summary>
+    private void Set(int key, Progression of, SimTime at, Obstacle? obstacle)
+    {
+        if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != obstacle?.Cause
+            || (key is SomeClients && !obstacle.Nodes.Intersect(before.Obstacle.Nodes).Any())))
+        {
+            open.Remove(key);
+            Add(before, at, at);
+        }
+
+        if (obstacle is not null) open.TryAdd(key, Begun(of, at, obstacle));
+    }
+
+    /// <summary>One refusal before a long gap in the load shows no period of refusals.</summary>
+    private void EndRefusals(SimTime at, SimTime? until)
+    {
+        if (lastRefusal - refusals!.During.From > Layer.Tolerance) Add(refusals, at, until);
+        refusals = null;
+    }
+
+    /// <remarks>Under time compression, an access node's downtime of a few seconds can stand for a long one.</remarks>
+    private void Add(Disruption one, SimTime at, SimTime? until)
+    {
+        SimDuration held = at - one.During.From;
+        if (held > (one.Obstacle.Cause is StallCause.UnavailableAccessNodes ? StallTracker.Onset : Layer.Tolerance))
+            found.Add(one with { During = one.During with { Until = until }, Held = held });
+    }
+}

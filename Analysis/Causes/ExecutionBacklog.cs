@@ -1,0 +1,50 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Records the periods in which execution works, but falls ever further behind finalization.</summary>
+internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption> found)
+{
+    /// <summary>The backlog must grow in so many checks in a row. A stall spans at most two with progress.</summary>
+    private const int Checks = 3;
+
+    private static readonly SimDuration Interval = SimDuration.FromSeconds(20);
+
+    private (SimTime At, long Executed, long Backlog) last;
+    private Disruption? growing;
+    private int checks;
+
+    /// <summary>The obstacle while the backlog grows; otherwise null.</summary>
+    public Obstacle? Obstacle => checks >= Checks ? growing!.Obstacle : null;
+
+    /// <summary>Handles the first finalization of a height.</summary>
+    /// <param name="executed">The greatest height that enough nodes for a seal have executed.</param>
+    public void Finalized(long executed, SimTime at)
+    {
+        long backlog = (long)chain.Final.Height.Value - executed;
+        if (backlog > CourseRecorder.Close && at - last.At < Interval) return;
+        if (executed > last.Executed && backlog > Math.Max(last.Backlog, CourseRecorder.Close))
+        {
+            checks++;
+            growing ??= new Disruption(Progression.Execution, new Outage(last.At, null), chain.View.Value,
+                new Obstacle(StallCause.SlowExecution, (ulong)last.Executed + 1, []), default);
+        }
+        // Once the backlog is known to grow, a pause does not end the period.
+        else if (checks < Checks || backlog < last.Backlog) End(last.At, last.At);
+        last = (at, executed, backlog);
+    }
+
+    public void End(SimTime at, SimTime? until)
+    {
+        if (checks >= Checks && growing is { During.From: var from })
+        {
+            // The gaps between the seals of slow blocks are no stalls of their own.
+            found.RemoveAll(one => one is { Of: Progression.Sealing, During.Until: { } end } && end > from
+                && one.Obstacle.Cause is StallCause.SlowExecution or StallCause.NotIdentified
+                && end - one.During.From < EndedOutages.Shortest);
+            found.Add(growing with { During = new Outage(from, until), Held = at - from });
+        }
+
+        (growing, checks) = (null, 0);
+    }
+}

@@ -1,0 +1,115 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Converts the times of one compressed run to real ones.</summary>
+/// <remarks>
+/// Operators' schedules are compressed evenly, so most times are multiplied by the factor. The protocol is not: a stall
+/// takes its real length, and the blocks around an upgrade height may run in real time. After such a period the clock
+/// jumps to the operators' schedule again, so that it shifts no later event.
+/// </remarks>
+internal sealed class RunClock
+{
+    private readonly List<Knot> knots = [default];
+
+    /// <param name="periods">The periods that do not scale with the factor, each with its real seconds.</param>
+    /// <param name="activation">A time that stays on the operators' schedule, even within a period.</param>
+    public RunClock(int factor, IReadOnlyList<(Outage During, double Real)> periods, SimTime? activation = null)
+    {
+        Factor = factor;
+        foreach (Outage joined in Outage.Union(periods.Select(one => one.During)))
+        {
+            (double from, double until) = (joined.From.TotalSeconds, joined.Until!.Value.TotalSeconds);
+            Knot[] inner = Stretched([.. periods.Where(one => one.During.From >= joined.From
+                && one.During.Until <= joined.Until)]);
+            double anchor = activation?.TotalSeconds is { } at && from <= at && at <= until ? at : from;
+            Resume(from);
+            double shift = Math.Max(anchor * factor - Between(inner, anchor), knots[^1].Real - inner[0].Real);
+            knots.AddRange(inner.Select(one => one with { Real = one.Real + shift }));
+            Resume(until);
+        }
+
+        Resume(knots[^1].Real / factor + 1);
+
+        // A clock that is ahead of the schedule waits for it.
+        void Resume(double at)
+        {
+            (double last, double real) = knots[^1];
+            if (last < real / factor && real / factor < at) knots.Add(new Knot(real / factor, real));
+            knots.Add(new Knot(at, Math.Max(at * factor, real)));
+        }
+    }
+
+    public int Factor { get; }
+
+    /// <summary>The clock is linear between these points, and beyond the last two. Two at one time are a jump.
+    /// </summary>
+    public IReadOnlyList<Knot> Knots => knots;
+
+    /// <summary>A run's clock; null without time compression.</summary>
+    /// <param name="course">Null if it is not known.</param>
+    public static RunClock? Of(TimeCompression? compression, Measurement run, RunSpec? spec, RunCourse? course)
+    {
+        if (compression is null) return null;
+        List<(Outage, double)> periods = [];
+        foreach (Disruption one in run.Disruptions ?? [])
+        {
+            if (!one.HasLength || one.During.Until is not { } until) continue;
+            periods.Add((one.During, LengthOf(one, course?.EndedAt ?? until, compression).Value));
+            // What the end of a stall sets off follows it at once.
+            periods.Add(InRealTime(until, until + Layer.Tolerance));
+        }
+
+        if (spec?.Upgrade?.RealTime is not { Boundary.Value: var height } around || course is null)
+            return new RunClock(compression.Factor, periods);
+        periods.Add(InRealTime(Reached(height - Math.Min(height, around.Before)), Reached(height + around.After)));
+        return new RunClock(compression.Factor, periods, Reached(height));
+
+        SimTime Reached(ulong block) => course.Finalized.Steps.Where(one => one.Value >= (long)block)
+            .Select(one => StepSeries.Time(one.At)).FirstOrDefault(course.EndedAt);
+
+        static (Outage, double) InRealTime(SimTime from, SimTime until) =>
+            (new Outage(from, until), (until - from).TotalSeconds);
+    }
+
+    public static Statistics.Bounded LengthOf(Disruption one, SimTime end, TimeCompression? compression) => new(
+        ((one.During.Until ?? end) - one.During.From).TotalSeconds,
+        compression is null && one.During.Until is not null ? Statistics.Bound.None : Statistics.Bound.AtLeast);
+
+    /// <summary>The real seconds since the start of the run.</summary>
+    public double Real(double simulated) => Between(knots, simulated);
+
+    private static double Between(IReadOnlyList<Knot> points, double at)
+    {
+        int next = Math.Clamp(points.Count(one => one.Simulated <= at), 1, Math.Max(1, points.Count - 1));
+        (Knot from, Knot to) = (points[next - 1], points[Math.Min(next, points.Count - 1)]);
+        return to.Simulated == from.Simulated ? to.Real
+            : from.Real + (to.Real - from.Real) * (at - from.Simulated) / (to.Simulated - from.Simulated);
+    }
+
+    /// <summary>Gives overlapping periods their real lengths. The shortest go first, as one wait may end several.
+    /// </summary>
+    private static Knot[] Stretched((Outage During, double Real)[] periods)
+    {
+        (double From, double Until, double Real)[] spans =
+            [.. periods.Select(one => (one.During.From.TotalSeconds, one.During.Until!.Value.TotalSeconds, one.Real))];
+        Knot[] points = [.. spans.SelectMany(one => (double[])[one.From, one.Until]).Distinct().Order()
+            .Select(at => new Knot(at, at))];
+        foreach ((double from, double until, double real) in spans.OrderBy(one => one.Until - one.From))
+        {
+            (double start, double end) = (Between(points, from), Between(points, until));
+            if (end == start || real <= end - start) continue;
+            points = [.. points.Select(one => one with
+            {
+                Real = one.Real + (real - (end - start)) * Math.Clamp((one.Real - start) / (end - start), 0, 1),
+            })];
+        }
+
+        return points;
+    }
+
+    /// <summary>A simulated time and the real one, in seconds.</summary>
+    internal readonly record struct Knot(double Simulated, double Real);
+}

@@ -1,0 +1,42 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Timeline;
+
+/// <summary>Numbers waves as their author does.</summary>
+/// <remarks>A study becomes one rollout per role, which lacks the waves that have no node of that role. These rollouts
+/// share one timetable, so a wave's number is the rank of its planned start.</remarks>
+internal static class WaveNumbers
+{
+    /// <summary>The wave in which a node switches to an image, from 1 or 0 for canaries, and how many are numbered.
+    /// </summary>
+    /// <returns>Null outside a rollout.</returns>
+    public static (int Number, int Of)? Of(
+        IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
+    {
+        if (periods.LastOrDefault(one => one.From < at && !(one.Until < at) && all[one.Rollout].Restarts
+            && all[one.Rollout].Image == image && all[one.Rollout].Nodes.Contains(node)) is not { } period) return null;
+        (Rollout own, int wave) = (all[period.Rollout], period.Wave);
+        int canaries = own.Waves.TakeWhile(one => one is Wave.Canaries).Count();
+        Rollout[] peers = [.. all.Where(one => one.Restarts && one.Image == own.Image)];
+        if (wave < canaries) return (0, 0);
+        if (!peers.Any(IsTimed) || (own.Waves.Count > 1 && !IsTimed(own)))
+            return (wave - canaries + 1, own.Waves.Count - canaries);
+        SimTime[] starts = [.. peers.SelectMany(Starts).Distinct().Order()];
+        return (Array.IndexOf(starts, Starts(own).ElementAt(wave - canaries)) + 1, starts.Length);
+    }
+
+    private static bool IsTimed(Rollout rollout) => rollout.WaveTime > SimDuration.Zero;
+
+    /// <summary>When the waves after the canaries are planned to begin.</summary>
+    private static IEnumerable<SimTime> Starts(Rollout rollout)
+    {
+        SimTime at = rollout.From;
+        if (rollout.Waves.Count == 0) yield return at;
+        foreach (Wave wave in rollout.Waves)
+        {
+            if (wave is not Wave.Canaries) yield return at;
+            at += rollout.WaveTime + wave.Soak;
+        }
+    }
+}

@@ -1,0 +1,205 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Timeline;
+
+/// <summary>Stories lead with the gravest event, and say nothing false about it.</summary>
+[Long]
+public sealed class StoryCaseTests
+{
+    private const string Epoch = "epoch: { views: 3000, target-view-time: 800ms }";
+    private const string OneCluster = Epoch + "; pipeline: { clusters: 1, workload: { rate: 1 } }; duration: 200s";
+    private const string Drain = "verifiers: by-operator, strategies: [hcu], change: { chunks-affected: 0.01% }";
+
+    [Test]
+    public void A_stall_of_the_chain_outranks_a_longer_one_of_a_cluster()
+    {
+        Told told = new("20 8 4 8 4", Epoch + "; duration: 400s; "
+            + "network: { placement: { eu-central-1: 40, us-east-1: 30, us-west-2: 30 } }; "
+            + "faults: [ { crash: { region: eu-central-1 }, during: 100s..280s } ]");
+
+        Assert.That(told.Story.Headline, Does.StartWith("Finalization stalled for 3 min, because consensus lost its"));
+        Assert.That(told.Text,
+            Does.Contain("all 18 nodes in eu-central-1 are offline").And.Contain("Finalization resumes"));
+    }
+
+    [Test]
+    public void The_longest_stall_leads_and_names_a_node_that_is_catching_up()
+    {
+        Told told = new("7 0 0 0 0", Epoch + "; duration: 600s; "
+            + "outages: { of: { nodes: [consensus-001, consensus-002, consensus-003] }, every: 20s, for: 20s }");
+
+        Assert.That(told.Story.Headline, Does.Contain(
+            FormattableString.Invariant($"inalization stalled for {told.Run["longest-finality-gap"]:0} s")));
+        Assert.That(told.Text, Does.Contain("go offline at random").And.Contain("has not caught up since restarting"));
+    }
+
+    [Test]
+    public void A_short_stall_without_a_cause_is_told()
+    {
+        Told told = new("4 0 0 0 0", Epoch + "; duration: 150s; "
+            + "faults: [ { slow-link: { extra: 30s }, during: 40s..60s } ]");
+
+        Assert.That(told.Run["longest-finality-gap"], Is.InRange(10, 60));
+        Assert.That(told.Story.Headline, Does.Match(@"^Finalization stalled for \d\d s: cause not identified\.$"));
+        Assert.That(told.Text, Does.Contain("messages among all 4 consensus nodes take 30 s longer"));
+    }
+
+    [Test]
+    public void The_wait_for_the_first_seal_is_no_stall()
+    {
+        const string keys = OneCluster + "; faults: [ { slow-link: { extra: 4s }, to: { role: verification }, during: ";
+        Told told = new("4 1 2 3 1", keys + "0s..20s } ]");
+
+        Assert.That(told.Course.Sealed.Steps[0].At, Is.InRange(11_000, 29_000));
+        Assert.That(told.Run.Disruptions!.Where(one => one.During.From == SimTime.Zero), Is.Empty);
+    }
+
+    [TestCase("loss: 100%, from: ONE, to: TWO", "from consensus-001 to consensus-002 are lost")]
+    [TestCase("loss: 10%, from: ONE, to: TWO", "from consensus-001 to consensus-002 lose 10% of their packets")]
+    [TestCase("slow-link: { factor: 3 }, from: TWO, to: ONE",
+        "from consensus-002 to consensus-001 take 3 times as long")]
+    [TestCase("partition: [ONE, rest]", "between consensus-001 and all other nodes are lost")]
+    public void A_link_fault_has_its_nodes_and_direction(string fault, string text)
+    {
+        fault = fault.Replace("ONE", "{ nodes: [consensus-001] }", StringComparison.Ordinal)
+            .Replace("TWO", "{ nodes: [consensus-002] }", StringComparison.Ordinal);
+        Told told = new("4 0 0 0 0", $"{Epoch}; duration: 40s; faults: [ {{ {fault}, during: 10s..20s }} ]");
+
+        Assert.That(told.Text, Does.Contain($"Injected fault, until 20 s: messages {text}."));
+    }
+
+    [TestCase("crash: { role: access }", "UnavailableAccessNodes", "access-001 and -002 are offline")]
+    [TestCase("pause: { role: access }", "UnavailableAccessNodes", "access-001 and -002 are paused")]
+    [TestCase("partition: [{ role: access }, rest]", "UnavailableAccessNodes", "access-001 and -002 are cut off")]
+    [TestCase("partition: [{ role: collection }, rest]", "UnreachableCluster", "collection-001 is cut off")]
+    public void A_stall_of_collection_names_its_nodes(string fault, string cause, string nodes)
+    {
+        Told told = new("4 1 2 3 2", $"{OneCluster}; faults: [ {{ {fault}, during: 60s.. }} ]");
+        Disruption stall = told.Run.Disruptions!.Single(one => one.Of is Progression.Collection);
+
+        Assert.That((stall.Obstacle.Cause.ToString(), stall.During),
+            Is.EqualTo((cause, new Outage(SimTime.FromSeconds(60), null))));
+        Assert.That(told.Story.Headline,
+            Does.Contain("Collection stalled for at least").And.Contain(CauseText.Because(stall.Obstacle)));
+        Assert.That(told.Story.KeyChapter.Text, Does.Contain(nodes));
+    }
+
+    [Test]
+    public void One_of_two_access_nodes_stalls_only_its_clients()
+    {
+        Told told = new("4 1 2 3 2", OneCluster + "; faults: [ { crash: { nodes: [access-002] }, during: 20s.. } ]");
+
+        Assert.That(told.Run.Disruptions!.Single().Of, Is.EqualTo(Progression.Clients));
+        Assert.That(told.Text, Does.Match("Some clients are not served.*access-002 is offline"));
+    }
+
+    [TestCase("ingest-max-gas-limit")]
+    [TestCase("ingest-max-tx-byte-size")]
+    public void Refused_transactions_have_their_reason(string flag)
+    {
+        Assert.That(new Told("4 1 2 3 1", $"{OneCluster}; parameters: {{ flags: --{flag}=500 }}").Story.Headline,
+            Does.Match($"^Collection stalled .* collection nodes refused transactions that exceed {flag}"));
+        Assert.That(new Told("4 1 2 3 1", $"{OneCluster}; parameters: {{ flags: --{flag}=5000 }}").Run.Disruptions,
+            Is.Empty);
+    }
+
+    [Test]
+    public void Slow_execution_is_one_disruption_from_its_onset()
+    {
+        Told told = new("4 1 3 3 1", "pipeline: { clusters: 1, workload: { rate: 0.5 } }; duration: 300s; "
+            + "faults: [ { slow-node: { factor: 100 }, of: { role: execution }, during: 70s.. } ]");
+        Disruption slow = told.Run.Disruptions!.Single();
+
+        Assert.That((slow.Of, slow.Obstacle.Cause), Is.EqualTo((Progression.Execution, StallCause.SlowExecution)));
+        Assert.That(slow.During.From.TotalSeconds, Is.InRange(70, 80));
+    }
+
+    [Test]
+    public void A_drain_that_waits_for_late_verifiers_names_them()
+    {
+        const string keys = "upgrade-study: { " + Drain + ", rollout: { roles: execution-and-verification }, drain: ";
+        Told told = new("4 1 3 5 1", keys + "{ absent-verifiers: 3, absent-for: 4m } }");
+        Disruption wait = told.Run.Disruptions!.MaxBy(one => one.Held)!;
+
+        Assert.That(wait.Obstacle.Nodes.Select(node => node.Name),
+            Is.EqualTo((string[])["verification-003", "verification-004", "verification-005"]));
+        Assert.That(told.Story.Headline, Does.Match("^Sealing stalled for .*the drain waited for late verifiers"));
+        Assert.That((wait.SeenAt - wait.During.From).TotalSeconds, Is.InRange(60, 70), "the window is a minute");
+        Assert.That(told.Text, Does.Not.Contain("while execution nodes switch images"));
+        Assert.That(new Told("4 1 3 5 1", keys + "{ window: 2m } }").Text,
+            Does.Contain("as planned, while execution nodes switch images").And.Not.Contain("late verifiers"));
+    }
+
+    [Test]
+    public void Leaders_exit_one_by_one()
+    {
+        Told told = new("30 1 7 12 1", "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
+            + "rollout: { waves: [40%, rest], over: 2m } }", seed: 4);
+        Landmark[] exits = [.. told.Course.Events.Where(one => one.Kind is LandmarkKind.ExecutionFork)
+            .DistinctBy(one => one.Node)];
+        Chapter chapter = told.Chapter("each leader exits when it builds a block");
+
+        Assert.That(chapter.At, Is.EqualTo(exits[0].At));
+        Assert.That(chapter.Text, Does.EndWith(FormattableString.Invariant(
+            $"{exits.Length} of 30 consensus nodes by {exits[^1].At.TotalSeconds:0} s.")));
+        Assert.That(string.Concat(told.Story.Gist(6, 500)), Does.Contain(chapter.Text));
+        Assert.That(told.Text, Does.Contain("the network still follows the old rules").And.Not.Contain("pre-act"));
+    }
+
+    [Test]
+    public void A_role_that_skips_a_wave_keeps_the_numbers_of_the_study()
+    {
+        Told told = new("4 2 2 3 2",
+            "upgrade-study: { strategies: [hcu], rollout: { waves: [25%, 40%, rest], over: 3m } }");
+        Chapter[] waves = [told.Chapter("Wave 1:"), told.Chapter("Wave 2:"), told.Chapter("Wave 3:")];
+        SimTime Restart(string node) => told.Course.Events.First(one => one is { Kind: LandmarkKind.Runs, Value: 1 }
+            && told.Spec.Nodes[one.Node].Name.Equals(node, StringComparison.Ordinal)).At;
+
+        Assert.That(waves.SelectMany(wave => wave.Nodes.Select(Restart).Order()), Is.Ordered.And.Exactly(8).Items);
+        Assert.That(waves[2].Nodes, Does.Contain("access-002").And.Contain("consensus-002"));
+    }
+
+    [TestCase("parameters: { cruise-ctl-enabled: false }", "too short, and cruise control is disabled")]
+    [TestCase("faults: [ { slow-link: { extra: 400ms }, during: 0s.. } ]",
+        "too long, and cruise control could do no more")]
+    public void A_run_off_schedule_says_what_cruise_control_did(string keys, string text) =>
+        Assert.That(new Told("4 0 0 0 0", $"{Epoch}; duration: 400 views; {keys}").Story.Headline, Does.Contain(text));
+
+    private sealed class Told
+    {
+        /// <param name="nodes">The numbers of consensus, collection, execution, verification and access nodes.</param>
+        /// <param name="keys">The scenario's other keys, separated by semicolons.</param>
+        public Told(string nodes, string keys, int seed = 1)
+        {
+            string[] roles = ["consensus", "collection", "execution", "verification", "access"];
+            PlannedRun run = Plan.Of(Written.Load(FormattableString.Invariant($$"""
+                format: 2
+                scenarios:
+                  - name: told
+                    question: What happens?
+                    profile: mainnet-2026
+                    nodes: { {{string.Join(", ", roles.Zip(nodes.Split(' '), (role, count) => $"{role}: {count}"))}} }
+                    seeds: [{{seed}}]
+                    {{keys.Replace("; ", "\n    ", StringComparison.Ordinal)}}
+                """))).Single();
+            RunObserver observer = new(run.Key, Spec = run.Spec, run.Scenario.WarmupViews);
+            Run = observer.Measure(Simulation.Run(Spec, [observer]));
+            Course = RunCourse.Of(Run.Course)!;
+            Story = RunStory.Of(Spec, Run, Course, run.Scenario.Compression);
+            TestContext.Out.WriteLine(string.Join('\n', Story.Lines(40)));
+        }
+
+        public RunSpec Spec { get; }
+
+        public Measurement Run { get; }
+
+        public RunCourse Course { get; }
+
+        public RunStory Story { get; }
+
+        public string Text => string.Join(' ', Story.Chapters.Select(one => one.Text));
+
+        public Chapter Chapter(string text) =>
+            Story.Chapters.Single(one => one.Text.Contains(text, StringComparison.Ordinal));
+    }
+}
