@@ -50,22 +50,27 @@ internal sealed class RunClock
 
     /// <summary>A run's clock; null without time compression.</summary>
     /// <param name="course">Null if it is not known.</param>
-    public static RunClock? Of(TimeCompression? compression, Measurement run, RunSpec? spec, RunCourse? course)
+    public static RunClock? Of(Measurement run, RunSpec? spec, RunCourse? course)
     {
-        if (compression is null) return null;
+        if (run.Clock is not { Factor: var factor }) return null;
         List<(Outage, double)> periods = [];
         foreach (Disruption one in run.Disruptions ?? [])
         {
             if (!one.HasLength || one.During.Until is not { } until) continue;
-            periods.Add((one.During, LengthOf(one, course?.EndedAt ?? until, compression).Value));
+            periods.Add((one.During, RealLengths.Of(run, one).Seconds.Value));
+            // The time that compression took out of the stall belongs to the operators' waits.
+            periods.AddRange(from wait in run.Health?.Waits ?? []
+                             where wait.Effect is not WaitEffect.BacksOff && wait.BearsOn(one.Of, one.During)
+                             let stall = new Stall(one.Of, wait.From, wait.Until - wait.From, IsOpen: false)
+                             select (wait.During, RealLengths.Of(run, stall).Seconds.Value));
             // What the end of a stall sets off follows it at once.
             periods.Add(InRealTime(until, until + Layer.Tolerance));
         }
 
         if (spec?.Upgrade?.RealTime is not { Boundary.Value: var height } around || course is null)
-            return new RunClock(compression.Factor, periods);
+            return new RunClock(factor, periods);
         periods.Add(InRealTime(Reached(height - Math.Min(height, around.Before)), Reached(height + around.After)));
-        return new RunClock(compression.Factor, periods, Reached(height));
+        return new RunClock(factor, periods, Reached(height));
 
         SimTime Reached(ulong block) => course.Finalized.Steps.Where(one => one.Value >= (long)block)
             .Select(one => StepSeries.Time(one.At)).FirstOrDefault(course.EndedAt);
@@ -73,10 +78,6 @@ internal sealed class RunClock
         static (Outage, double) InRealTime(SimTime from, SimTime until) =>
             (new Outage(from, until), (until - from).TotalSeconds);
     }
-
-    public static Statistics.Bounded LengthOf(Disruption one, SimTime end, TimeCompression? compression) => new(
-        ((one.During.Until ?? end) - one.During.From).TotalSeconds,
-        compression is null && one.During.Until is not null ? Statistics.Bound.None : Statistics.Bound.AtLeast);
 
     /// <summary>The real seconds since the start of the run.</summary>
     public double Real(double simulated) => Between(knots, simulated);

@@ -144,7 +144,9 @@ internal static class Symptoms
                 / end.TotalSeconds <= UnsealedOfSet);
         return new Symptom(SymptomKind.UnsealedTransactions, run, share)
         {
-            Cause = isExplained ? stall!.Cause : CauseIn(run, Progression.Collection),
+            Cause = isExplained ? stall!.Cause : run.Disruptions?.Where(one => one.Held >= EndedOutages.Shortest
+                && one.Of is Progression.Collection or Progression.Clients or Progression.Execution)
+                .MaxBy(one => one.Held)?.Obstacle,
             IsConsequence = isExplained || run.ForkedSince is not null,
         };
     }

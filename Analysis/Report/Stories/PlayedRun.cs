@@ -11,16 +11,16 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlayedRun
 {
     /// <param name="spec">The run's inputs; null to leave out its course.</param>
-    public PlayedRun(Measurement run, RunSpec? spec = null, TimeCompression? compression = null)
+    public PlayedRun(Measurement run, RunSpec? spec = null)
     {
         (Run, Course) = (run, spec is null ? null : RunCourse.Of(run.Course));
-        Clock = RunClock.Of(compression, run, spec, Course);
+        Clock = RunClock.Of(run, spec, Course);
         IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started, StringComparer.Ordinal)];
         Nodes = NodeTrack.Of(run, spec, Course, Images);
         if (spec is null || Course is null) return;
-        Story = RunStory.Of(spec, run, Course, compression);
+        Story = RunStory.Of(spec, run, Course);
         (HasPipeline, Partitions) = (spec.Pipeline is not null, [.. PartitionPeriod.Of(spec, End)]);
     }
 

@@ -58,11 +58,11 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         ?? Chapters.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Chapters[0];
 
     /// <summary>Tells the story of a run.</summary>
-    public static RunStory Of(RunSpec spec, Measurement run, RunCourse log, TimeCompression? compression)
+    public static RunStory Of(RunSpec spec, Measurement run, RunCourse log)
     {
-        var clock = RunClock.Of(compression, run, spec, log);
+        var clock = RunClock.Of(run, spec, log);
         StoryWords words = new(spec, clock);
-        TroubleChapters troubles = new(spec, run, log, words, compression);
+        TroubleChapters troubles = new(spec, run, log, words);
         Chapter[] chapters =
         [
             .. new PlanChapters(spec, run, log, words).All(), .. new NodeChapters(spec, run, log, words).All(),

@@ -11,8 +11,7 @@ using static FlowSim.Analysis.Report.StoryWords;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
-internal sealed class TroubleChapters(
-    RunSpec spec, Measurement run, RunCourse log, StoryWords words, TimeCompression? compression)
+internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
     private readonly IReadOnlyList<Symptom> symptoms = Symptoms.Of(run);
 
@@ -55,15 +54,11 @@ internal sealed class TroubleChapters(
         [.. Divergences(), .. Stuck(), .. Disruptions.Except(Onset.Skip(1)).SelectMany(Of), .. Others(), End()];
 
     private Disruption? Behind(Symptom symptom) =>
-        run.Disruptions?.FirstOrDefault(one => ReferenceEquals(one.Obstacle, symptom.Cause))
-        ?? run.Disruptions?.Where(one => (symptom.Kind, one.Of) is (SymptomKind.EpochFallback, Progression.Epochs)
-            or (SymptomKind.FinalizationStall, Progression.Finalization)
-            or (SymptomKind.SealingStall, Progression.Sealing)
-            or (SymptomKind.CollectionStall, Progression.Collection)).MaxBy(one => Seconds(one).Value);
+        run.Disruptions?.FirstOrDefault(one => ReferenceEquals(one.Obstacle, symptom.Cause));
 
     private bool IsGrave(Disruption one) => symptoms.Any(symptom => Behind(symptom) == one);
 
-    private Bounded Seconds(Disruption one) => RunClock.LengthOf(one, log.EndedAt, compression);
+    private Bounded Seconds(Disruption one) => RealLengths.Of(run, one).Seconds;
 
     private bool IsShort(Disruption one) => Seconds(one).Value < EndedOutages.Shortest.TotalSeconds;
 
@@ -92,14 +87,16 @@ internal sealed class TroubleChapters(
     private IEnumerable<string> Outcomes()
     {
         HashSet<StallCause> told = [];
-        foreach (Symptom one in symptoms)
+        foreach (Symptom one in symptoms.Where(one => !one.IsConsequence))
         {
             if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
                 yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
             yield return Digits.Capitalized(Clause(one))
-                + (Behind(one)?.Obstacle is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
+                + (one.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
+        if (symptoms.Where(one => one.IsConsequence).Select(Plain).ToArray() is [_, ..] consequences)
+            yield return $"As a result, {Joined(consequences, "and")}.";
         if (IsHalted) yield break;
         if (diverged.Length > 0) yield return Sentence($"{words.Nodes(diverged.Select(one => one.Node))} diverged");
         else if (run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
@@ -108,10 +105,12 @@ internal sealed class TroubleChapters(
             yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
     }
 
+    private static string Plain(Symptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1));
+
     /// <summary>A symptom, with the details that only a single run has.</summary>
     private string Clause(Symptom one)
     {
-        string clause = SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1));
+        string clause = Plain(one);
         return (one.Kind, Behind(one)) switch
         {
             (SymptomKind.Halt, { } halt) when Onset is [var first, ..] =>
@@ -121,12 +120,12 @@ internal sealed class TroubleChapters(
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) => $"{clause}: {CauseText.Name(default)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
                 Invariant($"{clause} for block {block}"),
-            (SymptomKind.NodesBehind, _) when one.Nodes.Count > 0 =>
-                $"{clause}: {words.Nodes(one.Nodes)} had not caught up by the end",
+            (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) => $"{clause}: {words.Nodes(one.Nodes)}",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
                 $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {(spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled")}",
-            (SymptomKind.OffSchedule, _) => $"{clause}, and had not recovered by the end",
+            (SymptomKind.OffSchedule, _) when one.Size?.Value * log.EndedAt.TotalSeconds is { } error => $"{clause}: "
+                + $"it was still {HaltFindings.Length(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
             _ => clause,
         };
     }

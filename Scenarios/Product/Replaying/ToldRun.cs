@@ -41,8 +41,7 @@ internal static class ToldRun
         one.Confirm(result.Digest, error, cancel);
         return Of(observer.Measure(result));
 
-        RunStory Of(Measurement measured) =>
-            RunStory.Of(run.Spec, measured, RunCourse.Of(measured.Course)!, run.Scenario.Compression);
+        RunStory Of(Measurement measured) => RunStory.Of(run.Spec, run.Judged(measured), RunCourse.Of(measured.Course)!);
     }
 
     /// <summary>The printed story.</summary>

@@ -82,7 +82,7 @@ internal sealed class PlayedRuns
         (OnRecord on, PlannedRun plan, Measurement run) = all[key];
         if (hasCourse) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
         var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set.Equals(key.Set, StringComparison.Ordinal));
-        return new PlayedRun(run, hasCourse ? plan.Spec : null, on.Scenario.Compression)
+        return new PlayedRun(run, hasCourse ? plan.Spec : null)
         {
             Label = arm?.Name,
             IsInFlowGo = result.IsInFlowGo(key.Set)

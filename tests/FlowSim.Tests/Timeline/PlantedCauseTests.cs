@@ -242,7 +242,7 @@ public sealed class PlantedCauseTests
         {
             RunObserver observer = new(default, spec, 0);
             Run = observer.Measure(Simulation.Run(spec, [observer, this]));
-            Story = RunStory.Of(spec, Run, RunCourse.Of(Run.Course)!, compression: null);
+            Story = RunStory.Of(spec, Run, RunCourse.Of(Run.Course)!);
             FinalView = spec.Epochs[0].FinalView.Value;
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(18)));
         }

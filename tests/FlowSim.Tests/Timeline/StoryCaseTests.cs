@@ -90,6 +90,7 @@ public sealed class StoryCaseTests
         Told told = new("4 1 2 3 2", OneCluster + "; faults: [ { crash: { nodes: [access-002] }, during: 20s.. } ]");
 
         Assert.That(told.Run.Disruptions!.Single().Of, Is.EqualTo(Progression.Clients));
+        Assert.That(told.Story.Headline, Does.Match("of transactions were not sealed, because access nodes were"));
         Assert.That(told.Text, Does.Match("Some clients are not served.*access-002 is offline"));
     }
 
@@ -111,6 +112,7 @@ public sealed class StoryCaseTests
         Disruption slow = told.Run.Disruptions!.Single();
 
         Assert.That((slow.Of, slow.Obstacle.Cause), Is.EqualTo((Progression.Execution, StallCause.SlowExecution)));
+        Assert.That(told.Story.Headline, Does.Match("transactions were not sealed, because blocks were executed"));
         Assert.That(slow.During.From.TotalSeconds, Is.InRange(70, 80));
     }
 
@@ -165,6 +167,44 @@ public sealed class StoryCaseTests
     public void A_run_off_schedule_says_what_cruise_control_did(string keys, string text) =>
         Assert.That(new Told("4 0 0 0 0", $"{Epoch}; duration: 400 views; {keys}").Story.Headline, Does.Contain(text));
 
+    [TestCase("4 4 3 3 1", "duration: 900s; faults: [ { crash: ONE, during: 60s..360s }, "
+        + "{ slow-node: { factor: 10 }, of: ONE, during: 0s.. } ]",
+        @"^Nodes fell \d{3} blocks behind: execution-001\.")]
+    [TestCase("7 0 0 0 0",
+        "duration: 600s; faults: [ { clock-skew: 10m, of: { role: consensus }, during: 100s..200s } ]",
+        @"^The epoch ran off schedule: it was still [56]\.\d min early at the end\.")]
+    [TestCase("4 3 2 3 2", "duration: 600s; faults: [ { crash: { role: access }, during: 60s.. } ]",
+        @"^Collection stalled .* access nodes .* 9\d% of transactions were not sealed\.")]
+    public void The_headline_names_every_symptom(string nodes, string keys, string headline) => Assert.That(
+        new Told(nodes, $"{Epoch}; {keys.Replace("ONE", "{ nodes: [execution-001] }", StringComparison.Ordinal)}")
+            .Story.Headline, Does.Match(headline).And.Not.Contain("did not halt"));
+
+    [Test]
+    public void A_stall_that_waits_a_day_for_operators_lasts_a_day()
+    {
+        Told told = new("12 1 3 3 1", "upgrade-study: { strategies: [protocol-version], operators: { swap-delay: 1d }, "
+            + "change: { chunks-affected: 0% }, rollout: { over: 2d, across: epoch-switchover, never: 25% } }");
+        double length = told.Real("Finalization resumes") - told.Real("consensus lost its quorum");
+
+        Assert.That(told.Story.Headline, Does.StartWith("Finalization stalled for ").And.Contain(" 24 h, because"));
+        Assert.That(length, Is.EqualTo(24 * 3_600).Within(120));
+        Assert.That(length, Is.EqualTo(Symptoms.Of(told.Run)[0].Size!.Value.Value).Within(1));
+    }
+
+    [Test]
+    public void The_time_around_the_height_is_not_stretched()
+    {
+        Told told = new("4 1 3 4 1", "upgrade-study: { " + Drain
+            + ", rollout: { over: 48h }, real-time: around-height, drain: { window: 1m } }");
+        (Chapter stop, Chapter resume) = (told.Chapter("Sealing stops, as planned"), told.Chapter("Sealing resumes"));
+
+        Assert.That(told.Story.Headline, Does.Contain("Sealing paused for 74 s"));
+        Assert.That(told.Real(resume.Text) - told.Real(stop.Text), Is.EqualTo(74).Within(0.5));
+        Assert.That(told.Real(stop.Text) - told.Real("Activation:"), Is.InRange(0, 10));
+        foreach (string text in (string[])["Wave 3:", "Activation:", "The run ends"])
+            Assert.That(told.Real(text), Is.EqualTo(96 * told.Chapter(text).At.TotalSeconds).Within(1), text);
+    }
+
     private sealed class Told
     {
         /// <param name="nodes">The numbers of consensus, collection, execution, verification and access nodes.</param>
@@ -183,9 +223,9 @@ public sealed class StoryCaseTests
                     {{keys.Replace("; ", "\n    ", StringComparison.Ordinal)}}
                 """))).Single();
             RunObserver observer = new(run.Key, Spec = run.Spec, run.Scenario.WarmupViews);
-            Run = observer.Measure(Simulation.Run(Spec, [observer]));
+            Run = run.Judged(observer.Measure(Simulation.Run(Spec, [observer])));
             Course = RunCourse.Of(Run.Course)!;
-            Story = RunStory.Of(Spec, Run, Course, run.Scenario.Compression);
+            Story = RunStory.Of(Spec, Run, Course);
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(40)));
         }
 
@@ -198,6 +238,8 @@ public sealed class StoryCaseTests
         public RunStory Story { get; }
 
         public string Text => string.Join(' ', Story.Chapters.Select(one => one.Text));
+
+        public double Real(string text) => Story.Clock!.Real(Chapter(text).At.TotalSeconds);
 
         public Chapter Chapter(string text) =>
             Story.Chapters.Single(one => one.Text.Contains(text, StringComparison.Ordinal));
