@@ -101,7 +101,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         if (diverged.Length > 0) yield return Sentence($"{words.Nodes(diverged.Select(one => one.Node))} diverged");
         else if (run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
             yield return "Nodes disagreed on execution results.";
-        if (symptoms is [] && Main is { HasLength: true } longest && !IsPlanned(longest))
+        if (Main is { HasLength: true } longest && !IsGrave(longest) && !IsPlanned(longest))
             yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
     }
 

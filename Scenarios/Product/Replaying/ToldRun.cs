@@ -41,7 +41,8 @@ internal static class ToldRun
         one.Confirm(result.Digest, error, cancel);
         return Of(observer.Measure(result));
 
-        RunStory Of(Measurement measured) => RunStory.Of(run.Spec, run.Judged(measured), RunCourse.Of(measured.Course)!);
+        RunStory Of(Measurement measured) =>
+            RunStory.Of(run.Spec, run.Judged(measured), RunCourse.Of(measured.Course)!);
     }
 
     /// <summary>The printed story.</summary>

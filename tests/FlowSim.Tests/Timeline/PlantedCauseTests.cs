@@ -137,7 +137,7 @@ public sealed class PlantedCauseTests
             "consensus-002");
 
         told.AssertHalt("not-identified", told.Last.Height.Next, "");
-        Assert.That(told.Story.Headline, Does.EndWith("cause not identified."));
+        Assert.That(told.Story.Headline, Does.Match("^Finalization halted[^.]*: cause not identified"));
     }
 
     [Test]
@@ -204,7 +204,7 @@ public sealed class PlantedCauseTests
 
         Assert.That(chapter.Text, Does.Contain("by passing the activation on image old"));
         Assert.That(chapter.Nodes, Has.Exactly(4).StartsWith("verification-"));
-        Assert.That(told.Story.Headline, Does.EndWith("refused chunk 0 of block 60."));
+        Assert.That(told.Story.Headline, Does.Match("^Sealing halted[^.]*refused chunk 0 of block 60\\."));
         Assert.That(new Told(AtHeight60("like-execution"), "").IsHalted, Is.False);
     }
 

@@ -125,7 +125,7 @@ public sealed class StoryCaseTests
 
         Assert.That(wait.Obstacle.Nodes.Select(node => node.Name),
             Is.EqualTo((string[])["verification-003", "verification-004", "verification-005"]));
-        Assert.That(told.Story.Headline, Does.Match("^Sealing stalled for .*the drain waited for late verifiers"));
+        Assert.That(told.Story.Headline, Does.Match("^Execution stalled for .*the drain waited for late verifiers"));
         Assert.That((wait.SeenAt - wait.During.From).TotalSeconds, Is.InRange(60, 70), "the window is a minute");
         Assert.That(told.Text, Does.Not.Contain("while execution nodes switch images"));
         Assert.That(new Told("4 1 3 5 1", keys + "{ window: 2m } }").Text,
