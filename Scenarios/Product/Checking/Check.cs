@@ -132,7 +132,7 @@ internal static class Incomplete
 
 /// <summary>One run, compared with the baseline.</summary>
 /// <param name="Before">The accepted result; null for a new run.</param>
-/// <param name="Now">The current result; null for a run that is no longer in the file.</param>
+/// <param name="Now">The current result; null for a run that is no longer in the file, or lost the check's tag.</param>
 /// <param name="Recounted">Metrics whose values differ.</param>
 /// <param name="IsAskedOtherwise">Whether the run's inputs (parameters or scenario) were edited.</param>
 public sealed record ComparedRun(
@@ -147,6 +147,9 @@ public sealed record ComparedRun(
 
     /// <summary>The change in the code of the run's own rules; null for none.</summary>
     internal HostChange? HostChange { get; init; }
+
+    /// <summary>The tag that selects the check's runs, if this run's scenario no longer has it.</summary>
+    internal string? LostTag { get; init; }
 
     public RunKey Key => (Now ?? Before)!.Key;
 
@@ -227,16 +230,21 @@ public sealed record ComparedRun(
         .. before.Figures.Keys.Union(now.Figures.Keys.Where(known.Contains), StringComparer.Ordinal)
             .Where(metric => before.Figures.TryGetValue(metric, out Bounded was)
                 != now.Figures.TryGetValue(metric, out Bounded value) || was != value)
-            .Where(metric => !IsRedefined(metric, known)),
+            .Where(metric => !IsRedefined(metric, before, known)),
     ];
 
     /// <summary>Whether the baseline's build measured a metric differently, so that a difference is no regression.
     /// </summary>
-    /// <remarks>Clients polled at a fixed phase before 0.5.0, the first release with <c>collection-outage</c>.
-    /// </remarks>
-    private static bool IsRedefined(string metric, HashSet<string> known) =>
-        !known.Contains(CollectionWatch.Longest.Name)
-        && PipelineMetrics.ToldExecuted.Concat(PipelineMetrics.ToldSealed).Any(told => Same(told.Name, metric));
+    /// <remarks>Clients polled at a fixed phase before 0.5.0, the first release with <c>collection-outage</c>. The
+    /// overshoot and the stages' loads were corrected in 0.6.0, the first release that stores tags.</remarks>
+    private static bool IsRedefined(string metric, RunLine before, HashSet<string> known)
+    {
+        return (!known.Contains(CollectionWatch.Longest.Name)
+                && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed]))
+            || (CheckScope.TagsOf(before) is null && IsAmong([Recovery.Overshoot, .. StageLoads.All]));
+
+        bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => Same(one.Name, metric));
+    }
 
     private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
 }

@@ -87,7 +87,7 @@ public sealed class CheckCommand(
         string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
         foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
-            StringComparer.Ordinal)) output.Write($"{note}\n");
+            StringComparer.Ordinal).Concat(tonight.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
         if (!isCut && !check.IsUnchanged)
             check = CheckStory.Added(check, options.Accept is null ? tonight : null, seeds, run, error, budget.Token);
         Tell(check, tonight.Notes);
@@ -191,8 +191,7 @@ public sealed class CheckCommand(
 
     private Baseline Accept(string path, Tonight tonight, Check check, string why)
     {
-        Baseline accepted = check.Baseline.With(tonight.AsBaseline, tonight.IsMeant,
-            new Acceptance(options.Night, why));
+        Baseline accepted = tonight.ScopeIn(check.Baseline).Accepting(tonight.AsBaseline, new(options.Night, why));
         NewFile.Replace(path, stream =>
         {
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);

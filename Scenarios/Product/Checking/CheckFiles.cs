@@ -185,7 +185,7 @@ public sealed partial record CheckJson(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set.")] string Set,
         [property: Description("The seed.")] ulong Seed,
-        [property: Description("`unchanged`, `changed`, `new`, or `gone` if it is no longer in the file.")]
+        [property: Description("`unchanged`, `changed`, `new`, or `gone` if it left the file or lost the check's tag.")]
         string State,
         [property: Description("Its current digest.")] string? Digest,
         [property: Description("Its digest in the baseline.")] string? Before,

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
@@ -54,8 +55,18 @@ public static class CheckText
             check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} with new seeds failed"),
         ];
         return (check.Safety.Count == 0 ? "" : $"{Lead(check, MostLeading)}; ")
-            + string.Join(", and ", parts.Where(part => part.Length > 0)) + Meaning(check);
+            + string.Join(", and ", parts.Where(part => part.Length > 0)) + Dropped(check) + Meaning(check);
     }
+
+    /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
+    private static string Dropped(Check check) => string.Concat(
+        from scenario in check.Runs.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
+        where check.Unjudged is null && scenario.All(run => run.Now is null)
+        group scenario.Key by scenario.First().LostTag into same
+        let names = same.Count() > MostLeading ? Invariant($"{same.Count()} scenarios")
+            : DivergenceText.Joined(same, "and")
+        let verb = same.Count() == 1 ? "is" : "are"
+        select same.Key is { } tag ? $"; {names} lost the tag '{tag}'" : $"; {names} {verb} no longer in the file");
 
     /// <summary>
     /// The headline: new forks and invariant violations, then the largest change in each safety measure.
@@ -257,15 +268,16 @@ public static class CheckText
         // Without a baseline every run is new, so do not repeat that for each set.
         if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
             yield return Invariant($"{Runs(added)} new");
-        if (changed.Count(run => run.Now is null) is > 0 and { } gone)
-            yield return Invariant($"{Runs(gone)} no longer in the file");
+        if (changed.Where(run => run.Now is null).ToArray() is [var dropped, ..] gone)
+            yield return $"{Runs(gone.Length)} no longer "
+                + (dropped.LostTag is { } tag ? $"checked: the scenario lost the tag '{tag}'" : "in the file");
     }
 
     /// <summary>Describes an edit of the scenario file by comparing the stored plans.</summary>
     internal static string PlanChange(IReadOnlyList<string> before, IReadOnlyList<string> now)
     {
-        before = [.. before.Select(Planning.StoredPlanText.Current)];
-        now = Planning.StoredPlanText.Comparable(now, before);
+        before = [.. before.Select(StoredPlanText.Current)];
+        now = StoredPlanText.Comparable(now, before);
         string[] gone = [.. Words(before).Except(Words(now), StringComparer.Ordinal)];
         string[] came = [.. Words(now).Except(Words(before), StringComparer.Ordinal)];
         return (came.Length, gone.Length) switch
@@ -280,6 +292,7 @@ public static class CheckText
         // Compare flags one by one. Skip calibration notes, which come from the profile and not from the file.
         static IEnumerable<string> Words(IEnumerable<string> plan) => plan
             .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line)
+                && !line.StartsWith(CheckScope.Mark, StringComparison.Ordinal)
                 && !line.StartsWith(HostChange.Mark, StringComparison.Ordinal)
                 && !line.StartsWith(CountedWindow.Mark, StringComparison.Ordinal))
             .SelectMany(line => line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);

@@ -26,6 +26,7 @@ internal sealed class Tonight(
     private readonly List<string> searches = [];
     private readonly Dictionary<string, string> written = new(StringComparer.Ordinal);
     private readonly string files = HashOf(file.Files.Pack());
+    private IReadOnlyList<PlannedRun> plan = [];
     private IReadOnlyList<PlannedRun> asked = [];
     private Nights? nights;
 
@@ -60,10 +61,8 @@ internal sealed class Tonight(
         from note in scenario.CommaNotes
         select $"{scenario.Name}: note: {note}";
 
-    /// <summary>Whether the command line selects a scenario of the file or the baseline.</summary>
-    public bool IsMeant(string scenario) => run.Selection.HasAllScenarios
-        || file.Scenarios.Where(run.Selection.IsOf).Any(one => one.Name.Equals(scenario, StringComparison.Ordinal)
-            || one.Name.Equals(OtherWorlds.Parts(scenario).Scenario, StringComparison.Ordinal));
+    /// <summary>The scenarios of a baseline that this check answers for.</summary>
+    public CheckScope ScopeIn(Baseline accepted) => new(run.Selection, plan, accepted);
 
     public PlannedRun Planned(RunKey key) => asked.First(planned => planned.Key == key);
 
@@ -78,12 +77,13 @@ internal sealed class Tonight(
             IsKnownToBreak = planned => broken.Any(one => one.IsOf(planned)),
         };
         Page = batch.NewPage();
-        Chosen = run.Selection.Of(batch.Plan);
-        asked = [.. Chosen, .. OtherWorlds.Of(Chosen, batch.Plan)];
+        plan = batch.Plan;
+        Chosen = run.Selection.Of(plan);
+        asked = [.. Chosen, .. OtherWorlds.Of(Chosen, plan)];
         foreach (OnRecord on in batch.Simulate(Chosen, cancel))
         {
             nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
-            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, batch.Plan);
+            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked);
             if (on.Scenario.Challenge.Count > 0)
             {
                 turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
@@ -114,8 +114,12 @@ internal sealed class Tonight(
     public Check Compared(DateOnly night, Baseline accepted)
     {
         Baseline tonight = AsBaseline;
-        IReadOnlyList<ComparedRun> runs =
-            ComparedRun.Of(accepted, tonight, asked.Select(planned => planned.Key).ToHashSet(), IsMeant);
+        CheckScope scope = ScopeIn(accepted);
+        ComparedRun[] runs =
+        [
+            .. ComparedRun.Of(accepted, tonight, asked.Select(planned => planned.Key).ToHashSet(), scope.Includes)
+                .Select(one => one.Now is null ? one with { LostTag = scope.LostTag(one.Key.Scenario) } : one),
+        ];
         // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
         ILookup<bool, string> turnedNow = turned
             .Where(one => !accepted.Turned.Contains(one.Key, StringComparer.Ordinal)).Select(one => one.Line)
@@ -181,25 +185,25 @@ internal sealed class Tonight(
                 Root = Encoding.UTF8.GetBytes(BlockText.Of(LoneScenario.Of(file.Files.Root, name))),
             }));
         return [.. PlanText.Of(planned.Scenario.In(planned.Set), planned.Set), RunLine.WrittenMark + hash,
-            .. HostChange.Lines(planned)];
+            CheckScope.Line(planned), .. HostChange.Lines(planned)];
     }
 
     /// <summary>
     /// Adds a scenario's runs to the current results. Every run with an upgrade gets the divergence-window metrics,
     /// whether or not its scenario names one.
     /// </summary>
-    private void Take(OnRecord on, IReadOnlyList<PlannedRun> all)
+    private void Take(OnRecord on)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
         DivergenceWindow? window = on.Runs.Any(one => one.Run.Spec.Upgrade is not null)
-            ? PlannedWindow.Of([.. all.Where(planned => planned.Scenario == on.Scenario)])
+            ? PlannedWindow.Of([.. plan.Where(planned => planned.Scenario == on.Scenario)])
             : null;
         string[] counted = window is null ? [] : [CountedWindow.Of(window, on.Scenario).Line];
         foreach ((PlannedRun planned, RunRecord record) in on.Runs)
         {
-            if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? plan))
-                plans.Add(planned.Set, plan = [.. PlanOf(planned), .. counted]);
-            made[planned.Key] = RunLine.Of(planned, CountedWindow.Measured(planned, record, window), plan);
+            if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
+                plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
+            made[planned.Key] = RunLine.Of(planned, CountedWindow.Measured(planned, record, window), lines);
             missed[planned.Key] = on.Scenario.World is null
                 ? Expected.Missed(planned.Scenario, [record.Measurement])
                 : [];
