@@ -241,8 +241,9 @@ public sealed class Recovery(ObservedCommittee committee)
     { Needs = Faults, Headline = "share of unrecovered runs", IsOccasional = true };
 
     internal static readonly MetricDefinition Overshoot = new("overshoot", "s",
-        "How far the epoch ran ahead of schedule after the last fault ended, by the mean controller error. Censored if "
-        + "the run ended before recovery.",
+        "How far the epoch ran ahead of schedule after the last fault ended, by the mean controller error. It counts "
+        + "until the epoch has recovered and that error has had no new low for 50 views. Censored if the run ended "
+        + "first.",
         Absolute(Good.Lower, 0.5, Chosen), Unfinished.UpToTheEnd, 1)
     { Needs = Faults, Label = "overshoot", IsOccasional = true, IsExtreme = true };
 
@@ -258,14 +259,23 @@ public sealed class Recovery(ObservedCommittee committee)
     private double since;
     private double overshoot;
     private int views;
+    private double lowest = double.PositiveInfinity;
+    private int viewsSinceLowest;
+
+    /// <summary>Whether the response to the fault is over, so that a later lead is noise. Recovery alone does not show
+    /// that: a slow controller may take longer than <see cref="HoldViews"/> to cross the band.</summary>
+    private bool HasSettled => views == HoldViews && viewsSinceLowest >= HoldViews;
 
     /// <summary>Adds a completed view; views arrive in ascending order.</summary>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0) return;
         double at = slot.MeanObservedAt;
-        if (at < faultEnd) return;
+        if (at < faultEnd || HasSettled) return;
         overshoot = Math.Max(overshoot, 0 - slot.MeanError);
+        bool isStillBehind = views < HoldViews && slot.MeanError > BandSeconds && overshoot <= BandSeconds;
+        if (isStillBehind || slot.MeanError < lowest) (lowest, viewsSinceLowest) = (slot.MeanError, 0);
+        else viewsSinceLowest++;
         if (views == HoldViews) return;
         if (Math.Abs(slot.MeanError) > BandSeconds) views = 0;
         else if (views++ == 0) since = at;
@@ -277,8 +287,7 @@ public sealed class Recovery(ObservedCommittee committee)
         bool isRecovered = views == HoldViews;
         sheet.Put(Unrecovered, isRecovered ? 0 : 1);
         double off = (views > 0 ? since : end.TotalSeconds) - faultEnd;
-        Bound bound = isRecovered ? Bound.None : Bound.AtLeast;
-        sheet.Put(Time, new Bounded(off, bound));
-        sheet.Put(Overshoot, new Bounded(overshoot, bound));
+        sheet.Put(Time, new Bounded(off, isRecovered ? Bound.None : Bound.AtLeast));
+        sheet.Put(Overshoot, new Bounded(overshoot, HasSettled ? Bound.None : Bound.AtLeast));
     }
 }

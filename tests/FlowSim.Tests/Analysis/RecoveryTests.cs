@@ -40,7 +40,7 @@ public sealed class RecoveryTests
 
     [TestCase(-7, 0.5, 100, 7, Bound.None)]
     [TestCase(0.3, 0.5, 100, 0, Bound.None, Description = "never ahead")]
-    [TestCase(0.3, -4, 100, 4, Bound.None, Description = "a slow controller overshoots after 50 views on schedule")]
+    [TestCase(-1, -4, 900, 1, Bound.None, Description = "a lead long after the recovery is noise")]
     [TestCase(9, 0.5, 40, 0, Bound.AtLeast, Description = "it may still come")]
     public void OvershootIsTheLargestLeadAfterTheFault(double first, double last, int end, double lead, Bound bound)
     {
@@ -51,6 +51,19 @@ public sealed class RecoveryTests
         Observe(run, from: 26, to: end - 5, error: 0.5);
         Observe(run, from: end - 4, to: end - 1, error: last);
         Assert.That(run.End(end).Find("overshoot"), Is.EqualTo(new Bounded(lead, bound)));
+    }
+
+    /// <summary>The error falls by 1/64 s per view, so it takes 160 views to cross the band.</summary>
+    [TestCase(600, 4, Bound.None)]
+    [TestCase(341, 3, Bound.AtLeast, Description = "the lead still grows")]
+    public void ASlowControllerOvershootsAfterItsRecovery(int end, double lead, Bound bound)
+    {
+        var run = new ObservedRun(cuts: Cut);
+        Observe(run, from: 11, to: 11, error: 0);
+        for (int view = 12; view < end; view++) Observe(run, view, view, Math.Abs(view - 404) / 64.0 - 4);
+        Measurement measured = run.End(end);
+        Assert.That(measured["unrecovered"], Is.Zero);
+        Assert.That(measured.Find("overshoot"), Is.EqualTo(new Bounded(lead, bound)));
     }
 
     [TestCase("recovery-time", Claim.Better)]
