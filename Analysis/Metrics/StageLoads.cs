@@ -83,8 +83,8 @@ public sealed class StageLoads
 
     private static MetricDefinition DefinitionOf(string name, string what) => new(name, "share",
         $"{what}, as a multiple of capacity. Above 1 the stage is overloaded, and its latency grows with the length of "
-        + "the run. Estimated from the latency trend if latency rises in both halves of the run; otherwise reported as "
-        + "1.",
+        + "the run. Estimated from the latency trend if the backlog grows throughout the run, or for at least its last "
+        + "minute; otherwise reported as 1.",
         Absolute(Good.Lower, 0.01, MarginReasons.OneInHundred), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Label = name.Replace('-', ' ') };
 }
@@ -92,14 +92,20 @@ public sealed class StageLoads
 /// <summary>Estimates a pipeline stage's load as a multiple of its capacity.</summary>
 /// <remarks>
 /// A stable stage has constant latency. At a load of 1 + x, latency grows by x seconds per second of the run, so the
-/// least-squares slope of latency over time gives the load. The slope counts only if both halves of the run show it,
-/// which excludes transient outages. The total rise must also exceed half a second.
+/// least-squares slope of latency over time gives the load. An outage also raises latencies, but then the backlog
+/// drains. So the slope counts only if the lowest latency rises too, from each quarter of the items to the next.
 /// </remarks>
 public sealed class StageLoad
 {
     private const double Errors = 4;
     private const double LeastSeconds = 0.5;
     private const int Fewest = 20;
+
+    /// <summary>An overload that begins during the run must have lasted this long, and have added this latency.
+    /// </summary>
+    private const double LateSeconds = 60, LateRiseSeconds = 10;
+
+    private const int Parts = 4;
 
     private readonly List<(double At, double Wait)> waits = [];
 
@@ -113,12 +119,33 @@ public sealed class StageLoad
         {
             if (waits.Count < Fewest) return null;
             waits.Sort();
-            int half = waits.Count / 2;
-            double slope = Slope(waits).Value;
-            bool isRising = IsRising(waits[..half]) && IsRising(waits[half..])
-                && slope * (waits[^1].At - waits[0].At) > LeastSeconds;
-            return isRising ? 1 + slope : 1;
+            if (GrowsThroughout()) return 1 + Slope(waits).Value;
+            double usual = waits[..(waits.Count / Parts)].Select(one => one.Wait).Order()
+                .ElementAt(waits.Count / Parts / 2);
+            List<(double At, double Wait)> late = waits[waits.FindLastIndex(one => one.Wait <= usual)..];
+            return GrowsLate(late) ? 1 + Slope(late).Value : 1;
         }
+    }
+
+    private bool GrowsThroughout()
+    {
+        int half = waits.Count / 2;
+        return IsRising(waits[..half]) && IsRising(waits[half..]) && FloorRise(waits) > 0
+            && Slope(waits).Value * (waits[^1].At - waits[0].At) > LeastSeconds;
+    }
+
+    /// <param name="late">The items since the latency was last as usual. They may be few, as the stage is slow.</param>
+    private static bool GrowsLate(List<(double At, double Wait)> late) => late.Count >= 2 * Parts
+        && late[^1].At + late[^1].Wait - late[0].At >= LateSeconds && FloorRise(late) > LateRiseSeconds
+        && late[^1].Wait > late[^(late.Count / Parts)].Wait;
+
+    /// <summary>By how much the lowest latency rose from the first part to the last; 0 unless it rose in each.
+    /// </summary>
+    private static double FloorRise(List<(double At, double Wait)> items)
+    {
+        double[] floors = [.. Enumerable.Range(0, Parts).Select(part =>
+            items[(items.Count * part / Parts)..(items.Count * (part + 1) / Parts)].Min(one => one.Wait))];
+        return floors.Zip(floors.Skip(1)).All(pair => pair.Second > pair.First) ? floors[^1] - floors[0] : 0;
     }
 
     private static bool IsRising(List<(double At, double Wait)> part)
