@@ -67,7 +67,8 @@ public sealed class Family
 
     /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
     internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
-        ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value), worst.P * FiniteEvidenceFor(pairs) <= 1)
+        ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value),
+            IsTested(worst) && worst.P * FiniteEvidenceFor(pairs) <= 1)
         : default;
 
     private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
@@ -95,5 +96,5 @@ public sealed class Family
 /// <param name="Sign">1 if the whole confidence interval favours the set beyond the margin, -1 if it favours the other
 /// set, otherwise 0.</param>
 /// <param name="IsSignificant">Whether the sequential test confirms that, at the pair's share of the error rate.
-/// </param>
+/// Like every test of a window metric, it needs five pairs of runs that differ.</param>
 internal readonly record struct WorstCaseLead(int Sign, bool IsSignificant);

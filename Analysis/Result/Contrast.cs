@@ -48,6 +48,10 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// </summary>
     public int? SeedsNeeded { get; init; }
 
+    /// <summary>Whether the set is significantly better (true) or worse (false) if the values that halts censored count
+    /// at their worst; null if neither. This can decide a comparison whose verdict is open.</summary>
+    public bool? IsBetterAtWorst { get; init; }
+
     /// <summary>The two compared estimates. Metrics whose ideal is 0 use absolute values.</summary>
     internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
 
@@ -55,7 +59,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     /// <summary>Whether the set is better, either as observed or with worst-case values for both sets' censored runs.
     /// </summary>
-    internal bool Prevails => IsGain || AtWorst is { Sign: 1, IsSignificant: true };
+    internal bool Prevails => IsGain || IsBetterAtWorst is true;
 
     /// <summary>
     /// Whether the sets differ significantly, but the median and mean differences have opposite signs.
@@ -105,6 +109,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Verdict = Verdict is Claim.Better ? Claim.Worse : Verdict is Claim.Worse ? Claim.Better : Verdict,
         Compared = (Compared.Reference, Compared.Set),
         AtWorst = AtWorst with { Sign = -AtWorst.Sign },
+        IsBetterAtWorst = !IsBetterAtWorst,
         SetValue = ReferenceValue,
         ReferenceValue = SetValue,
         Difference = Difference is not { } known ? null : known with
@@ -149,6 +154,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             SeedsNeeded = judged.SeedsNeeded,
             IsOfWindow = judged.IsOfWindow,
             AtWorst = judged.AtWorst,
+            IsBetterAtWorst = judged.AtWorst.IsSignificant ? judged.AtWorst.Sign > 0 : null,
             Compared = (IntervalEstimate.Of(judged.Figure.Compared, metric.Metric),
                 IntervalEstimate.Of(other.Compared, metric.Metric)),
         };
