@@ -106,7 +106,7 @@ public sealed class HopelessPlanTests
         string text = ThreeSets.Replace("{ name: other,", "{ name: other, epoch: { target-view-time: 1s },",
             StringComparison.Ordinal).Replace("name: third", "name: third, epoch: { target-view-time: 2s }",
             StringComparison.Ordinal);
-        Assert.That(NotesOf(text), Is.EqualTo(new[] { $"other: {TooLong} (also third)" }).NoClip);
+        Assert.That(NotesOf(text), Is.EqualTo(new[] { $"other: {TooLong} (also with other values: third)" }).NoClip);
     }
 
     [Test]

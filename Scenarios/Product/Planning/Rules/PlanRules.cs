@@ -156,7 +156,7 @@ internal sealed record Noted<T>(
     Func<T, IEnumerable<Note>> Notes, [CallerArgumentExpression(nameof(Notes))] string Name = "") : PlanRule(Name);
 
 /// <summary>A warning about a valid plan that probably does not work as intended.</summary>
-/// <param name="Topic">The key for deduplicating the warning across sets.</param>
+/// <param name="Topic">What the warning is about, whatever its wording and values.</param>
 /// <param name="Text">What is wrong, and what to write instead.</param>
 internal sealed record Note(string Topic, string Text);
 
@@ -203,11 +203,13 @@ public static class PlanNotes
         ];
     }
 
-    /// <summary>One line per warning topic, naming the affected sets unless all are affected.</summary>
+    /// <summary>One line per warning, naming the affected sets unless all are affected.</summary>
+    /// <remarks>Sets share a line only if their warnings say the same, apart from numbers.</remarks>
     internal static IEnumerable<string> Once<T>(
         IReadOnlyList<T> sets, Func<T, string> name, Func<T, IEnumerable<Note>> notes) =>
         sets.SelectMany(set => notes(set).Select(note => (name(set), Note: note)))
-            .GroupBy(told => told.Note.Topic, StringComparer.Ordinal).Select(same => Line([.. same], sets.Count));
+            .GroupBy(told => (told.Note.Topic, Wording: Regex.Replace(told.Note.Text, "[0-9][0-9a-zµ.,]*", "")))
+            .Select(same => Line([.. same], sets.Count));
 
     /// <summary>The topics of a run's warnings, without line numbers or other digits.</summary>
     public static IReadOnlySet<string> Topics(PlannedRun run) => PlanRules.Notes(run)
@@ -216,11 +218,15 @@ public static class PlanNotes
     private static string Line((string Set, Note Note)[] same, int sets)
     {
         string text = same[0].Note.Text;
-        if (same.Length == sets && same.All(told => told.Note == same[0].Note)) return text;
-        string[] others = [.. same.Skip(1).Select(told => told.Set)];
-        string likewise = others.Length <= MostNamed
-            ? string.Join(", ", others)
-            : FormattableString.Invariant($"{others.Length} others");
-        return $"{same[0].Set}: {text}" + (others.Length > 0 ? $" (also {likewise})" : "");
+        ILookup<bool, string> others = same.Skip(1).ToLookup(told => told.Note == same[0].Note, told => told.Set);
+        if (same.Length == sets && !others.Contains(false)) return text;
+        List<string> also = [];
+        if (others.Contains(true)) also.Add(Named([.. others[true]]));
+        if (others.Contains(false)) also.Add($"with other values: {Named([.. others[false]])}");
+        return $"{same[0].Set}: {text}" + (also.Count > 0 ? $" (also {string.Join("; ", also)})" : "");
+
+        static string Named(string[] names) => names.Length <= MostNamed
+            ? string.Join(", ", names)
+            : FormattableString.Invariant($"{names.Length} others");
     }
 }
