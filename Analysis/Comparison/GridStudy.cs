@@ -77,9 +77,7 @@ public sealed record GridScore(
                 [.. conditions.Select(condition => (condition, runOf(condition.Case, seed)))];
             if (asked.Any(one => one.Run is null)) continue;
             known++;
-            if (!asked.All(one =>
-                one.Condition.Outcome.IsMet(WindowValues.Find(one.Run!, one.Condition.Outcome.Metric.Name))))
-                continue;
+            if (!asked.All(one => one.Condition.Outcome.IsMet(one.Condition.Outcome.ValueOf(one.Run!)))) continue;
             bool isIdle = asked.Where(one => one.Condition.Outcome.Metric.Among is not null)
                 .GroupBy(one => one.Condition.Case, StringComparer.Ordinal)
                 .Any(one => one.All(of => of.Run![of.Condition.Outcome.Metric.Among!.Name] == 0));

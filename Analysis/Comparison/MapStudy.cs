@@ -39,7 +39,7 @@ public sealed record MapCell(
         Harm[] ofCell = [.. Harm.Of(runs)];
         foreach (Measurement run in runs)
         {
-            Bounded? value = WindowValues.Find(run, outcome.Metric.Name);
+            Bounded? value = outcome.ValueOf(run);
             if (value is { } measured) values.Add(outcome.IsDistance ? measured.Magnitude : measured);
             else unmeasured++;
             if (!outcome.IsMet(value)) continue;

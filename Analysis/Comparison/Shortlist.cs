@@ -107,8 +107,9 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
             : runs.Pairs(other, metric).Select(pair => pair.This.Less(pair.Other));
     }
 
-    private static SetOfRuns? Find(string set, RunsThere there) => there.Runs.Count == 0 ? null
-        : Array.Find(SetOfRuns.Group(there.Runs), one => string.Equals(one.Name, set, StringComparison.Ordinal));
+    private SetOfRuns? Find(string set, RunsThere there) => there.Runs.Count == 0 ? null
+        : Array.Find(SetOfRuns.Group([.. there.Runs.Select(Limit.Judged)]),
+            one => string.Equals(one.Name, set, StringComparison.Ordinal));
 }
 
 /// <summary>A limit that a set breaks, or may break.</summary>
@@ -199,6 +200,16 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
     /// <summary>Whether a value meets the limit; an unmeasured one does not.</summary>
     /// <remarks>A censored value must meet it over its whole possible range.</remarks>
     public bool IsMet(Bounded? value) => value is { } measured && measured.IsWithin(Min, Max);
+
+    /// <summary>Whether the limit caps a harm, so that it also counts what happened after the divergence window.
+    /// </summary>
+    internal bool CoversWholeRun => Max is not null && !(Min > 0) && WindowValues.CountsSymptom(Metric);
+
+    /// <summary>A run with the value that this limit judges.</summary>
+    internal Measurement Judged(Measurement run) => CoversWholeRun ? WindowValues.OverWholeRun(run, Metric) : run;
+
+    /// <summary>The value that this limit judges; null if the run lacks the metric.</summary>
+    internal Bounded? ValueOf(Measurement run) => WindowValues.Find(Judged(run), Metric.Name);
 
     /// <summary>Whether the limit is on the metric's absolute value.</summary>
     public bool IsDistance => Min is { } min && min == -Max;

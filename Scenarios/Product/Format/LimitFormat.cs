@@ -264,7 +264,10 @@ public static class MarginFormat
 /// <param name="Set">The parameter set, or null for all.</param>
 /// <param name="Min">Smallest value allowed, if bounded.</param>
 /// <param name="Max">Largest value allowed, if bounded.</param>
-public sealed record Expectation(Place At, string Metric, string? Set, double? Min, double? Max);
+public sealed record Expectation(Place At, string Metric, string? Set, double? Min, double? Max)
+{
+    internal Limit Limit => new(MetricCatalogue.Named(Metric), Min, Max);
+}
 
 /// <summary>An entry of <c>expect</c>.</summary>
 public static class ExpectationFormat

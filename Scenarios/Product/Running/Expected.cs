@@ -29,7 +29,7 @@ public static partial class Expected
     public static bool IsMet(Scenario scenario, Expectation expectation, Measurement run)
     {
         if (!string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)) return true;
-        Bounded? value = WindowValues.Find(run, expectation.Metric);
+        Bounded? value = expectation.Limit.ValueOf(run);
         bool isAsThen = scenario.Format.TakesUnfinished
             || (scenario.MayHalt && run.Halted is not null && IsNumberOfCases(expectation));
         return Holds(expectation, isAsThen ? value?.Value : value);
@@ -51,9 +51,13 @@ public static partial class Expected
         + Miss(expectation, run);
 
     /// <summary>The value and the expected range as text, as in <c>is 177.0; expected -2.5 to 2.5</c>.</summary>
-    internal static string Miss(Expectation expectation, Measurement run) =>
-        $"is {(WindowValues.Find(run, expectation.Metric) is { } value ? TextOf(expectation, value) : "not measured")}"
-        + $"; expected {Range(expectation)}";
+    internal static string Miss(Expectation expectation, Measurement run)
+    {
+        string expected = $"expected {Range(expectation)}";
+        if (expectation.Limit.ValueOf(run) is not { } value) return $"is not measured; {expected}";
+        string scope = value.Value > run[expectation.Metric] ? " over the whole run" : "";
+        return $"is {TextOf(expectation, value)}{scope}; {expected}";
+    }
 
     private static string TextOf(Expectation expectation, Bounded value)
     {

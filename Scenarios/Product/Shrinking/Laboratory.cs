@@ -243,7 +243,7 @@ public abstract record Symptom
         if (!scenario.MayHalt && run.UnsealedSince is { } since) return new Unsealed(since > SimTime.Zero);
         if (scenario.Expectations.FirstOrDefault(one => !Expected.IsMet(scenario, one, run)) is not { } missed)
             return null;
-        Bounded? figure = run.Find(missed.Metric);
+        Bounded? figure = missed.Limit.ValueOf(run);
         return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null);
     }
 

@@ -147,9 +147,9 @@ public sealed partial class TrialRuns
         WrittenLimit limit, PlannedRun run, Measurement measured, Func<string, Scenario, Measurement?> made)
     {
         if (!limit.AsSetLimit.HoldsIn(run.Scenario.Condition)) return false;
-        Bounded? figure = measured.Find(limit.Limit.Metric.Name);
+        Bounded? figure = limit.Limit.ValueOf(measured);
         if (limit.Than is { } than)
-            figure = made(than.Text, run.Scenario)?.Find(limit.Limit.Metric.Name) is { } other
+            figure = made(than.Text, run.Scenario) is { } reference && limit.Limit.ValueOf(reference) is { } other
                 ? figure?.Less(other)
                 : null;
         return !limit.Limit.IsMet(figure);
