@@ -52,13 +52,15 @@ internal static class RealLengths
         if (run.Health is not { IsPartial: false } health || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
         (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);
-        foreach (OperatorWait wait in health.Waits.Where(one => one.BearsOn(stall.Of, during) && clock.Shortens(one.Kind)))
+        foreach (OperatorWait wait in health.Waits)
         {
+            if (!wait.BearsOn(stall.Of, during) || !clock.Shortens(wait.Kind)) continue;
             bool isExact = wait.Effect is WaitEffect.Blocks
                 || (wait.Effect is WaitEffect.BlocksByOverlap && clock.IsToScale(wait.Kind));
             isUnderstated |= !isExact || clock.Of(wait.Kind).Bound is not Bound.None;
             if (!isExact || wait.Until <= stretchedUntil) continue;
-            seconds += (wait.Until - SimTime.Max(wait.From, stretchedUntil)).TotalSeconds * (clock.Of(wait.Kind).Value - 1);
+            SimDuration waited = wait.Until - SimTime.Max(wait.From, stretchedUntil);
+            seconds += waited.TotalSeconds * (clock.Of(wait.Kind).Value - 1);
             stretchedUntil = wait.Until;
         }
 

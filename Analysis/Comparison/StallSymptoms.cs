@@ -50,7 +50,8 @@ internal static class StallSymptoms
         [
             .. from one in all
                where !halts.Any(halt => halt.Of == one.Stall.Of && one.Stall.Overlaps(halt.During))
-               select one with { Follows = halts.Any(halt => IsPartOf(one.Stall, halt)) ? SymptomKind.Halt : Upstream(one, all) },
+               let isOfHalt = halts.Any(halt => IsPartOf(one.Stall, halt))
+               select one with { Follows = isOfHalt ? SymptomKind.Halt : Upstream(one, all) },
         ];
     }
 
@@ -93,7 +94,8 @@ internal static class StallSymptoms
         if (Disruption.BehindHalt(run) is { } stall) yield return (stall.Of, stall.During);
         if (run.Halted is { } halt) yield return (Progression.Finalization, new Outage(halt.Since, null));
         if (run.UnsealedSince is { } since) yield return (Progression.Sealing, new Outage(since, null));
-        foreach (Disruption repaired in run.Disruptions?.Where(one => one.WasDiagnosed && RecoveryMetrics.HasRecovered(run)) ?? [])
+        if (!RecoveryMetrics.HasRecovered(run)) yield break;
+        foreach (Disruption repaired in run.Disruptions?.Where(one => one.WasDiagnosed) ?? [])
             yield return (repaired.Of, repaired.During);
     }
 

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// </summary>
 internal static class Symptoms
 {
-    /// <summary>The shares of unsealed transactions above which a set's mean, and a single run, are a symptom.</summary>
+    /// <summary>Larger shares of unsealed transactions are a symptom: as a set's mean, and in one run.</summary>
     private const double UnsealedOfSet = 0.1, UnsealedOfRun = 0.2;
 
     /// <summary>The share of a run above which a schedule error is a symptom.</summary>
@@ -40,7 +40,8 @@ internal static class Symptoms
     /// <summary>Whether a run's record has every indicator. If not, having no symptom means "not stored".</summary>
     public static bool AreStored(Measurement run) => run.Health is { IsPartial: false };
 
-    /// <summary>The real seconds of a planned pause that is no symptom, but lasts over a minute; null for none.</summary>
+    /// <summary>The real seconds of a planned pause that is no symptom, but lasts over a minute; null for none.
+    /// </summary>
     public static double? PlannedPause(Measurement run) => StallSymptoms.PlannedPause(run);
 
     /// <summary>The code of the finding that reports a kind of symptom.</summary>
@@ -90,7 +91,7 @@ internal static class Symptoms
 
     /// <summary>The gravest thing that a run does, such as "halts"; null without symptoms and diverged nodes.
     /// </summary>
-    public static string? Label(Measurement run) => Of(run).Select(one => (SymptomKind?)one.Kind).FirstOrDefault() switch
+    public static string? Label(Measurement run) => Of(run).Min(one => (SymptomKind?)one.Kind) switch
     {
         null => run.Divergence?.DivergedNodes > 0 ? "has diverged nodes" : null,
         SymptomKind.Fork => "forks",
@@ -108,7 +109,8 @@ internal static class Symptoms
         Health health = RecordedHealth.Of(run);
         List<Symptom> found = [];
         if (run.ForkedSince is not null) found.Add(new Symptom(SymptomKind.Fork, run));
-        if (health.HasIncorrectSeal) found.Add(new Symptom(SymptomKind.IncorrectSeal, run, (double?)health.IncorrectSeals));
+        if (health.HasIncorrectSeal)
+            found.Add(new Symptom(SymptomKind.IncorrectSeal, run, (double?)health.IncorrectSeals));
         if (Harm.Halt.IsIn(run)) found.Add(StallSymptoms.HaltOf(run));
         found.AddRange(StallSymptoms.Of(run).GroupBy(one => one.Stall.Of)
             .Select(stage => stage.MaxBy(one => (one.Follows is null, one.Length.Seconds.Value))!.Symptom)
@@ -120,7 +122,8 @@ internal static class Symptoms
             { Cause = CauseIn(run, Progression.Epochs) });
         }
 
-        if (health.UnverifiedSeals > 0) found.Add(new Symptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
+        if (health.UnverifiedSeals > 0)
+            found.Add(new Symptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
         if (health.UnsealedShare > mostUnsealed) found.Add(Unsealed(run, health, found));
         if (Harm.CalledOff.IsIn(run)) found.Add(new Symptom(SymptomKind.CalledOff, run));
         if (health.Stuck.Count > 0) found.Add(new Symptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
@@ -155,7 +158,8 @@ internal static class Symptoms
     private static Symptom Behind(Measurement run, Health health, List<Symptom> graver)
     {
         bool isLate = graver.Exists(one => IsStall(one) || one.Kind is SymptomKind.UnsealedTransactions);
-        HashSet<string> blamed = [.. graver.Where(IsStall).SelectMany(one => one.Cause?.Nodes ?? [], (_, node) => node.Name)];
+        HashSet<string> blamed =
+            [.. graver.Where(IsStall).SelectMany(one => one.Cause?.Nodes ?? [], (_, node) => node.Name)];
         LaggingNode[] own = [.. health.Behind.Where(node =>
             run.ForkedSince is null && !(node.IsWithRole && isLate) && !blamed.Contains(node.Name))];
         IReadOnlyList<LaggingNode> nodes = own.Length > 0 ? own : health.Behind;
@@ -169,8 +173,9 @@ internal static class Symptoms
     /// <summary>A drift leaves disturbances out, so a stall explains only an error against true time.</summary>
     private static Symptom? OffSchedule(Measurement run, Health health, List<Symptom> graver, bool countsDrift)
     {
+        bool isHalted = run.Halted is not null;
         if (countsDrift && health.Drift is { } drift)
-            return new Symptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && run.Halted is not null };
+            return new Symptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && isHalted };
         if (health.ScheduleError is not { } error || Math.Abs(error) <= LargestScheduleError) return null;
         return new Symptom(SymptomKind.OffSchedule, run, error)
         {

@@ -34,12 +34,13 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     private IEnumerable<OperatorWait> TooFew(
         Progression of, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
     {
-        bool Counts(NodeSpec node) => node.Role == role && node.IsMemberIn(0);
+        bool Counts(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
         ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
         ulong least = needed(online);
         SimTime? since = null;
-        foreach ((SimTime at, bool isStop, OfflinePeriod period) in offline.All.Where(one => Counts(spec.Nodes[one.Node]))
-            .SelectMany(one => ((SimTime At, bool, OfflinePeriod)[])[(one.From, true, one), (one.Until ?? end, false, one)])
+        OfflinePeriod[] periods = [.. offline.All.Where(one => Counts(spec.Nodes[one.Node]))];
+        foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
+            .SelectMany(one => ((SimTime At, bool, OfflinePeriod)[])[(one.From, true, one), (EndOf(one), false, one)])
             .OrderBy(edge => edge.At))
         {
             ulong weight = weightOf(spec.Nodes[period.Node]);
@@ -61,8 +62,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         OfflinePeriod[] periods = [.. offline.All.Where(one => names.Contains(spec.Nodes[one.Node].Name)
             && new Outage(one.From, one.Until).Overlaps(stall.During))];
         SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
-        OfflinePeriod[] back = [.. periods.Where(one => (one.Until ?? end) <= (stall.During.Until ?? end))
-            .OrderBy(one => one.Until ?? end)];
+        OfflinePeriod[] back = [.. periods.Where(one => EndOf(one) <= (stall.During.Until ?? end))
+            .OrderBy(EndOf)];
         if ((back.FirstOrDefault(one => !(one.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
         SimTime since = periods.Select(one => one.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
@@ -74,17 +75,20 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     private IEnumerable<OperatorWait> BackOffs(List<OperatorWait> blocking) =>
         from period in offline.All
         where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
-        let during = new Outage(period.From, period.Until ?? end)
+        let during = new Outage(period.From, EndOf(period))
         where !blocking.Exists(wait => wait is { Of: Progression.Finalization, Effect: WaitEffect.Blocks }
             && wait.From <= during.From + Together && during.From <= wait.From + Together)
         group during by OfflineNodes.KindOf(period) into kind
         from merged in Outage.Union(kind)
-        select new OperatorWait(Progression.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
+        select new OperatorWait(
+            Progression.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
 
-    /// <summary>The part of a node's wait from when a stage depended on it; null if it waited for no operator.</summary>
+    private SimTime EndOf(OfflinePeriod period) => period.Until ?? end;
+
+    /// <summary>The part of a node's wait from when a stage depended on it; null if a fault held it down.</summary>
     private OperatorWait? WaitOf(Progression of, OfflinePeriod period, SimTime since)
     {
-        (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? period.Until ?? end);
+        (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? EndOf(period));
         if (period.Cause is StopCause.Fault || until <= from) return null;
         return from - period.WaitsFrom <= Together
             ? new OperatorWait(of, OfflineNodes.KindOf(period), WaitEffect.Blocks, period.WaitsFrom, until)

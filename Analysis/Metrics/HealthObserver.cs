@@ -79,8 +79,9 @@ internal sealed class HealthObserver : IMeter
     public Measurement Added(Measurement run, SimTime end)
     {
         Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
-        OperatorWait[] waits = spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).Of(run.Disruptions!)];
-        Stall[] kept = [.. all.Where(stall => stall.Length >= EndedOutages.Shortest || stall.IsOpen && run.Halted is not null
+        OperatorWait[] waits =
+            spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).Of(run.Disruptions!)];
+        Stall[] kept = [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
                 || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Bears(wait, stall)))
             .GroupBy(stall => stall.Of)
             .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length)).Take(MostKept))];
@@ -127,7 +128,8 @@ internal sealed class HealthObserver : IMeter
     private IEnumerable<Stall> All(SimTime end)
     {
         Progress[] stages = pipeline is null ? [finalization] : [finalization, execution, sealing];
-        return [.. stalls, .. stages.Select(stage => stage.OpenAt(end)).OfType<Stall>(), .. pipeline?.CollectionStalls ?? []];
+        IEnumerable<Stall> open = stages.Select(stage => stage.OpenAt(end)).OfType<Stall>();
+        return [.. stalls, .. open, .. pipeline?.CollectionStalls ?? []];
     }
 
     private void Finalized(int node, Block block, SimTime at)

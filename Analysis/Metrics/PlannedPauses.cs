@@ -34,7 +34,8 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
     /// <summary>The budget of the pause that a stall belongs to; null for none.</summary>
     public PauseBudget? Of(Stall stall) => (
         from pause in pauses
-        where stall.Of is not Progression.Collection && (pause.Boundary is null || stall.Of is not Progression.Finalization)
+        where stall.Of is not Progression.Collection
+            && (pause.Boundary is null || stall.Of is not Progression.Finalization)
         let budget = BudgetOf(pause)
         where stall.Overlaps(new Outage(pause.At, pause.At + budget.Length))
         select (PauseBudget?)budget).FirstOrDefault();
@@ -64,11 +65,12 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
             && stops.All(one => OfflineNodes.KindOf(one) is WaitKind.Downtime);
         SimDuration rest = pause.Lead + spec.Upgrade.StartUpAt(Usual) + offline.Loading(Usual)
             + new SimDuration(RoleDowntime.Of(Role.Execution, operators.Migrations)?.Value(Usual) ?? 0);
-        return isStaged
-            ? new PauseBudget(WaitKind.Downtime, new SimDuration(operators.DowntimeOf(Role.Execution).Value(Usual)), rest)
-            : new PauseBudget(WaitKind.SwapDelay, new SimDuration(operators.SwapDelay.Value(Usual)), rest);
+        (WaitKind kind, Quantiles wait) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(Role.Execution))
+            : (WaitKind.SwapDelay, operators.SwapDelay);
+        return new PauseBudget(kind, new SimDuration(wait.Value(Usual)), rest);
     }
 
+    /// <summary>The beginning of a planned pause.</summary>
     /// <param name="Boundary">The height of an HCU; null for a spork.</param>
     /// <param name="Lead">What precedes the swap: a drain's window, or a spork's preparation.</param>
     private sealed record Pause(SimTime At, Height? Boundary, SimDuration Lead);

@@ -37,7 +37,8 @@ internal static class RecordedHealth
         HasIncorrectSeal = run.Divergence?.WrongSealAt is not null || run[WindowMetrics.IncorrectSeal.Name] > 0
             || run[IncorrectSeals.Count.Name] > 0 || run[ConsistentButWrong.Kind.Name] > 0,
         IncorrectSeals = (int?)run[IncorrectSeals.Count.Name],
-        UnverifiedSeals = (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0),
+        UnverifiedSeals =
+            (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0),
         Fallback = FallbackOf(run),
         Stuck = [.. (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).Select(one => one.Node)
             .Distinct(StringComparer.Ordinal)],
@@ -51,7 +52,8 @@ internal static class RecordedHealth
         bool hasPipeline = run[PipelineMetrics.ChunkFaults.Name] is not null;
         if (hasPipeline && run[CollectionWatch.Longest.Name] is null) yield return Indicator.CollectionStalls;
         if (hasPipeline) yield return Indicator.ExecutionStalls;
-        if (hasPipeline && run is { Upgrade: null, Outages: null, Disruptions: null }) yield return Indicator.SealingStalls;
+        if (hasPipeline && run is { Upgrade: null, Outages: null, Disruptions: null })
+            yield return Indicator.SealingStalls;
         if (run.Upgrade is not null) yield return Indicator.RealStalls;
         if (run.Divergence is not { Heights: not null }) yield return Indicator.StuckNodes;
         yield return Indicator.NodesBehind;
@@ -63,7 +65,8 @@ internal static class RecordedHealth
     /// </summary>
     private static Bounded? FallbackOf(Measurement run)
     {
-        if (run.Disruptions is null) return run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } time ? time : null;
+        if (run.Disruptions is null)
+            return run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } time ? time : null;
         Disruption[] periods = [.. run.Disruptions.Where(one => one.Of is Progression.Epochs)];
         return periods.Length == 0 ? null : new Bounded(periods.Sum(one => one.Held.TotalSeconds),
             periods.Any(one => one.During.Until is null) ? Bound.AtLeast : Bound.None);

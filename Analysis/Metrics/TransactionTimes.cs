@@ -42,7 +42,7 @@ public sealed class TransactionTimes(StageLoads loads)
 
     /// <summary>
     /// The share of transactions that were refused, or not sealed within the limit beyond a planned pause; null without
-    /// any. One that is unsealed at the end is still in flight until it is <see cref="Horizon"/> later than the quickest.
+    /// any. At the end, one is still in flight unless it is <see cref="Horizon"/> later than the quickest.
     /// </summary>
     internal double? UnsealedShare => counted == 0 ? null : unsealed / (double)counted;
 
@@ -136,7 +136,8 @@ public sealed class TransactionTimes(StageLoads loads)
     private bool IsOverdue(Life life, SimDuration age)
     {
         SimDuration took = life.Seal ?? age;
-        SimDuration most = life.Seal is null && quickestSeal is { } least ? SimDuration.Min(Limit, least + Horizon) : Limit;
+        SimDuration most =
+            life.Seal is null && quickestSeal is { } least ? SimDuration.Min(Limit, least + Horizon) : Limit;
         return took > most && took - (Excused?.Invoke(life.At, life.At + took) ?? SimDuration.Zero) > most;
     }
 

@@ -15,11 +15,12 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     IReadOnlyList<Indicator> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
 {
     public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
-        [.. sample.Symptoms.Select(SymptomResult.Of)], [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],
+        [.. sample.Symptoms.Select(SymptomResult.Of)],
+        [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],
         sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff));
 }
 
-/// <summary>A symptom of some runs. Its size, cause and nodes are those of the worst run, which is the example.</summary>
+/// <summary>A symptom of some runs. Its size, cause and nodes are those of the example, the worst run.</summary>
 /// <param name="Code">The code of its finding.</param>
 internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, double? Size, Bound Bound, string? Cause,
     IReadOnlyList<string> Nodes, bool IsConsequence, bool IsUnderstated, RunKey Example)

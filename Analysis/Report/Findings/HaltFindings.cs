@@ -79,9 +79,10 @@ internal static class HaltFindings
     public static string SayOutages(FindingText text) => Digits.Capitalized(string.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
         let isSeveral = layer.DistinctBy(one => Length(one.Evidence.Value!.Value), StringComparer.Ordinal).Count() > 1
+        let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
         select Stalled(layer) + " " + (Everywhere(text.Result, [.. layer]) ?? text.Of(layer.Select(one =>
             isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places())
-            + (layer.Key!.EndsWith(Open, StringComparison.Ordinal) ? ", until the run ended" : ", and then resumed"))) + ".";
+            + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
     /// <summary>Describes the longest stall, as in <c>finalization stalled for up to 10 min</c>.</summary>
     public static string Stalled(IEnumerable<Occurrence> ofOneLayer) =>

@@ -53,7 +53,8 @@ internal static class HarmFindings
     private static Occurrence Drifting(ScopedRuns sample, double mean)
     {
         (bool isTypical, string side) = (IsTypical(mean, sample.Runs), mean < 0 ? "early" : "late");
-        return new Occurrence(sample.Scope, new FindingEvidence(sample.Runs.Count(Harm.OffSchedule.IsIn), sample.Runs.Count)
+        int runs = sample.Runs.Count(Harm.OffSchedule.IsIn);
+        return new Occurrence(sample.Scope, new FindingEvidence(runs, sample.Runs.Count)
         {
             Cause = side,
             Metric = ScheduleDrift.Drift.Name,

@@ -15,7 +15,8 @@ internal static class SymptomFindings
     {
         Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
         HashSet<FindingScope> told = [.. arms.Select(one => result.AsSampled(new(one.Scope.Set, one.Scope.Condition)))];
-        return [.. arms, .. In(result, kind).Where(one => !told.Contains(one.Sample.Scope)).Select(one => Of(one.Sample, one.Symptom))];
+        return arms.Concat(In(result, kind).Where(one => !told.Contains(one.Sample.Scope))
+            .Select(one => Of(one.Sample, one.Symptom)));
     };
 
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
@@ -27,14 +28,16 @@ internal static class SymptomFindings
     public static Occurrence Of(ScopedRuns sample, SharedSymptom symptom)
     {
         HashSet<RunKey> runs = [.. symptom.Each.Select(one => one.Run.Key)];
-        Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns)) { IsIn = run => runs.Contains(run.Key) };
+        Occurrence found =
+            new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns)) { IsIn = run => runs.Contains(run.Key) };
         (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions => With(null, largest, upTo + Digits.Percent(largest)),
             SymptomKind.StuckNodes => With(nodes, null, Count(nodes, "node")),
-            SymptomKind.NodesBehind => With(nodes, largest, $"{Count(nodes, "node")}, by {upTo}{Count((int)largest, "block")}"),
+            SymptomKind.NodesBehind =>
+                With(nodes, largest, $"{Count(nodes, "node")}, by {upTo}{Count((int)largest, "block")}"),
             SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(one => (int)one.Size!.Value.Value)]),
             _ => found,
         };

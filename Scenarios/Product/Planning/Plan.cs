@@ -64,7 +64,8 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         if (run.Disruptions is null && Spec.Protocol is { BeginsInFallback: true })
             run = run with { Health = RecordedHealth.Of(run) with { Fallback = null } };
         return Symptoms.Counted(run, Scenario.Compression is not { } compression ? null
-            : Scenario.Clocks?.GetValueOrDefault(Set.Name) ?? StudyClock.Inferred(compression, Spec.Upgrade?.Operators));
+            : Scenario.Clocks?.GetValueOrDefault(Set.Name)
+                ?? StudyClock.Inferred(compression, Spec.Upgrade?.Operators));
     }
 }
 

@@ -8,9 +8,9 @@ namespace FlowSim.Scenarios.Records;
 /// </summary>
 internal static class HealthJson
 {
-    private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls", Waits = "waits",
-        Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind", Drift = "drift",
-        Error = "scheduleError";
+    private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls",
+        Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
+        Drift = "drift", Error = "scheduleError";
 
     public static JsonObject? Of(Health? health)
     {
@@ -43,7 +43,8 @@ internal static class HealthJson
         {
             End = end,
             HasIncorrectSeal = Member(Incorrect)?[0].GetBoolean() ?? false,
-            IncorrectSeals = Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
+            IncorrectSeals =
+                Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = List(Stalls, StallOf),
             Waits = List(Waits, row => new OperatorWait(Named<Progression>(row[0]), Named<WaitKind>(row[1]),
@@ -69,7 +70,9 @@ internal static class HealthJson
     private static JsonArray Row(Stall stall) => new(
     [
         stall.Of.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
-        .. stall.Planned is { } plan ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.Rest.Nanoseconds] : [],
+        .. stall.Planned is { } plan
+            ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.Rest.Nanoseconds]
+            : [],
     ]);
 
     private static Stall StallOf(JsonElement row) =>

@@ -40,6 +40,8 @@ public sealed partial class EveryFindingTests
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
         ["divergence"] = () => With(ProblemKind.Divergence),
         ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
+        ["unsealed-transactions"] = () => Plain(run => run with { Health = new() { UnsealedShare = 0.3 } }),
+        ["nodes-behind"] = () => Plain(run => run with { Health = new() { Behind = [new("access-001", 200, false)] } }),
         ["overload"] = () => With(ProblemKind.Overload),
         ["leader-only-finality"] = () => Plain() with { SetsWithLeaderOnlyFinality = ["a"] },
         ["limit"] = () => Plain(max: 1),

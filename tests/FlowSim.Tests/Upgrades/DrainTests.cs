@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Tests.Scenarios.Rules;
 using static FlowSim.Chain.DrainStep;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;

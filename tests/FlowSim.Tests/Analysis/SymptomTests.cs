@@ -1,0 +1,179 @@
+using static FlowSim.Analysis.Comparison.SymptomKind;
+using static FlowSim.Tests.Divergence.MadeUpRuns;
+
+namespace FlowSim.Tests.Analysis;
+
+/// <summary>The thresholds of symptoms, what explains them, and their real lengths, on made-up runs.</summary>
+public sealed class SymptomTests
+{
+    /// <summary>Swap delays shrank with the schedule; downtimes reached their floor.</summary>
+    private static readonly RealClock Compressed = new(96, Downtime: 12, SwapDelay: 96);
+
+    private static readonly PauseBudget FiveMinutes = new(WaitKind.SwapDelay, Seconds(290), Seconds(10));
+
+    [TestCase(59, 0)]
+    [TestCase(60, 1)]
+    public void A_stall_counts_from_a_minute(long seconds, int symptoms) =>
+        Assert.That(Symptoms.Of(With(Stalled(Progression.Execution, 100, seconds))), Has.Count.EqualTo(symptoms));
+
+    [Test]
+    public void A_plan_excuses_only_its_length()
+    {
+        Measurement planned = With(Stalled(Progression.Execution, 100, 350) with { Planned = FiveMinutes });
+        Assert.That(Symptoms.Of(planned), Is.Empty);
+        Assert.That(Symptoms.PlannedPause(planned), Is.EqualTo(350));
+
+        Measurement late = With(Stalled(Progression.Execution, 100, 370) with { Planned = FiveMinutes });
+        Assert.That(Symptoms.Of(late).Single().Size, Is.EqualTo(new Bounded(370)));
+        Assert.That(Symptoms.PlannedPause(late), Is.Null);
+    }
+
+    [TestCase(100, 210, true)]
+    [TestCase(100, 270, false)]
+    [TestCase(400, 70, false)]
+    public void A_stall_of_finalization_explains_only_as_long_a_stall_of_sealing(long from, long seconds, bool follows)
+    {
+        Measurement run =
+            With(Stalled(Progression.Finalization, 100, 200), Stalled(Progression.Sealing, from, seconds));
+        Assert.That(Judged(run), Is.EqualTo([(FinalizationStall, false), (SealingStall, follows)]));
+    }
+
+    [Test]
+    public void A_halt_hides_no_earlier_stall()
+    {
+        Measurement run = With(Stalled(Progression.Finalization, 100, 70),
+            new Stall(Progression.Sealing, At(500), Seconds(500), true),
+            new Stall(Progression.Execution, At(495), Seconds(505), true)) with
+        { UnsealedSince = At(500) };
+        Assert.That(Judged(run),
+            Is.EqualTo([(SymptomKind.Halt, false), (FinalizationStall, false), (ExecutionStall, true)]));
+    }
+
+    [TestCase(new[] { 0.13, 0.02, 0.03 }, 0)]
+    [TestCase(new[] { 0.21, 0, 0 }, 1)]
+    [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
+    public void Unsealed_transactions_count_from_10_percent_of_a_set_or_20_of_a_run(double[] shares, int runs) =>
+        Assert.That(Symptoms.Of([.. shares.Select(share => With(new Health { UnsealedShare = share }))])
+            .Sum(one => one.Each.Count), Is.EqualTo(runs));
+
+    [TestCase(0.22, true)]
+    [TestCase(0.8, false)]
+    public void A_stall_explains_only_its_share_of_the_transactions(double share, bool follows) => Assert.That(
+        Judged(With(new Health { Stalls = [Stalled(Progression.Sealing, 100, 150)], UnsealedShare = share })),
+        Is.EqualTo([(SealingStall, false), (UnsealedTransactions, follows)]));
+
+    [Test]
+    public void An_overload_explains_the_lag_of_execution_but_not_that_of_another_node()
+    {
+        Health overloaded = new() { UnsealedShare = 0.5, Behind = [new("execution-001", 400, IsWithRole: true)] };
+        Assert.That(Judged(With(overloaded))[^1], Is.EqualTo((NodesBehind, true)));
+
+        Measurement run = With(overloaded with { Behind = [.. overloaded.Behind, new("access-001", 150, false)] });
+        Assert.That(Judged(run)[^1], Is.EqualTo((NodesBehind, false)));
+        Assert.That(Symptoms.Of(run)[^1].Nodes, Is.EqualTo(["access-001"]));
+    }
+
+    [TestCase(0.09, 0)]
+    [TestCase(-0.11, 1)]
+    public void A_schedule_error_counts_from_10_percent(double error, int symptoms) =>
+        Assert.That(Symptoms.Of(With(new Health { ScheduleError = error })), Has.Count.EqualTo(symptoms));
+
+    [TestCase(WaitKind.SwapDelay, WaitEffect.Blocks, 25 - 20 + 20 * 96, false)]
+    [TestCase(WaitKind.Downtime, WaitEffect.Blocks, 25 - 20 + 20 * 12, false)]
+    [TestCase(WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, 25 - 20 + 20 * 96, false)]
+    [TestCase(WaitKind.Downtime, WaitEffect.BlocksByOverlap, 25, true)]
+    [TestCase(WaitKind.SwapDelay, WaitEffect.BacksOff, 25, true)]
+    public void A_stall_grows_by_what_its_wait_lost(object kind, object effect, double seconds, bool isUnderstated)
+    {
+        Stall stall = Stalled(Progression.Sealing, 100, 25);
+        OperatorWait wait = new(Progression.Finalization, (WaitKind)kind, (WaitEffect)effect, At(101), At(121));
+        Measurement run =
+            With(new Health { Stalls = [stall], Waits = [wait, wait with { Of = Progression.Execution }] });
+        Assert.That(RealLengths.Of(run, stall), Is.EqualTo(new RealLength(25, false)));
+
+        run = Symptoms.Counted(run, Compressed);
+        Assert.That(RealLengths.Of(run, stall),
+            Is.EqualTo(new RealLength(new(seconds, isUnderstated ? Bound.AtLeast : Bound.None), isUnderstated)));
+        Assert.That(run["symptoms"], Is.EqualTo(isUnderstated ? 0 : 1));
+    }
+
+    [Test]
+    public void A_wait_stretches_neither_an_earlier_stage_nor_a_stall_that_ended_first()
+    {
+        OperatorWait wait = new(Progression.Execution, WaitKind.SwapDelay, WaitEffect.Blocks, At(100), At(130));
+        Stall[] stalls = [Stalled(Progression.Finalization, 110, 25), Stalled(Progression.Sealing, 105, 10)];
+        Measurement run = With(new Health { Stalls = stalls, Waits = [wait] });
+        Assert.That(Symptoms.Of(Symptoms.Counted(run, Compressed)), Is.Empty);
+    }
+
+    [Test]
+    public void An_older_record_gives_what_it_has_and_counts_nothing()
+    {
+        Measurement run = Symptoms.Counted(Run([]) with
+        {
+            Values = [new("fallback-time", 90), new("tx-unfinished", 0.4), new("chunk-faults", 0)],
+            Outages = new(Seconds(900), SimDuration.Zero),
+        }, Compressed);
+        Assert.That(Judged(run),
+            Is.EqualTo([(FinalizationStall, false), (EpochFallback, false), (UnsealedTransactions, true)]));
+        Assert.That((Symptoms.Of(run)[0].Size, Symptoms.Of(run)[0].IsUnderstated),
+            Is.EqualTo((new Bounded(900, Bound.AtLeast), true)));
+        Assert.That((Symptoms.AreStored(run), run["symptoms"]), Is.EqualTo((false, (double?)null)));
+        Assert.That(RecordedHealth.NotStored(run),
+            Does.Contain(Indicator.ExecutionStalls).And.Contain(Indicator.NodesBehind));
+    }
+
+    [Test]
+    public void Every_kind_has_a_finding() => Assert.That(
+        Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct(StringComparer.Ordinal),
+        Is.SubsetOf(FindingCatalogue.All.Select(rule => rule.Code)));
+
+    [Test]
+    public void Records_and_shards_keep_every_indicator()
+    {
+        Health health = new()
+        {
+            End = At(1_000),
+            HasIncorrectSeal = true,
+            IncorrectSeals = 2,
+            UnverifiedSeals = 3,
+            Stalls =
+            [
+                Stalled(Progression.Execution, 1, 70) with { Planned = FiveMinutes },
+                Stalled(Progression.Collection, 2, 80),
+            ],
+            Waits = [new(Progression.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
+            Fallback = new Bounded(5, Bound.AtLeast),
+            UnsealedShare = 0.25,
+            Stuck = ["access-001"],
+            Behind = [new("execution-001", 120, true)],
+            Drift = -0.1,
+            ScheduleError = 0.2,
+        };
+        RunRecord record = new("id", "build", "digest", [], At(1_000).Nanoseconds, 1, 1, 1, With(health));
+        PackedRun shard = new("build", []);
+        foreach (RunRecord read in (RunRecord[])
+            [RecordText.Read(RecordText.Write(record), default), shard.Read("id", shard.Write(record), default)])
+        {
+            Health own = read.Measurement.Health!;
+            Assert.That(Lists(own), Is.EqualTo(Lists(health)));
+            Assert.That(
+                own with { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
+                Is.EqualTo(health));
+        }
+
+        static object[] Lists(Health of) => [.. of.Stalls, .. of.Waits, .. of.Stuck, .. of.Behind];
+    }
+
+    private static SimDuration Seconds(long seconds) => SimDuration.FromSeconds(seconds);
+
+    private static Stall Stalled(Progression of, long from, long seconds) => new(of, At(from), Seconds(seconds), false);
+
+    private static Measurement With(params Stall[] stalls) => With(new Health { Stalls = stalls });
+
+    private static Measurement With(Health health) =>
+        Run([]) with { Upgrade = null, Divergence = null, Health = health with { End = At(1_000) } };
+
+    private static (SymptomKind Kind, bool IsConsequence)[] Judged(Measurement run) =>
+        [.. Symptoms.Of(run).Select(one => (one.Kind, one.IsConsequence))];
+}
