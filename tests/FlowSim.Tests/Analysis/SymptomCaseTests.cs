@@ -116,7 +116,7 @@ public sealed class SymptomCaseTests
         ScenarioResult result = Result(Small, $"upgrade-study: {{ {Harmless}, "
             + "rollout: { waves: 1, over: 2h, never: 50% }, operators: { swap-delay: 20m } }");
         Assert.That(Own(result).Select(one => (one.Kind, one.Worst.IsUnderstated)),
-            Is.EqualTo([(ExecutionStall, true), (CollectionStall, true)]));
+            Is.EqualTo([(SymptomKind.ExecutionStall, true), (CollectionStall, true)]));
         Assert.That(Own(result).Select(one => one.Worst.Size!.Value.Value), Is.All.InRange(1_200, 1_220));
     }
 

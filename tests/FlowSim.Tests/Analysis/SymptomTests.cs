@@ -46,7 +46,7 @@ public sealed class SymptomTests
             new Stall(Progression.Execution, At(495), Seconds(505), true)) with
         { UnsealedSince = At(500) };
         Assert.That(Judged(run),
-            Is.EqualTo([(SymptomKind.Halt, false), (FinalizationStall, false), (ExecutionStall, true)]));
+            Is.EqualTo([(SymptomKind.Halt, false), (FinalizationStall, false), (SymptomKind.ExecutionStall, true)]));
     }
 
     [TestCase(new[] { 0.13, 0.02, 0.03 }, 0)]
