@@ -9,22 +9,46 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The key numbers and charts of an upgrade study that compares arms.</summary>
 internal sealed class ArmOverview(ScenarioResult result)
 {
-    private readonly string metric = ArmText.MainMetric(result);
+    private static readonly string[] Prices = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+
+    private readonly string metric = result.PrimaryMetrics is [] ? Prices[0] : ArmText.MainMetric(result);
 
     private StudyArm[] Arms => [.. result.Sets.Select(set => ArmText.ArmOf(result, set))];
 
+    /// <summary>Whether the main metric is the share of diverged nodes.</summary>
+    private bool IsOfDivergence => Same(metric, WindowMetrics.Diverged.Name);
+
+    /// <summary>The arms whose main metric is no zero by construction.</summary>
+    private StudyArm[] Measured => [.. Arms.Where(arm => !IsOfDivergence || result.Divergence!.Arms.Any(rates =>
+        Same(rates.Set, arm.Set) && rates.Of(result.Divergence.MainRole)?.ByConstruction is null))];
+
+    public static bool Applies(ScenarioResult result) => result is { Arms.Count: > 0, Decision: not null };
+
     public Overview Of(DivergenceOverview rates)
     {
+        if (rates.IsZeroByConstruction && IsOfDivergence) return OfPrice();
         if (result.Arms[0].Factors.Count > 0)
         {
             Curves[] curves = [.. SweepText.Metrics(result).Select(Sweep)];
-            return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1), rates.Chart()] };
+            return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1)] };
         }
 
-        return result.Arms.All(arm => arm.Label.Equals(arm.Strategy, StringComparison.Ordinal))
-            && result.Sets.Count <= Overview.MostNumbers
-                ? Overview.From(rates.Numbers(), rates.Chart()) with { More = [Differences(), Price()] }
-                : Overview.From(Leaders(), Differences(), Price(), rates.Chart());
+        bool isByStrategy = result.Arms.All(arm => Same(arm.Label, arm.Strategy))
+            && result.Sets.Count <= Overview.MostNumbers && !rates.IsZeroByConstruction;
+        Overview own = isByStrategy ? rates.Whole() with { More = [Differences(), Price()] }
+            : Overview.From(Leaders(), Differences(), Price());
+        return own with { Card = IsOfDivergence ? rates.Summary() : At(result.Sets).Charts[0] };
+    }
+
+    /// <summary>The overview of the upgrade's price. Without a chart, the report shows a run's key moment.</summary>
+    public Overview OfPrice()
+    {
+        string[] known = [.. Prices.Where(shown => result.Find(shown, result.Sets[0])?.Estimate is not null)];
+        Panel? chart = known.Length == 0 || result.Sets.Count == 1 ? null : ChartOf(known[0]);
+        return Overview.From(known.SelectMany(shown =>
+            Arms.Select(arm => Number(arm, shown, result.Find(shown, arm.Set)?.VersusBaseline))), chart);
+
+        Panel ChartOf(string shown) => result.Arms[0].Factors.Count > 0 ? Sweep(shown) : Price();
     }
 
     /// <summary>
@@ -102,7 +126,6 @@ internal sealed class ArmOverview(ScenarioResult result)
             ? [
                 .. changes.Take(1).Select(one => Number(one.Arm, metric, one.Change, "Largest change")),
                 .. own.OrderByDescending(Mean).Take(1).Select(arm => Number(arm, metric, Change(arm), "Highest")),
-                Halts(own, $"over all levels of {set}"),
             ]
             : changes.Select(one => Number(one.Arm, metric, one.Change));
 
@@ -127,15 +150,15 @@ internal sealed class ArmOverview(ScenarioResult result)
         [
             result.Sets[0], result.Decision!.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set,
             .. result.Decision.Ranking.Select(one => one.Set),
-        ]).OfType<string>().Distinct(StringComparer.Ordinal)
+        ]).OfType<string>().Intersect(Measured.Select(arm => arm.Set), StringComparer.Ordinal)
         .Select(set => Number(ArmText.ArmOf(result, set), metric, result.Find(metric, set)?.VersusBaseline));
 
     private IEnumerable<KeyNumber> Ends()
     {
-        StudyArm[] ranked = [.. Arms.OrderBy(Mean)];
+        if (Measured.OrderBy(Mean).ToArray() is not [_, ..] ranked) return [];
         StudyArm lowest = ranked.FirstOrDefault(
             arm => result.Find(metric, arm.Set)?.Estimate?.Censoring is Bound.None, ranked[0]);
-        return [End(ranked[^1], "highest"), End(lowest, "lowest"), Halts(Arms, "over all sets")];
+        return [End(ranked[^1], "highest"), End(lowest, "lowest")];
 
         KeyNumber End(StudyArm arm, string which)
         {
@@ -144,19 +167,10 @@ internal sealed class ArmOverview(ScenarioResult result)
             return new KeyNumber(
                 which + Digits.Under(result.Conditions[0], result, metric), number.Parts![1], number.Value, "")
             {
+                Set = arm.Set,
                 Note = tied > 1 ? Invariant($"in {tied} of {ranked.Length} sets") : Marked(Name(arm), arm),
             };
         }
-    }
-
-    private KeyNumber Halts(StudyArm[] arms, string note)
-    {
-        var all = result.Divergence!.Arms.Where(one => arms.Any(arm => Same(arm.Set, one.Set))).ToArray();
-        int halted = all.Sum(arm => arm.Halts.Count);
-        return new KeyNumber("Runs that halted", Invariant($"{halted} of {all.Sum(arm => arm.Runs)}"), note)
-        {
-            Tone = halted > 0 ? Tone.Bad : Tone.Plain,
-        };
     }
 
     /// <summary>An arm's key number in one metric.</summary>
@@ -169,17 +183,13 @@ internal sealed class ArmOverview(ScenarioResult result)
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({ArmText.Value(shown, other)}): "
                 + ContrastText.Word(change);
-        bool hasHalts = which is null && Same(shown, metric)
-            && (versus is null || result.Find(WindowMetrics.Halted.Name, arm.Set)?.Estimate?.Value > 0);
         return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
             which is null ? called + CompressionText.ClockOf(result, shown) : null,
             result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean) : "-",
-            string.Join(" · ", ((string?[])
-            [
-                which is null ? null : $"{Marked(arm.Series, arm)}: {called}", versus,
-                hasHalts ? $"halted in {ArmTable.Cell(result, WindowMetrics.Halted.Name, arm.Set)} runs" : null,
-            ]).OfType<string>()), startsWithName: true)
+            string.Join(" · ", ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", versus])
+                .OfType<string>()), startsWithName: true)
         {
+            Set = arm.Set,
             Change = change?.Verdict is Claim.Identical ? "=" : ArmTable.Gap(change),
             Tone = ContrastText.ToneOf(change?.Verdict ?? Claim.Undecided),
         };
@@ -190,7 +200,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         : result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
         result.PrimaryMetrics);
 
-    private Intervals Price() => Paired("Price", "Price", [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name]);
+    private Intervals Price() => Paired("Price", "Price", Prices);
 
     private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
         $"{title} vs {Arms[0].Label} "
@@ -257,6 +267,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                     $"{Name(one.Arm)}{Digits.Under(condition, result, shown)}: {amounts.Called} "
                     + $"{ArmTable.Cell(result, shown, one.Arm.Set, condition)}.") with
                 {
+                    Symptoms = SymptomLabel.Of(SymptomLabel.Behind(result, shown, one.Arm.Set, condition)),
                     Scenario = Same(condition, conditions[0]) ? null : $"{result.Scenario}@{condition}",
                 }),
             ]);

@@ -18,7 +18,8 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
     {
         ScenarioResult result = new ArmLabels(study, marks: true).Labelled();
         return result.Downtime is not { } terms ? null : new(terms.Chances,
-            [.. terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not Bound.None))],
+            [.. terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not Bound.None,
+                SymptomLabel.Of(result.AvoidableSymptomsOf(arm.Set))))],
             terms.Contests, [.. new DowntimeText(result).BreakEvens()]);
     }
 }
@@ -26,4 +27,5 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
 /// <summary>An arm's downtimes, which the sliders reweight.</summary>
 /// <param name="Seconds">The arm's mean downtime per condition.</param>
 /// <param name="IsCensored">Whether any mean is a lower bound.</param>
-internal sealed record WeightedArm(string Label, IReadOnlyList<double> Seconds, bool IsCensored);
+/// <param name="Symptoms">Those that a rival lacks; empty for none.</param>
+internal sealed record WeightedArm(string Label, IReadOnlyList<double> Seconds, bool IsCensored, string Symptoms);

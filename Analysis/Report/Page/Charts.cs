@@ -65,6 +65,9 @@ internal sealed record Mark(int Series, double Value, string Story)
     /// <summary>Whether the value is only a bound.</summary>
     public bool IsCensored { get; init; }
 
+    /// <summary>The symptoms of the runs behind a point of a curve; empty for none.</summary>
+    public string Symptoms { get; init; } = "";
+
     /// <summary>The values of single runs.</summary>
     public IReadOnlyList<double> Runs { get; init; } = [];
 
@@ -124,4 +127,8 @@ internal sealed record HeatCell(double? Share, string Text, string Note, string 
 /// <summary>The parameter values that a tune search proposes, next to the baseline's.</summary>
 /// <param name="Table">A row per parameter, and a column per set.</param>
 /// <param name="Recommended">The index of the recommended column; null for none.</param>
-internal sealed record Settings(SummaryTable Table, int? Recommended) : Panel;
+internal sealed record Settings(SummaryTable Table, int? Recommended) : Panel
+{
+    /// <summary>The recommended set's rank and symptoms.</summary>
+    public SetBadge? Badge { get; init; }
+}

@@ -30,7 +30,11 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         bool isOnTime = text is KeyMetricText.OnTime;
         bool isAlways = result.Conditions.All(one => KeyMetricText.Schedule(result, set, one) is KeyMetricText.OnTime);
         string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
-        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = isOnTime ? Tone.Good : Tone.Bad };
+        return Card(worst, text, where, Limit(worst.Metric)) with
+        {
+            Tone = isOnTime ? Tone.Good : Tone.Bad,
+            Tells = SymptomKind.OffSchedule,
+        };
     }
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
@@ -66,7 +70,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber Card(MetricEstimate one, string value, params string?[] notes) => new(
         KeyMetricText.Heading(one.Metric)!,
         result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
-        string.Join('\n', notes.OfType<string>()));
+        string.Join('\n', notes.OfType<string>()))
+    { Set = set };
 
     private static string? Versus(MetricEstimate one) => one.VersusBaseline is not { } contrast ? null
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";

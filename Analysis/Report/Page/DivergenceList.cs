@@ -80,6 +80,9 @@ internal sealed record Period(string Label, string Story, double From, double Un
 {
     /// <summary>Whether the period marks a failure.</summary>
     public bool IsBad { get; init; }
+
+    /// <summary>The label for a narrow period; empty for none.</summary>
+    public string Narrow { get; init; } = "";
 }
 
 /// <summary>What the node timeline shows of a run besides its processes.</summary>
@@ -127,7 +130,8 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
 
     private static Period WaveOf(WavePeriod wave, SimTime end)
     {
-        string name = FormattableString.Invariant($"wave {wave.Wave + 1}");
-        return new Period(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value);
+        string number = (wave.Wave + 1).ToString(CultureInfo.InvariantCulture), name = $"wave {number}";
+        return new Period(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value)
+        { Narrow = number };
     }
 }

@@ -7,51 +7,34 @@ using static FlowSim.Analysis.Report.DivergenceText;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The key numbers and the chart of divergence rates.</summary>
-internal sealed class DivergenceOverview(DivergenceResult result)
+internal sealed class DivergenceOverview(ScenarioResult whole)
 {
     /// <summary>Above this many arms, each gets a row instead of a column.</summary>
     private const int MostColumns = 4;
 
+    private readonly DivergenceResult result = whole.Divergence!;
+
+    /// <summary>Whether no node could diverge, in any arm.</summary>
+    public bool IsZeroByConstruction => !Measured.Any();
+
     private bool HasRates => DivergenceTable.HasRates(result);
+
+    private IEnumerable<DivergenceArm> Measured =>
+        result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
+
+    public Overview Whole() => Overview.From(Numbers(), Chart) with { Card = Summary() };
 
     /// <summary>
     /// The key numbers: diverged nodes per arm, then secondary ones. With many arms, only the best and worst appear.
     /// </summary>
-    public IEnumerable<KeyNumber> Numbers()
+    private IEnumerable<KeyNumber> Numbers()
     {
-        DivergenceArm[] ranked = [.. result.Arms.Where(arm => arm.Runs > 0)
-            .OrderBy(arm => (arm.RunsWithDivergence.Events + arm.RunsHalted.Events > 0, AtWorst(RoleOf(arm).Nodes),
-                arm.Halts.Count))];
-        if (ranked.Length == 0) yield break;
-        bool isFew = ranked.Length <= Overview.MostNumbers;
-        foreach (DivergenceArm arm in isFew ? result.Arms.Where(arm => arm.Runs > 0) : [ranked[0], ranked[^1]])
-        {
-            RoleDivergence role = RoleOf(arm);
-            bool isLone = result.Arms.Count == 1;
-            string which = (isFew ? "" : ReferenceEquals(arm, ranked[0]) ? "Fewest, " : "Most, ") + Qualified(arm);
-            string least = role.Nodes.Censored > 0 ? "≥ " : "";
-            string what = $"{NodesOf(role.Role)} that diverged";
-            int unharmed = UpgradeFindings.Unharmed(arm);
-            yield return new KeyNumber(isLone ? what : which, isLone ? null : what, least + Counts(role.Nodes),
-                string.Join(" · ", ((string?[])
-                [
-                    arm.Halts.Count > 0 ? Invariant($"halted in {arm.Halts.Count} of {Count(arm.Runs, "run")}") : null,
-                    unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules" : null,
-                    arm.StuckNodes > 0 ? $"{Count(arm.StuckNodes, "node")} stuck" : null,
-                    role.ByConstruction is not null ? DivergenceRows.ByConstruction
-                        : Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}",
-                ]).OfType<string>()), startsWithName: !isLone)
-            {
-                Change = HasRates && role.Nodes.Rate is { } rate
-                    ? $"{least}{DivergenceTable.Percent(rate.Value)}%" : "",
-                Tone = role.Nodes.Events > 0 ? Tone.Bad
-                    : arm.Halts.Count + unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated + arm.StuckNodes > 0
-                        ? Tone.Plain
-                    : Tone.Good,
-            };
-        }
-
-        if (ranked is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
+        DivergenceArm[] ranked = [.. Measured.OrderBy(arm =>
+            (arm.RunsWithDivergence.Events + arm.RunsHalted.Events > 0, AtWorst(RoleOf(arm).Nodes), arm.Halts.Count))];
+        KeyNumber[] arms = ranked.Length <= Overview.MostNumbers ? [.. Measured.Select(arm => Number(arm, ""))]
+            : [Number(ranked[0], "Fewest, "), Number(ranked[^1], "Most, ")];
+        foreach (KeyNumber number in arms) yield return number;
+        if (result.Arms is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
         {
             yield return new KeyNumber(result.Compression is null ? "Time to detection" : "Simulated time to detection",
                 DivergenceTable.Detection(leading),
@@ -59,15 +42,30 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                     + (result.Compression is null ? "" : " · as simulated; possibly biased by time compression"));
         }
 
-        foreach (KeyNumber number in ranked.Length == 1 ? ImpactNumbers() : []) yield return number;
-        int runs = ranked.Sum(arm => arm.Runs), halted = ranked.Sum(arm => arm.Halts.Count);
-        string all = ranked.Length == 1 ? "" : "over all " + (result.ComparesStrategies ? "strategies" : "sets");
-        yield return new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), all)
+        foreach (KeyNumber number in result.Arms.Count == 1 ? ImpactNumbers() : []) yield return number;
+        if (result.Arms is [{ RunsWithDivergence: var runs }])
+            yield return new KeyNumber("Runs with a divergence", Counts(runs), Interval(runs) ?? "");
+    }
+
+    private KeyNumber Number(DivergenceArm arm, string which)
+    {
+        RoleDivergence role = RoleOf(arm);
+        bool isLone = result.Arms.Count == 1;
+        (string least, string what) = (role.Nodes.Censored > 0 ? "≥ " : "", $"{NodesOf(role.Role)} that diverged");
+        int unharmed = UpgradeFindings.Unharmed(arm);
+        return new KeyNumber(isLone ? what : which + Qualified(arm), isLone ? null : what, least + Counts(role.Nodes),
+            (unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules · " : "")
+                + (Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}"), startsWithName: !isLone)
         {
-            Tone = halted > 0 ? Tone.Bad : Tone.Plain,
+            Set = arm.Set,
+            Change = HasRates && role.Nodes.Rate is { } rate ? $"{least}{DivergenceTable.Percent(rate.Value)}%" : "",
+            Tone = (role.Nodes.Events, unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated) switch
+            {
+                ( > 0, _) => Tone.Bad,
+                (_, 0) => Tone.Good,
+                _ => Tone.Plain,
+            },
         };
-        yield return new KeyNumber("Runs with a divergence",
-            Invariant($"{ranked.Sum(arm => arm.RunsWithDivergence.Events)} of {runs}"), all);
     }
 
     /// <summary>
@@ -87,7 +85,14 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     }
 
     /// <summary>The chart of divergence rates by arm and cause.</summary>
-    public Intervals Chart()
+    public Intervals Chart => field ??= Rates();
+
+    /// <summary>
+    /// The chart of performance changes after the rollout; null unless the release has its own processing times.
+    /// </summary>
+    public Intervals? Impact => field ??= Changes();
+
+    private Intervals Rates()
     {
         bool isByArm = result.Arms.Count > MostColumns;
         string nodes = Digits.Capitalized(NodesOf(result.MainRole));
@@ -98,7 +103,6 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             [
                 ByArm($"{nodes} that diverged", Nodes),
                 ByArm("Runs with a divergence", (arm, i) => Row(i, arm.Name, arm.RunsWithDivergence, "runs")),
-                ByArm("Runs that halted", (arm, i) => Halts(arm, i, arm.Name)),
             ];
         bool isCensored = facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored)));
         return new Intervals("Divergence",
@@ -108,26 +112,27 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         { IsRates = true };
     }
 
-    /// <summary>A compact chart: each arm's diverged nodes, with its halts as the badge.</summary>
+    /// <summary>A compact chart: each arm's diverged nodes.</summary>
     public Intervals Summary() => new("Divergence",
         $"Diverged {NodesOf(result.MainRole)}{(HasRates ? ", 95% CI" : "")}",
-        [.. result.Arms.Select(arm => new Series(arm.Name, 2))],
-        [ByArm("", (arm, i) => arm.RunsHalted.Events == 0 ? Nodes(arm, i)
-            : Nodes(arm, i) with { Badge = $"{DivergenceTable.Counts(arm.RunsHalted)} runs halted", Tone = Tone.Bad })])
+        [.. result.Arms.Select(arm => new Series(arm.Name, 2))], [ByArm("", Nodes)])
     { IsRates = true };
 
-    private ChartRow Nodes(DivergenceArm arm, int index) => Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes,
-        NodesOf(result.MainRole), result.MainRole, zero: arm.Of(result.MainRole)?.ByConstruction);
+    /// <summary>An arm's diverged nodes, with its gravest symptom as the badge.</summary>
+    private ChartRow Nodes(DivergenceArm arm, int index)
+    {
+        ChartRow row = Row(index, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole,
+            zero: arm.Of(result.MainRole)?.ByConstruction);
+        string gravest = SymptomLabel.Of(whole.SymptomsOf(arm.Set).Take(1));
+        return gravest.Length == 0 ? row : row with { Badge = gravest, Tone = Tone.Bad };
+    }
 
     private Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
         new(title, "rate (%)", [.. result.Arms.Index()
             .OrderByDescending(one => (one.Item.Of(result.MainRole)?.Nodes.Rate?.Value, one.Item.Halts.Count))
             .Select(one => row(one.Item, one.Index) with { Label = Qualified(one.Item) })]);
 
-    /// <summary>
-    /// The chart of performance changes after the rollout; null unless the release has its own processing times.
-    /// </summary>
-    public Intervals? Impact()
+    private Intervals? Changes()
     {
         Facet[] facets =
         [
@@ -175,8 +180,6 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 nodes.Stuck?.Events ?? 0) with
             { IsTotal = isMain };
         }
-
-        if (result.Arms.Any(one => one.RunsHalted.Events > 0)) yield return Halts(arm, index, "runs that halted");
     }
 
     private ChartRow Row(int index, CaseRow row)
@@ -201,19 +204,6 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         };
     }
 
-    private ChartRow Halts(DivergenceArm arm, int index, string label)
-    {
-        ChartRow row = Row(index, label, arm.RunsHalted, "runs");
-        return row with
-        {
-            Marks = [.. row.Marks.Select(mark => mark with
-            {
-                Story = $"{arm.Name}: {Counts(arm.RunsHalted)} runs were halted when the window closed.",
-                Opens = null,
-            })],
-        };
-    }
-
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
         CaseRow? cases = null, bool isCensored = false, StructuralZero? zero = null)
     {
@@ -234,8 +224,8 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? NameOf(one) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
-        return zero is not null ? new ChartRow(label, "0", [mark]) { Badge = DivergenceRows.ByConstruction }
-            : HasRates
+        if (zero is not null) return new ChartRow(label, "0", [mark]) { Badge = DivergenceRows.ByConstruction };
+        return HasRates
             ? new ChartRow(label, $"{least}{DivergenceTable.Percent(rate.Value)}%", [mark])
             { Badge = DivergenceTable.Counts(frequency) }
             : new ChartRow(label, least + DivergenceTable.Counts(frequency), [mark]);

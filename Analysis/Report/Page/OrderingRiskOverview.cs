@@ -58,7 +58,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         return new Intervals(name,
             $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [new Series("risk", 2)],
             [.. facets.Where(risks => risks.Length > 0).Select(risks => FacetOf("", risks,
-                risk => risk.LostNodes is { } lost ? $"{lost} ({Percent(risk.Weight)})" : "total"))]);
+                risk => risk.LostNodes is { } lost ? $"{lost} ({Percent(risk.Weight)})" : null))]);
     }
 
     private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [new Series("risk", 2)],
@@ -68,11 +68,13 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
                 risk => risk.Strategy)),
     ]);
 
-    private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string> label) =>
+    private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string?> label) =>
         new(title, "% of upgrades", [.. risks.Select(risk => Row(risk, label(risk)))]) { IsDifference = true };
 
-    private ChartRow Row(StratumRisk risk, string label)
+    /// <param name="part">The row's label; null for the total.</param>
+    private ChartRow Row(StratumRisk risk, string? part)
     {
+        string label = part ?? "total";
         string size = risk.LostNodes is null ? text.SizeOf(risk)
             : risk.Events == 0 ? Below(risk) : Amount(risk.Risk.Value);
         string runs = Invariant($"{risk.Events}/{risk.Runs}");
@@ -86,6 +88,6 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
                 Opens = arm < 0 ? null : new CaseFilter(arm, null, null),
             },
         ])
-        { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = label is "total" };
+        { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = part is null };
     }
 }

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
@@ -19,6 +18,12 @@ public sealed record KeyNumber(string Label, string Value, string Note)
     /// <summary>The label's parts, uncapitalized for use in a sentence; null for none.</summary>
     internal IReadOnlyList<string>? Parts { get; init; }
 
+    /// <summary>The set that the number describes; null for none or several.</summary>
+    internal string? Set { get; init; }
+
+    /// <summary>The symptom that the number shows; null for none.</summary>
+    internal SymptomKind? Tells { get; init; }
+
     /// <summary>The difference or verdict beside the value; empty for none.</summary>
     public string Change { get; init; } = "";
 
@@ -26,30 +31,43 @@ public sealed record KeyNumber(string Label, string Value, string Note)
     public Tone Tone { get; init; }
 }
 
-/// <summary>A set's rank in the decision, as a badge.</summary>
+/// <summary>A set's rank in the decision, with the symptoms that a rival lacks.</summary>
 internal sealed record SetBadge(string Set, string Text, Tone Tone)
 {
     public static IEnumerable<SetBadge> All(ScenarioResult result) =>
         (result.Decision?.Ranking.Select(one => one.Set) ?? result.Committees?.Select(one => one.Set) ?? [])
             .Select(set => Of(result, set)).Where(badge => badge.Text.Length > 0);
 
-    public static SetBadge Of(ScenarioResult result, string set) =>
-        result.Decision?.Ranking.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal))?.Place switch
+    public static SetBadge Of(ScenarioResult result, string set)
+    {
+        (string rank, Tone tone) = RankOf(result, set);
+        string symptoms = SymptomLabel.Of(result.AvoidableSymptomsOf(set));
+        return symptoms.Length == 0 ? new SetBadge(set, rank, tone)
+            : new SetBadge(set, rank.Length == 0 ? symptoms : $"{rank}; {symptoms}", Tone.Bad);
+    }
+
+    /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
+    private static (string, Tone) RankOf(ScenarioResult result, string set)
+    {
+        if (result.Committees?.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } size)
+            return (CommitteeText.Standing(size), CommitteeText.ToneOf(size));
+        return result.Decision?.Ranking.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) switch
         {
-            null => result.Committees?.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } size
-                ? new SetBadge(set, CommitteeText.Standing(size), CommitteeText.ToneOf(size))
-                : new SetBadge(set, "", Tone.Plain),
+            null => ("", Tone.Plain),
+            var own when result.AvoidableSymptomsOf(set).Any()
+                && (own.Place >= SetPlace.Halts || result.Decision.NotRuledOut.Count > 0) => ("", Tone.Bad),
             _ when ResultTables.ToneOf(result, set) is Tone.Good =>
-                new SetBadge(set, $"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
-            _ => new SetBadge(set, ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set)),
+                ($"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
+            _ => (ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set)),
         };
+    }
 }
 
 /// <summary>
 /// The key numbers and charts that accompany the report's conclusion, selected from the result without further
 /// analysis.
 /// </summary>
-/// <param name="Numbers">At most three, or the four of cruise control.</param>
+/// <param name="Numbers">Cards for symptoms, and at most three others or the four of cruise control.</param>
 /// <param name="Charts">At most two, which support the conclusion.</param>
 internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
 {
@@ -66,48 +84,33 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>The overview of any kind of result.</summary>
     /// <param name="judged">The compared runs; null without parameter sets.</param>
     /// <param name="pictures">The charts that the report already has.</param>
-    public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures)
+    /// <param name="leading">The sets whose symptoms come first; null for all.</param>
+    /// <param name="subject">The set that the key numbers describe; null for the conclusion's.</param>
+    public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures,
+        IReadOnlyList<string>? leading = null, string? subject = null)
     {
         if (result.Runs == 0) return new Overview([], []);
-        SetOverview sets = new(result, judged) { Sweep = pictures.OfType<Sliders>().FirstOrDefault() };
-        DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result.Divergence);
-        bool isImpact = result.RareCause is null && ResultText.AsksForDivergence(result)
-            && ImpactText.Leads(result.Divergence!);
+        SetOverview sets = new(result, judged) { Sweep = pictures.OfType<Sliders>().FirstOrDefault(), Asked = subject };
+        DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result);
+        Heatmap? scores = Scores(result);
         Overview own = result switch
         {
-            _ when isImpact => From(rates!.ImpactNumbers(), rates.Impact()) with
-            {
-                More = [.. ((Panel?[])[rates.Chart(), Scores(result)]).OfType<Panel>()],
-            },
             { RareCause: { } risks } => RiskOverview.Of(risks),
             { Limitations: { } table } => Mechanisms.OverviewOf(table),
-            { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()),
+            { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()?.With(result)),
             { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
             { Sensitivity: { } sensitivity } => VariantOverview.Of(sensitivity),
             { Robustness: { } robustness } => VariantOverview.Of(result, robustness),
-            { Arms.Count: > 0, Decision: not null } when rates is not null => new ArmOverview(result).Of(rates),
-            _ when ResultText.AsksForDivergence(result) => From(rates!.Numbers(), rates.Chart()) with
-            {
-                More = [.. ((Panel?[])[Scores(result)]).OfType<Panel>()],
-            },
-            { Estimates.Count: 0 } => From(ScoreNumbers(result), Scores(result)),
-            { IsOfCruiseControl: true } => Cruise(sets, pictures),
-            _ => sets.Whole(pictures.OfType<Lanes>().FirstOrDefault()),
+            _ when ResultText.AsksForDivergence(result) => Upgrade(result, rates!, sets),
+            { Estimates.Count: 0 } => From(ScoreNumbers(result), scores),
+            _ => Compared(sets, pictures),
         };
-        Panel?[] more =
-            [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), isImpact ? null : rates?.Impact()];
-        Panel? card = result switch
-        {
-            { RareCause: not null } or { Limitations: not null } or { Map: not null } => own.Card,
-            { Sensitivity: not null } or { Robustness: not null } => null,
-            _ when isImpact || result.Arms is [{ Factors: [_, ..] }, ..] => null,
-            { Arms.Count: > 0, Decision: not null } when rates is not null
-                && !ArmText.MainMetric(result).Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal) =>
-                new ArmOverview(result).At(result.Sets).Charts[0] as Intervals,
-            _ when ResultText.AsksForDivergence(result) => rates!.Summary(),
-            _ => sets.Summary(),
-        };
-        return (own with { Card = card, More = [.. own.More, .. more.OfType<Panel>()] }).WithHaltRisk(result);
+        if (subject is not null && judged is not null && rates is not null && ArmOverview.Applies(result))
+            own = new ArmOverview(result).About(subject, own, judged);
+        // Each of these has a tab, unless the overview shows it already.
+        Panel?[] others = [rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
+        own = own with { More = [.. own.More.Concat(others.OfType<Panel>()).Except(own.Charts)] };
+        return new SymptomOverview(result, leading ?? result.Sets).AddedTo(own.WithHaltRisk(result), result.Sets);
     }
 
     /// <summary>An overview of the first numbers and charts; null charts are skipped.</summary>
@@ -117,35 +120,47 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             More = [.. charts.OfType<Panel>().Skip(MostCharts)],
         };
 
-    private static Overview Cruise(SetOverview sets, IReadOnlyList<Panel> pictures)
+    /// <summary>The overview of an upgrade. If no node could diverge, it shows what was measured instead.</summary>
+    private static Overview Upgrade(ScenarioResult result, DivergenceOverview rates, SetOverview sets) => result switch
+    {
+        _ when ImpactText.Leads(result.Divergence!) => From(rates.ImpactNumbers(), rates.Impact),
+        _ when ArmOverview.Applies(result) => new ArmOverview(result).Of(rates),
+        _ when !rates.IsZeroByConstruction => rates.Whole(),
+        { Arms.Count: > 0 } => new ArmOverview(result).OfPrice(),
+        { Estimates.Count: > 0 } => sets.Whole(lanes: null),
+        _ => From(ScoreNumbers(result)),
+    };
+
+    /// <summary>The overview of parameter sets. Cruise control opens on the sets' schedules.</summary>
+    private static Overview Compared(SetOverview sets, IReadOnlyList<Panel> pictures)
     {
         Overview usual = sets.Whole(pictures.OfType<Lanes>().FirstOrDefault());
         return pictures.OfType<Overlay>().FirstOrDefault() is { } overlay
-            ? new Overview(sets.Cards(sets.Subject), [overlay]) { More = [.. usual.Charts, .. usual.More] }
-            : usual with { Numbers = sets.Cards(sets.Subject) };
+            ? usual with { Charts = [overlay], More = [.. usual.Charts, .. usual.More] }
+            : usual;
     }
 
     private static Overview Search(ScenarioResult result, TuneResult tune, SetOverview sets, Trades? trades)
     {
         TuneText text = new(result, tune);
-        string? taken = text.Recommended;
-        int? column = taken is null ? null : taken.Equals(tune.Today, StringComparison.Ordinal) ? 1 : 2;
-        Settings? settings = text.Values().FirstOrDefault() is { } table
-            ? new Settings(table, column)
-            : null;
+        Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
+        if (settings is not null && text.Recommended is { } taken)
+        {
+            int column = taken.Equals(tune.Today, StringComparison.Ordinal) ? 1 : 2;
+            settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
+        }
+
         Contrast[] basis = TuneText.Gain(tune.Overall) is not { } gain ? []
             : [gain, .. tune.Overall.VersusToday.OrderByDescending(one => (one.IsCost, one.IsGain))];
+        TradePoint Marked(TradePoint one) => one with { IsTaken = SetBadge.Of(result, one.Set).Tone is Tone.Good };
         return From(sets.Numbers(tune.Overall.Set ?? tune.Today, basis), settings,
-            trades is null ? null : trades with
-            {
-                Points = [.. trades.Points.Select(one =>
-                    one with { IsTaken = one.Set.Equals(taken, StringComparison.Ordinal) })],
-            },
-            sets.Values(), sets.Differences(), sets.Latency());
+            trades is null ? null : trades with { Points = [.. trades.Points.Select(Marked)] },
+            sets.Values(), sets.Differences(), sets.Latency()) with
+        { Card = sets.Summary() };
     }
 
     /// <summary>
-    /// Key numbers of a map: the level up to which the outcome holds in each series, then run totals. With many series,
+    /// Key numbers of a map: the level up to which the outcome holds in each series, then a total. With many series,
     /// only the first and last appear.
     /// </summary>
     private static IEnumerable<KeyNumber> MapNumbers(MapResult map)
@@ -159,19 +174,21 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             bool isHeld = MapText.IsHeld(cells[0]);
             MapCellResult edge = change < 0 ? cells[isHeld ? ^1 : 0] : cells[isHeld ? change - 1 : change];
             string level = MapText.Tight(map.IsXSets ? edge.Y : edge.X);
-            string reach = change < 0 ? (isHeld ? "at every level" : "at no level")
-                : isHeld ? $"through {level} {factor}" : $"first at {level} {factor}";
+            string reach = (isHeld, Changes: change >= 0) switch
+            {
+                (true, false) => "at every level",
+                (false, false) => "at no level",
+                (true, true) => $"through {level} {factor}",
+                (false, true) => $"first at {level} {factor}",
+            };
             yield return new KeyNumber($"With {MapText.NameOf(map, line)}, the outcome holds", reach,
                 Invariant($"in {edge.Met.Events} of {edge.Met.Total} runs at {level}; holds means {most} or more"));
         }
 
-        int runs = map.Cells.Sum(cell => cell.Met.Total), halted = map.Cells.Sum(cell => cell.Halted);
-        yield return new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), "over all cells")
-        {
-            Tone = halted > 0 ? Tone.Bad : Tone.Plain,
-        };
+        if (lines.Length > 1) yield break;
         yield return new KeyNumber("Runs that meet the outcome",
-            Invariant($"{map.Cells.Sum(cell => cell.Met.Events)} of {runs}"), MapText.Outcome(map));
+            Invariant($"{map.Cells.Sum(cell => cell.Met.Events)} of {map.Cells.Sum(cell => cell.Met.Total)}"),
+            MapText.Outcome(map));
     }
 
     private static IEnumerable<KeyNumber> ScoreNumbers(ScenarioResult result) =>

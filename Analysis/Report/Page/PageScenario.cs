@@ -68,28 +68,23 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     public PageScenario With(ScenarioResult result, JudgedStudy? judged)
     {
         Statement statement = ResultText.Of(result), whole = ResultText.Of(result, isShort: false);
-        Overview overview = Overview.Of(result, judged, Pictures);
-        if (Subject is { } own && result is { Arms.Count: > 0, Decision: not null, Divergence: not null }
-            && judged is not null)
-            overview = new ArmOverview(result).About(own, overview, judged);
-        else if (Subject is { } set && result is { Sets.Count: > 2, Estimates.Count: > 0 }
-            && !ResultText.AsksForDivergence(result) && new SetOverview(result, judged) is var sets
-            && !set.Equals(sets.Subject, StringComparison.Ordinal))
-            overview = overview with { Numbers = sets.Cards(set) };
+        string[] favoured = [.. statement.Favoured.Select(new ArmLabels(result).SetOf).OfType<string>()];
+        IReadOnlyList<string> leading = favoured.Length > 0 ? favoured : result.Sets;
+        Overview overview = Overview.Of(result, judged, Pictures, leading, Subject);
         return this with
         {
             IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
             Warnings = PageWarnings.Of(FirstScreen.Of(statement.Diagnostics)),
-            Triage = Triage.Of(result, statement.Diagnostics),
+            Triage = Triage.Of(result, statement.Diagnostics, leading),
             Remarks = ShortAnswer.Remarks(result, statement),
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, [.. whole.Diagnostics.Select(one => one.Line)], whole.Details,
                 whole.Drawbacks,
+                [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
                 [.. AffectedRuns.Hints(whole.Diagnostics,
-                        run => AffectedRuns.Command(Repeat.File, run) + Repeat.Options),
-                    .. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
+                    run => AffectedRuns.Command(Repeat.File, run) + Repeat.Options)],
                 [.. whole.Tables, .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence)]),
             Overview = overview with { More = [] },
             Pictures =
@@ -118,7 +113,8 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
 
 /// <summary>A result's full summary, except its conclusion.</summary>
 internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
-    IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<SummaryTable> Tables);
+    IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<string> Commands,
+    IReadOnlyList<SummaryTable> Tables);
 
 /// <summary>The errors and warnings around the report's conclusion.</summary>
 /// <param name="Errors">Shown before the conclusion.</param>

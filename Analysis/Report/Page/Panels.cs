@@ -65,6 +65,11 @@ public sealed record Map(string Outcome, string Measured, string XName, string Y
     {
         Title = LimitText.Outcome(map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max),
     };
+
+    internal Map With(ScenarioResult result) => this with
+    {
+        Cells = [.. Cells.Select(cell => cell with { Symptoms = SymptomLabel.Of(result.SymptomsOf(cell.Set)) })],
+    };
 }
 
 /// <summary>A cell of a map.</summary>
@@ -77,6 +82,10 @@ public sealed record MapPlace(string Set, double? Share, string Met, string Rang
 {
     /// <summary>Runs of the cell whose chain halted.</summary>
     public int Halted { get; init; }
+
+    /// <summary>The symptoms of its runs; empty for none.</summary>
+    [JsonInclude]
+    internal string Symptoms { get; init; } = "";
 
     public static MapPlace Of(MapStudy map, MapCell cell, string set)
     {

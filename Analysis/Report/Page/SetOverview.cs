@@ -28,6 +28,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>The sweep that generated the sets; null for none.</summary>
     public Sliders? Sweep { get; init; }
 
+    /// <summary>The set that the key numbers must describe; null for the conclusion's.</summary>
+    public string? Asked { get; init; }
+
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
     /// </summary>
@@ -84,24 +87,32 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// </param>
     public Overview Whole(Lanes? lanes)
     {
-        IEnumerable<KeyNumber> numbers = Numbers(Subject, Basis);
         bool isAboutFinality = Metrics is [var first, ..]
             && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
-        Distribution? latency = Latency();
-        Intervals? limited = LimitChart.Of(result, judged, [.. Listed]);
-        if (lanes is not null && lanes.Sets.Any(lane => lane.Halt is not null))
-            return Overview.From(numbers, lanes, Values(), Differences(), limited, latency);
-        if (result.Sets.Count == 1) return Overview.From(numbers, Values(), limited, Stages(), latency);
-        return result.Committees is not null || result.Limits.Any(one => one.State is not LimitState.Met)
-            ? Overview.From(numbers, Values(), limited, Differences(), latency)
-            : result.Sets.Count <= MostCurves && isAboutFinality && latency is not null
-                ? Overview.From(numbers, latency, Differences(), Values(), limited)
-            : Overview.From(numbers, Values(), Differences(), limited, latency);
+        (Distribution? latency, Intervals? limited) = (Latency(), LimitChart.Of(result, judged, [.. Listed]));
+        Panel?[] charts = result switch
+        {
+            _ when lanes?.Sets.Any(lane => lane.Halt is not null) is true =>
+                [lanes, Values(), Differences(), limited, latency],
+            { Sets.Count: 1 } => [Values(), limited, Stages(), latency],
+            _ when result.Committees is not null || result.Limits.Any(one => one.State is not LimitState.Met) =>
+                [Values(), limited, Differences(), latency],
+            { Sets.Count: <= MostCurves } when isAboutFinality && latency is not null =>
+                [latency, Differences(), Values(), limited],
+            _ => [Values(), Differences(), limited, latency],
+        };
+        string set = result.Sets.Count > 2 ? Asked ?? Subject : Subject;
+        return Overview.From([], charts) with
+        {
+            Numbers = Cards(set, Same(set, Subject) ? Basis : []),
+            Card = Summary(),
+        };
     }
 
     /// <summary>The key numbers of any set.</summary>
-    public IReadOnlyList<KeyNumber> Cards(string set) =>
-        result.IsOfCruiseControl ? new CruiseCards(result, set).All : [.. Numbers(set, []).Take(Overview.MostNumbers)];
+    public IReadOnlyList<KeyNumber> Cards(string set, IReadOnlyList<Contrast> basis) => result.IsOfCruiseControl
+        ? new CruiseCards(result, set).All
+        : [.. Numbers(set, basis).Take(Overview.MostNumbers)];
 
     /// <summary>One key number per metric.</summary>
     /// <param name="basis">Contrasts to show rather than those of the base case.</param>
@@ -115,7 +126,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             if (!result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                 && LimitChart.Number(result, judged, metric, set) is { } limited)
             {
-                yield return limited;
+                yield return limited with { Set = set };
                 continue;
             }
 
@@ -130,9 +141,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             string label = (contrast is null ? amounts.Label : amounts.ComparedLabel) + Digits.Under(condition, result);
             string? name = result.Sets.Count == 1 ? null : Marked(set);
             yield return contrast is null
-                ? new KeyNumber(label, name, amounts.Cell(own.Estimate), Uncertainty(own, amounts))
+                ? new KeyNumber(label, name, amounts.Cell(own.Estimate), Uncertainty(own, amounts)) { Set = set }
                 : new KeyNumber(label, name, amounts.Cell(own.Compared), Versus(contrast, amounts))
                 {
+                    Set = set,
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
                         : amounts.Cell(contrast.Difference, isSigned: true),
                     Tone = ContrastText.ToneOf(contrast.Verdict),
@@ -256,8 +268,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         LatencyCurve[] curves = result.Sets.Count == 1
             ? [.. result.Conditions.Select((one, i) =>
                 CurveOf(new Series(Digits.Heading(one), i + 1), RunsOf(Baseline, one)))]
-            : [.. (only is null ? Ranked : [only]).Prepend(Baseline).Distinct(StringComparer.Ordinal).Take(MostCurves)
-                .Select((set, i) => CurveOf(
+            : [.. (only is null ? Ranked.Prepend(Subject) : [only]).Prepend(Baseline).Distinct(StringComparer.Ordinal)
+                .Take(MostCurves).Select((set, i) => CurveOf(
                     new Series(NameOf(set), only is null ? SeriesOf(set).Colour : i), RunsOf(set, condition)))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
             $"Finality latency{(result.Sets.Count > 1 ? Digits.Under(condition, result) : "")}"

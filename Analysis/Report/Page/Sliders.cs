@@ -49,27 +49,20 @@ public sealed record Sliders : Panel
         {
             Points = [.. Points.Select(point => point with
             {
-                Overview = point.Sets.Intersect(result.Sets, StringComparer.Ordinal).ToArray() switch
-                {
-                    [] => null,
-                    var arms when result.Arms.Count > 0 => new ArmOverview(result).At(arms),
-                    var own => Overview.From([], sets.Latency(own[0])) with
-                    {
-                        Numbers = [.. sets.Cards(own[0])
-                            .Select(number => number with { Label = Digits.Capitalized(number.Parts![0]) })],
-                    },
-                },
-                Halts = string.Join("; ",
-                    from world in judged.Worlds
-                    from set in world.Judged.Groups
-                    where point.Sets.Contains(set.Name, StringComparer.Ordinal)
-                    let halt = LaneHalt.Of(set)
-                    where halt is not null && result.Arms.Count == 0
-                    select halt.Text + Digits.Under(world.Name, result)),
+                Overview = point.Sets.Intersect(result.Sets, StringComparer.Ordinal).ToArray() is [_, ..] own
+                    ? new SymptomOverview(result, own).AddedTo(At(own), rivals: [])
+                    : null,
             })],
             Start = Math.Max(0, Points.ToList().FindIndex(point =>
                 point.Sets.Contains(subject, StringComparer.Ordinal))),
         };
+
+        Overview At(string[] own) => result.Arms.Count > 0 ? new ArmOverview(result).At(own)
+            : Overview.From([], sets.Latency(own[0])) with
+            {
+                Numbers = [.. sets.Cards(own[0], [])
+                    .Select(one => one with { Label = Digits.Capitalized(one.Parts![0]) })],
+            };
     }
 }
 
@@ -92,7 +85,4 @@ internal sealed record SweepPoint(IReadOnlyList<string> Sets, IReadOnlyList<int>
 {
     /// <summary>The point's key numbers and charts; null without runs.</summary>
     public Overview? Overview { get; init; }
-
-    /// <summary>How many runs halted, by condition; empty for none.</summary>
-    public string Halts { get; init; } = "";
 }

@@ -87,12 +87,16 @@ internal static class VariantOverview
                    $"{estimate.Set}, {Digits.Heading(one.Name)}: "
                    + $"{SetOverview.WithInterval(amounts, estimate.Estimate!, isSigned: false)}."),
         ])
+        { Badge = Standing(one).Text, Tone = Standing(one).Tone };
+
+        (string Text, Tone Tone) Standing(RobustnessCase one)
         {
-            Badge = Lost(one).Any() ? $"lost by {string.Join(", ", Lost(one))}"
-                : one.Winners.Count > 0 ? $"★ {string.Join(", ", one.Winners)}"
-                : result.Sets.Count > 1 ? "no winner" : "",
-            Tone = Lost(one).Any() ? Tone.Bad : one.Winners.Count > 0 ? Tone.Good : Tone.Plain,
-        };
+            string winners = string.Join(", ", one.Winners);
+            string symptoms = SymptomLabel.Of(one.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));
+            if (Lost(one).Any()) return ($"lost by {string.Join(", ", Lost(one))}", Tone.Bad);
+            if (one.Winners.Count == 0) return (result.Sets.Count > 1 ? "no winner" : "", Tone.Plain);
+            return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Bad) : ($"★ {winners}", Tone.Good);
+        }
 
         IEnumerable<KeyNumber> Numbers()
         {

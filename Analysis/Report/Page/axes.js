@@ -43,7 +43,9 @@ const clipped = (attributes, text, width, size = 14, isBold = false) => {
   const whole = widthOf(text, size, isBold);
   if (whole <= width) return shape('text', attributes, text);
   const kept = Math.max(1, Math.floor(text.length * width / whole) - 2);
-  const tail = Math.floor(kept * 0.4);
+  // Keep numbers whole if there is room: 150 must not read as 50.
+  const numbers = text.length - text.search(/\d|$/);
+  const tail = Math.max(Math.floor(kept * 0.4), numbers < kept ? numbers : 0);
   const short = `${text.slice(0, kept - tail)}…${text.slice(text.length - tail)}`;
   return shape('text', attributes, short, shape('title', {}, text));
 };
@@ -154,6 +156,17 @@ const marker = (colour, x, y, isHollow = false, r = 5) => shape('path', {
 });
 
 /** @typedef {{ text: string, symbol: (x: number, y: number) => SVGElement }} Key */
+
+/** @type {(scenario: Scenario, series: Series, room: number) => Key} */
+const seriesKey = (scenario, { name, colour }, room) => ({ text: described(scenario, name, room),
+  symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) });
+
+/** @type {Record<string, string>} */
+const keyShapes = { fault: 'm-9 -6h18v12h-18z', timeout: 'm5 -5v10' };
+
+/** The key of a line or area with some classes. @type {(text: string, style: string) => Key} */
+const styleKey = (text, style) =>
+  ({ text, symbol: (x, y) => shape('path', { d: `M${x} ${y}${keyShapes[style] ?? 'm-9 0h18'}`, class: style }) });
 
 /**
  * A legend in as many lines as it needs.

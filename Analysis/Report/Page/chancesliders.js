@@ -1,7 +1,7 @@
 // Expected downtime with a slider per condition probability: the weighted sum of each arm's means.
 
 /**
- * @typedef {{ label: string, seconds: number[], isCensored: boolean }} WeightedArm
+ * @typedef {{ label: string, seconds: number[], isCensored: boolean, symptoms?: string }} WeightedArm
  * @typedef {{ chances: { condition: string, chance: number }[], arms: WeightedArm[], breakEvens: string[],
  *   contests: { point: string, isInFlowGo: boolean, arms: number[] }[] }} ChanceSliders
  */
@@ -45,7 +45,8 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
     facets: [{ title: '', axis: 'expected downtime (min)', isDifference: false, band: null,
       // A fixed axis, so that a slider moves the marks and not the ticks.
       spans: [0, Math.max(...arms.flatMap(arm => arm.seconds)) / 60],
-      rows: arms.map((arm, i) => ({ label: arm.label, text: textOf(arm), badge: '', tone: 0, isTotal: false,
+      rows: arms.map((arm, i) => ({ label: arm.label, text: textOf(arm), badge: arm.symptoms ?? '', tone: 2,
+        isTotal: false,
         marks: [{ series: i, value: minutesOf(arm), story: `${arm.label}: ${textOf(arm)} per upgrade.`, low: null,
           high: null, isCensored: arm.isCensored, runs: [], set: null, scenario: null, opens: null }] })) }],
   });
@@ -53,7 +54,7 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
   const leaders = () => contests.map(({ point, isInFlowGo, arms: among }) => {
     const best = among.map(i => arms[i]).reduce((least, arm) => minutesOf(arm) < minutesOf(least) ? arm : least);
     return element('p', {}, `Lowest mean${isInFlowGo ? ' on today\'s flow-go' : ''}${point && ` at ${point}`}: `,
-      element('b', {}, best.label), `, ${textOf(best)}.`);
+      element('b', {}, best.label), `, ${textOf(best)}. `, element('b', { class: 'bad' }, best.symptoms ?? ''));
   });
 
   /** @param {HTMLElement} host */

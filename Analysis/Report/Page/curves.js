@@ -10,6 +10,9 @@ kinds.curves = (panel, scenario) => {
   const marks = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks);
   const values = marks.flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value]);
 
+  /** @type {Key['symbol']} */
+  const symptomRing = (cx, cy) => shape('circle', { cx, cy, r: 8, class: 'wrong' });
+
   /**
    * Levels are evenly spaced. A level's marks are offset so that equal values stay visible.
    * @param {Facet} facet
@@ -34,13 +37,15 @@ kinds.curves = (panel, scenario) => {
           .map(({ mark, x }, k) => `${k === 0 ? 'M' : 'L'}${x} ${y.at(mark.value)}`).join('') })),
       ...points.map(({ mark, x }) => {
         const { colour } = panel.series[mark.series], hasInterval = mark.low !== null || mark.high !== null;
-        return pressable(colourClass(colour), mark.story,
-          () => tell(mark.story,
+        const story = mark.story + (mark.symptoms ? ` Symptoms: ${mark.symptoms}.` : '');
+        return pressable(colourClass(colour), story,
+          () => tell(story,
             mark.set ? commandOf({ ...scenario, name: mark.scenario ?? scenario.name }, mark.set) : ''),
           shape('rect', { x: x - aside / 2, y: y.to, width: aside, height: y.from - y.to, class: 'field' }),
           ...hasInterval ? [shape('path', { class: 'whisker light',
             d: `M${x - 3} ${y.at(mark.low ?? -Infinity)}h6m-3 0V${y.at(mark.high ?? Infinity)}m-3 0h6` })] : [],
-          marker(colour, x, y.at(mark.value), mark.isCensored, 4.5));
+          marker(colour, x, y.at(mark.value), mark.isCensored, 4.5),
+          ...mark.symptoms ? [symptomRing(x, y.at(mark.value))] : []);
       }));
   };
 
@@ -49,9 +54,9 @@ kinds.curves = (panel, scenario) => {
     const { width: whole, height } = roomIn(host), count = facets.length;
     const narrowest = Math.max(110, ...facets.map(facet => widthOf(facet.title, 14, true))) + gap;
     const lines = Math.ceil(count / Math.max(1, Math.floor((whole - left + gap) / narrowest)));
-    const across = Math.ceil(count / lines), legend = legendOf(panel.series.map(({ name, colour }) => ({
-      text: described(scenario, name, whole - 38),
-      symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })), whole - 16);
+    const across = Math.ceil(count / lines), legend = legendOf([
+      ...panel.series.map(series => seriesKey(scenario, series, whole - 38)),
+      ...marks.some(mark => mark.symptoms) ? [{ text: 'symptoms', symbol: symptomRing }] : []], whole - 16);
     const each = Math.max((lines > 1 ? 130 : 75) + titleHeight, Math.floor((height - legend.height) / lines));
     // Reserve scrollbar width.
     const total = legend.height + each * lines, width = total > height + 1 ? whole - 16 : whole;

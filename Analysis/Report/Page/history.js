@@ -11,8 +11,8 @@
  * @param {{ charts: MetricHistory[] }} panel
  * @param {Scenario} scenario
  */
-kinds.history = ({ charts }, { state }) => {
-  const left = 58, dash = { class: 'curve', 'stroke-dasharray': '5 4' };
+kinds.history = ({ charts }, scenario) => {
+  const { state } = scenario, left = 58, dash = { class: 'curve', 'stroke-dasharray': '5 4' };
 
   /** @param {number} x @param {number} y */
   const cross = (x, y) => shape('path', { class: 'wrong', d: `M${x - 3} ${y - 3}l6 6m0 -6l-6 6` });
@@ -29,8 +29,7 @@ kinds.history = ({ charts }, { state }) => {
       [marks.some(mark => mark.isCensored), 'censored', (x, y) => marker(1, x, y, true, 4)],
       [marks.some(mark => mark.hasFinding), 'halt, divergence or miss', cross],
     ];
-    return [...(sets.length > 1 ? sets : []).map((text, i) => /** @type {Key} */ ({ text,
-      symbol: (x, y) => shape('g', { class: colourClass(i + 1) }, marker(i + 1, x, y)) })),
+    return [...(sets.length > 1 ? sets : []).map((name, i) => seriesKey(scenario, { name, colour: i + 1 }, 0)),
     ...keys.filter(([isUsed]) => isUsed).map(([, text, symbol]) => /** @type {Key} */ ({ text,
       symbol: (x, y) => shape('g', { class: colourClass(colour) }, symbol(x, y)) }))];
   };

@@ -2,7 +2,8 @@
 
 /**
  * @typedef {{ series: number, value: number, story: string, low: number | null, high: number | null,
- *   isCensored: boolean, runs: number[], set: string | null, scenario: string | null, opens: CaseFilter | null }} Mark
+ *   isCensored: boolean, runs: number[], set: string | null, scenario: string | null, opens: CaseFilter | null,
+ *   symptoms?: string }} Mark
  * @typedef {{ label: string, text: string, badge: string, tone: number, isTotal: boolean, marks: Mark[] }} ChartRow
  * @typedef {{ label: string, low: number | null, high: number | null }} Band
  * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null,
@@ -27,9 +28,7 @@ kinds.intervals = (panel, scenario) => {
 
   /** @param {number} width @returns {Key[]} */
   const keys = width => [
-    ...(mostMarks === 1 ? [] : panel.series).map(({ name, colour }) => ({ text: described(scenario, name, width - 22),
-      symbol: (/** @type {number} */ x, /** @type {number} */ y) =>
-        shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })),
+    ...(mostMarks === 1 ? [] : panel.series).map(series => seriesKey(scenario, series, width - 22)),
     ...[...new Map(panel.facets.flatMap(facet => facet.band ? [[facet.band.label, facet.isDifference]] : []))]
       .map(([text, isMargin]) => ({ text, symbol: (/** @type {number} */ x, /** @type {number} */ y) =>
         shape('rect', { x: x - 8, y: y - 7, width: 16, height: 14, class: isMargin ? 'zone' : 'zone allowed' }) })),

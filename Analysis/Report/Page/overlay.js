@@ -23,17 +23,10 @@ kinds.overlay = (panel, scenario) => {
     title?.append(runs === 1 ? ' (one run)' : ` (averaged over ${runs} runs)`);
     title?.after(selector('Condition', names, chosen, at => { scenario.state.overlay = names[at]; }));
     const room = roomIn(host, ...isCrowded ? setToggles(scenario) : []);
-    /**
-     * @param {string} text
-     * @param {string} style
-     * @returns {Key}
-     */
-    const key = (text, style) => ({ text, symbol: (x, y) => shape('path',
-      { d: style === 'fault' ? `M${x - 9} ${y - 6}h18v12h-18z` : `M${x - 9} ${y}h18`, class: style }) });
     const legend = legendOf([
-      ...sets.map(one => key(described(scenario, one.set + (one.halts && ` (${one.halts})`), room.width - 22),
+      ...sets.map(one => styleKey(described(scenario, one.set + (one.halts && ` (${one.halts})`), room.width - 22),
         `curve ${colourOf(scenario, one.set)}`)),
-      key('target', 'target'), ...faults.length > 0 ? [key('fault', 'fault')] : []], room.width);
+      styleKey('target', 'target'), ...faults.length > 0 ? [styleKey('fault', 'fault')] : []], room.width);
     const width = isNarrow() ? room.width : room.width / 2;
     const height = isNarrow() ? 220 : Math.max(130, room.height - legend.height);
     const chart = fill(chartOf(room.width, legend.height + height * (isNarrow() ? 2 : 1),

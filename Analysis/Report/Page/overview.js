@@ -4,7 +4,7 @@
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
  * @typedef {{ numbers: KeyNumber[], card?: Panel | null, charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ size: string, failures: string[], sentences: string[], drawbacks: string[], notes: string[],
- *   tables: Table[] }} Details
+ *   commands?: string[], tables: Table[] }} Details
  * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[],
  *   isUnexpected?: boolean }} Triage
  */
@@ -23,15 +23,11 @@ const statOf = key => element('div', { class: 'stat card' }, element('p', { clas
  */
 const calloutOf = ({ details, against }) => {
   const drawbacks = details?.drawbacks ?? (against ? [against] : []);
-  const notes = (details?.notes ?? []).filter(note => !note.startsWith('Story of a run'));
-  const all = drawbacks.length > 0 ? drawbacks : notes, told = fitting(all, 300);
+  const all = drawbacks.length > 0 ? drawbacks : details?.notes ?? [], told = fitting(all, 300);
   if (all.length === 0) return [];
-  const sentences = told.flatMap(sentence => {
-    const [, lead = '', rest] = /^([^:.]{1,60}:)?(.*)$/s.exec(sentence) ?? [];
-    return [element('b', {}, lead), ...unbroken(rest), ' '];
-  });
   return [element('p', { class: 'callout card', id: drawbacks.length > 0 ? 'against' : 'notes' },
-    ...sentences, ...(told.length < all.length ? [detailsLink(`${all.length - told.length} more`)] : []))];
+    ...unbroken(`${told.join(' ')} `),
+    ...(told.length < all.length ? [detailsLink(`${all.length - told.length} more`)] : []))];
 };
 
 /**
@@ -41,7 +37,8 @@ const calloutOf = ({ details, against }) => {
  */
 const overviewTabs = (overview, scenario) => {
   if (overview.numbers.length + overview.charts.length === 0) return [];
-  const charts = overview.charts.map(panel => kinds[panel.kind](panel, scenario)[0]);
+  const charts = overview.charts.length === 0 ? keyMoment(scenario)
+    : overview.charts.map(panel => kinds[panel.kind](panel, scenario)[0]);
   return [{
     title: 'Overview', hint: charts.find(chart => chart.hint)?.hint ?? '', isBare: true,
     draw: host => {
@@ -67,7 +64,8 @@ const detailsTab = details => {
     title: 'Details', heading: 'The full result', hint: '',
     draw: host => host.append(element('div', { class: 'prose' }, ...list('Warnings', details.failures),
       ...list('Answer', details.sentences), ...list('Drawbacks', details.drawbacks),
-      ...details.tables.flatMap(tableOf), ...list('Assumptions and limits of the evidence', details.notes))),
+      ...details.tables.flatMap(tableOf), ...list('Commands', details.commands ?? []),
+      ...list('Assumptions and limits of the evidence', details.notes))),
   };
 };
 
@@ -90,12 +88,9 @@ const tabsOf = scenario => {
 };
 
 /** The sentence opening for each `Concern` in C#, except `Other`. */
-const findingLeads = ['A check failed in', 'The chain halted or had an outage, as a measured result, in',
+const findingLeads = ['A check failed in', 'The network had symptoms in',
   'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
 const failure = 0, exposure = 3;
-
-/** The cards on the first screen. Their labels need no summary. */
-const firstCards = 3;
 
 /**
  * A scenario that an earlier release left in the report has no triage.
@@ -114,42 +109,52 @@ const isUnexpected = scenario => {
 };
 
 /**
- * The headline of a file, then a sentence for each finding, most severe first. Only an unexpected finding leads.
+ * A sentence for each finding of a file, most severe first. They lead only if one is unexpected.
  * @param {Scenario[]} scenarios
  * @param {string} count All of them, in words.
  */
 const findingsOf = (scenarios, count) => {
-  /** @param {Scenario[]} among */
-  const sentencesOf = among => findingLeads.flatMap((lead, finding) => {
-    const names = among.filter(one => triageOf(one).findings.includes(finding)).map(one => one.name);
+  const all = findingLeads.flatMap((lead, finding) => {
+    const names = scenarios.filter(one => triageOf(one).findings.includes(finding)).map(one => one.name);
     return names.length === 0 ? []
       : [`${lead} ${names.length} of ${count}${names.length > 3 ? '' : `: ${names.join(', ')}`}.`];
   });
-  const unexpected = scenarios.filter(isUnexpected), all = sentencesOf(scenarios);
-  if (unexpected.length === 0) return [`Answers to ${scenarios.length} questions`, 'No check failed.',
-    ...(scenarios.length > firstCards ? all : [])];
-  const [lead = `${unexpected.length} of ${count} with a warning.`] = sentencesOf(unexpected);
-  return [lead, ...all.filter(sentence => sentence !== lead)];
+  const unexpected = scenarios.filter(isUnexpected).length;
+  if (unexpected === 0) return [`Answers to ${scenarios.length} questions`, ...all, 'No check failed.'];
+  return all.length > 0 ? all : [`${unexpected} of ${count} with a warning.`];
 };
 
+/** @param {Scenario} scenario */
+const runsOf = scenario => scenario.pictures.flatMap(one =>
+  one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
+
 /**
- * A scenario's one chart. A single run with a harm is drawn as its nodes, at the key chapter.
+ * The nodes of a scenario's worst run at its key chapter; none for a run without its course.
  * @param {Scenario} scenario
- * @param {Run[]} runs
- * @returns {Pick<Tab, 'heading' | 'draw' | 'drawFitted'> & { answer?: string } | undefined}
+ * @returns {Tab[]}
  */
-const cardChartOf = (scenario, runs) => {
-  const panel = scenario.overview?.card ?? scenario.overview?.charts[0], [run] = runs;
-  if (runs.length !== 1 || !run.played || !run.harm || !scenario.isOneRun)
-    return panel && kinds[panel.kind](panel, scenario)[0];
-  const { at } = run.played.chapters[run.played.opens];
-  const answer = run.played.headline + (run.isInFlowGo === false ? ' (not in flow-go)' : '');
-  return { heading: `At ${clockText(run, at)}`, answer, draw: host => {
+const keyMoment = scenario => runsOf(scenario).slice(0, 1).flatMap(run => {
+  if (!run.played) return [];
+  const { at, time, text } = run.played.chapters[run.played.opens];
+  return { title: `At ${time}`, heading: `Seed ${run.seed}, at ${time}: ${text}`, hint: '', draw: host => {
     const nodes = element('div', { class: 'nodes' }), still = { ...run, played: undefined };
     const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
+    host.classList.add('moment');
     host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
     drawStage(nodes, still, () => {})(at, [], undefined);
   } };
+});
+
+/**
+ * A scenario's one chart. A single run with a harm is drawn as its nodes, below the run's own headline.
+ * @param {Scenario} scenario
+ * @returns {Tab & { answer?: string } | undefined}
+ */
+const cardChartOf = scenario => {
+  const panel = scenario.overview?.card ?? scenario.overview?.charts[0], [run] = runsOf(scenario);
+  const [moment] = keyMoment(scenario).map(tab => ({ ...tab, heading: tab.title }));
+  if (!run?.played || !run.harm || !scenario.isOneRun) return panel ? kinds[panel.kind](panel, scenario)[0] : moment;
+  return { ...moment, answer: run.played.headline + (run.isInFlowGo === false ? ' (not in flow-go)' : '') };
 };
 
 /**
@@ -157,9 +162,7 @@ const cardChartOf = (scenario, runs) => {
  * @param {Scenario} scenario
  */
 const cardOf = scenario => {
-  const runs = scenario.pictures.flatMap(one =>
-    one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
-  const chart = cardChartOf(scenario, runs), plot = element('div', { class: 'plot', inert: '' });
+  const runs = runsOf(scenario), chart = cardChartOf(scenario), plot = element('div', { class: 'plot', inert: '' });
   const figure = element('div', { class: 'figure' }, element('p', { class: 'soft' }, chart?.heading ?? ''), plot);
   figure.addEventListener('click', () => goTo(scenario.name));
   const tags = triageOf(scenario).labels.map(({ text, severity }) =>
@@ -199,7 +202,7 @@ const showFile = (scenarios, check) => {
   showHeader(byId('file').textContent ?? '', news ? count : '', { errors: [], first: [], more: 0 },
     news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
   if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
-  const none = { ...scenarios[0], details: null, against: null, descriptions: {} };
+  const none = { ...scenarios[0], pictures: [], details: null, against: null, descriptions: {} };
   const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
   showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
     title: 'Scenarios', hint: '', isBare: true,

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {[number, number | null]} Span An open end lasts until the end of the run.
- * @typedef {{ label: string, story: string, from: number, until: number, isBad: boolean }} Period
+ * @typedef {{ label: string, story: string, from: number, until: number, isBad: boolean, narrow?: string }} Period
  * @typedef {{ name: string, still: Span[], out: Span[] }} Layer
  * @typedef {{ image: number, from: number, until: number | null, came: string, ended: string, works: number | null,
  *   wrong: number[][], found: { by: string, node: string, at: number }[] }} Process
@@ -89,7 +89,7 @@ const periodRow = (label, periods) => ({
   key: label, label, heights: [14, 22],
   draw: (x, y, tall) => periods.flatMap((period, i) => {
     const from = x.at(period.from), width = Math.max(1, x.at(period.until) - from - 1);
-    const text = [period.label, period.label.replace('wave ', '')].find(one => widthOf(one, 12) + 4 <= width) ?? '';
+    const text = [period.label, period.narrow ?? ''].find(one => widthOf(one, 12) + 4 <= width) ?? '';
     return [shape('rect', { x: from, y: y + 1, width, height: tall - 2, rx: 2,
       class: `period ${period.isBad ? 'failed' : i % 2 === 1 ? 'other' : ''}` }, shape('title', {}, period.story)),
     shape('text', { x: from + width / 2, y: y + tall / 2 + 4, 'text-anchor': 'middle', class: 'label small' }, text)];

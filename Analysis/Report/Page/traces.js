@@ -226,18 +226,11 @@ const viewStory = (panel, trace, i) => {
  * @param {number} width
  */
 const rowHead = (row, isLog, hasTimeouts, width) => {
-  /**
-   * @param {string} text
-   * @param {string} name
-   * @returns {Key}
-   */
-  const key = (text, name) => ({ text, symbol: (x, y) =>
-    shape('path', { d: name === 'timeout' ? `M${x + 5} ${y - 5}v10` : `M${x - 9} ${y}h18`, class: name }) });
   const { title, lines } = controllerRows[row], text = isLog ? title.replace('(s)', '(s, symlog)') : title;
   const keys = row === 0
-    ? [key('target', 'target'), key('min/max duration', 'limit'),
-      ...hasTimeouts ? [key('timeout (TC)', 'timeout')] : []]
-    : lines.filter(line => line.name).map(line => key(line.name, `trace ${line.style}`));
+    ? [styleKey('target', 'target'), styleKey('min/max duration', 'limit'),
+      ...hasTimeouts ? [styleKey('timeout (TC)', 'timeout')] : []]
+    : lines.filter(line => line.name).map(line => styleKey(line.name, `trace ${line.style}`));
   return shape('g', {}, clipped({ y: 13.5, class: 'label axis-label' }, text, width),
     fill(legendOf(keys, Infinity).group, { transform: `translate(${widthOf(text) + 12} 0)` }, []));
 };

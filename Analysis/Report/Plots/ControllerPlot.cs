@@ -1,13 +1,11 @@
 using FlowSim.Analysis.Measures;
 using ScottPlot;
-using ScottPlot.Plottables;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Cruise control for one seed, matching the HTML report's initial chart: a column per set with each view's
 /// duration, schedule error and PID terms, above a strip of the whole run.</summary>
-/// <remarks>The plot's coordinates are pixels, with y pointing down.</remarks>
 public sealed record ControllerPlot(ControllerRuns Runs) : Picture
 {
     private const int MostSets = 30;
@@ -47,12 +45,12 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
     internal (ulong View, double Value)[] PointsOf(int set, int quantity) =>
         [.. All(sets[set], quantity).Where(point => point.View >= window.From && point.View <= window.Until)];
 
-    protected override Plot Draw(bool isSvg)
+    protected override Plot Draw(bool isSvg) => PlotCanvas.Of(Draw);
+
+    private int Draw(PlotCanvas canvas)
     {
-        EmbeddedFont.Register();
-        Plot plot = new();
         int all = Runs.With(Runs.Seeds[0]).Length, stride = sets.Max(set => set.Run.Views.Stride);
-        Write(plot, Invariant($"{sets[0].Run.Key.Scenario}: cruise control, seed {Runs.Seeds[0]}, ")
+        Write(canvas, Invariant($"{sets[0].Run.Key.Scenario}: cruise control, seed {Runs.Seeds[0]}, ")
             + (stride == 1 ? "every view" : Invariant($"one view in {stride}"))
             + (all > sets.Length ? Invariant($", first {sets.Length} of {all} sets") : ""),
             Width / 2.0, 35, Alignment.MiddleCenter, 30);
@@ -64,18 +62,15 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
                                   select point.Value];
             return i == 0 ? ValueAxis.OfViewTimes(values, sets) : ValueAxis.OfSigned(values);
         })];
-        for (int set = 0; set < sets.Length; set++) DrawColumn(plot, set, axes);
-        plot.HideGrid();
-        plot.Layout.Frameless();
-        plot.Axes.SetLimits(0, Width, Height, 0);
-        return plot;
+        for (int set = 0; set < sets.Length; set++) DrawColumn(canvas, set, axes);
+        return Height;
     }
 
     private static IEnumerable<(ulong View, double Value)> All(ControllerRun run, int quantity) => run.Run.Views.Rows
         .Select(row => (row.View, Value: ControllerRuns.Quantities[quantity](row)))
         .Where(point => double.IsFinite(point.Value));
 
-    private void DrawColumn(Plot plot, int set, ValueAxis[] axes)
+    private void DrawColumn(PlotCanvas canvas, int set, ValueAxis[] axes)
     {
         ControllerRun run = sets[set];
         double width = (Width - Left) / (double)Across - Gap, left = Left + set % Across * (width + Gap);
@@ -85,39 +80,39 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
             ? (window.Until - window.From) / 5 + 1
             : 0;
         ViewAxis x = new(window.From, Math.Max(window.From + 1, window.Until + room), left, left + width);
-        Write(plot, run.Run.Key.Set, left, top + 6, size: PlotFrame.TickSize);
-        Write(plot, run.Gains, left, top + 34);
-        DrawFaultNames(plot, run, x, top + 52);
+        Write(canvas, run.Run.Key.Set, left, top + 6, size: PlotFrame.TickSize);
+        Write(canvas, run.Gains, left, top + 34);
+        DrawFaultNames(canvas, run, x, top + 52);
         foreach ((int i, (string title, int[] quantities, int from, int to)) in Rows.Index())
         {
             (double upper, double lower) = (top + from, top + to);
             Func<double, double> y = value => axes[i].At(value, upper, lower);
-            Shade(plot, run, x, upper, lower);
+            Shade(canvas, run, x, upper, lower);
             foreach (double tick in axes[i].Ticks(lower - upper))
             {
-                Line(plot, [(left, y(tick)), (x.Right, y(tick))], tick == 0 ? Colors.Gray : Colors.LightGray, 1);
+                canvas.Path([(left, y(tick)), (x.Right, y(tick))], tick == 0 ? Colors.Gray : Colors.LightGray, 1);
                 if (set % Across == 0 && (i > 0 || tick > 0))
-                    Write(plot, Invariant($"{tick:0.####}"), left - 8, y(tick), Alignment.MiddleRight);
+                    Write(canvas, Invariant($"{tick:0.####}"), left - 8, y(tick), Alignment.MiddleRight);
             }
 
             foreach (int quantity in quantities)
             {
-                Line(plot, [.. PointsOf(set, quantity).Select(point => (x.At(point.View), y(point.Value)))],
+                canvas.Path([.. PointsOf(set, quantity).Select(point => (x.At(point.View), y(point.Value)))],
                     Pens[quantity].Color, Pens[quantity].Width);
             }
 
-            if (i == 0) DrawMarks(plot, set, x, y, axes[0].High);
+            if (i == 0) DrawMarks(canvas, set, x, y, axes[0].High);
             string named = axes[i].IsLog ? title.Replace("(s)", "(s, symlog)", StringComparison.Ordinal) : title;
-            if (set % Across == 0) DrawTitle(plot, i, named, upper - 20);
+            if (set % Across == 0) DrawTitle(canvas, i, named, upper - 20);
         }
 
         if (run.Halt is { } halt)
-            Write(plot, halt.Text, x.Right - 6, top + Rows[1].Top + 18, Alignment.MiddleRight, color: Alarm);
-        DrawViews(plot, run, x, top + Rows[^1].Bottom, isFirst: set % Across == 0);
+            canvas.Write(halt.Text, x.Right - 6, top + Rows[1].Top + 18, Alignment.MiddleRight, SmallText, Alarm);
+        DrawViews(canvas, run, x, top + Rows[^1].Bottom, isFirst: set % Across == 0);
     }
 
     /// <summary>Draws the target view time, its limits, the timeouts and the highest clipped peak.</summary>
-    private void DrawMarks(Plot plot, int set, ViewAxis x, Func<double, double> y, double high)
+    private void DrawMarks(PlotCanvas canvas, int set, ViewAxis x, Func<double, double> y, double high)
     {
         IReadOnlyList<ControllerSetting> settings = sets[set].Run.Views.Settings;
         foreach ((int i, ControllerSetting one) in settings.Index())
@@ -125,110 +120,93 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
             double from = i == 0 ? x.Left : x.At(one.View);
             double to = i + 1 < settings.Count ? x.At(settings[i + 1].View) : x.Right;
             if (to <= from) continue;
-            Line(plot, [(from, y(one.TargetSeconds)), (to, y(one.TargetSeconds))], Ink, 1.5f);
+            canvas.Path([(from, y(one.TargetSeconds)), (to, y(one.TargetSeconds))], Ink, 1.5f);
             foreach (double limit in one.IsEnabled ? [one.MinSeconds, one.MaxSeconds] : (double[])[])
-                Line(plot, [(from, y(limit)), (to, y(limit))], Limit, 3);
+                canvas.Path([(from, y(limit)), (to, y(limit))], Limit, 3);
         }
 
-        DrawTimeouts(plot, sets[set], x, y(0), 14);
+        DrawTimeouts(canvas, sets[set], x, y(0), 14);
         (ulong view, double peak) = PointsOf(set, 0).DefaultIfEmpty().MaxBy(point => point.Value);
         if (peak > high)
-            Write(plot, Invariant($"↑ {peak:0.0} s"), Math.Min(x.At(view) + 8, x.Right - 110), y(high) + 16);
+            Write(canvas, Invariant($"↑ {peak:0.0} s"), Math.Min(x.At(view) + 8, x.Right - 110), y(high) + 16);
     }
 
     /// <summary>
     /// Draws the axis of view numbers, and a miniature of the whole run with the plotted range outlined.
     /// </summary>
-    private void DrawViews(Plot plot, ControllerRun run, ViewAxis x, double top, bool isFirst)
+    private void DrawViews(PlotCanvas canvas, ControllerRun run, ViewAxis x, double top, bool isFirst)
     {
         int digits = x.Until.ToString(CultureInfo.InvariantCulture).Length;
         foreach (double view in ValueAxis.Round(x.From, x.Until, (x.Right - x.Left) / (13 * digits + 40))
             .Where(view => double.IsInteger(view) && x.At((ulong)view) < x.Right - 6 * digits + Gap / 2.0))
-            Write(plot, Invariant($"{view:0}"), x.At((ulong)view), top + 18, Alignment.MiddleCenter);
+            Write(canvas, Invariant($"{view:0}"), x.At((ulong)view), top + 18, Alignment.MiddleCenter);
         (double upper, double lower) = (top + 45, top + 100);
         ViewAxis whole = new(sets.Min(one => one.First), Math.Max(x.Until, sets.Max(one => one.Last)), x.Left, x.Right);
         (ulong View, double Value)[] points = [.. All(run, 0)];
         var y = ValueAxis.OfViewTimes([.. points.Select(point => point.Value)], [run]);
-        Shade(plot, run, whole, upper, lower);
-        Line(plot, [.. points.Select(point => (whole.At(point.View), y.At(point.Value, upper, lower)))],
+        Shade(canvas, run, whole, upper, lower);
+        canvas.Path([.. points.Select(point => (whole.At(point.View), y.At(point.Value, upper, lower)))],
             Colors.Gray, 1);
-        DrawTimeouts(plot, run, whole, lower, 8);
+        DrawTimeouts(canvas, run, whole, lower, 8);
         (double from, double to) = (whole.At(x.From), whole.At(x.Until));
-        Line(plot, [(from, upper), (to, upper), (to, lower), (from, lower), (from, upper)], Pens[0].Color, 3);
+        canvas.Path([(from, upper), (to, upper), (to, lower), (from, lower), (from, upper)], Pens[0].Color, 3);
         if (!isFirst) return;
-        Write(plot, "View", 10, top + 18);
-        Write(plot, "Run", 10, (upper + lower) / 2);
+        Write(canvas, "View", 10, top + 18);
+        Write(canvas, "Run", 10, (upper + lower) / 2);
     }
 
-    private static void DrawTitle(Plot plot, int row, string title, double y)
+    private static void DrawTitle(PlotCanvas canvas, int row, string title, double y)
     {
-        Write(plot, title, 10, y, size: PlotFrame.TickSize);
+        Write(canvas, title, 10, y, size: PlotFrame.TickSize);
         (string Name, Color Color, float Width)[] keys = row == 0
             ? [("target", Ink, 1.5f), ("min/max duration", Limit, 3), ("timeout (TC)", Alarm, 10)]
             : [.. Rows[row].Quantities.Select(quantity => Pens[quantity]).Where(pen => pen.Name.Length > 0)];
         double x = 40 + 13 * title.Length;
         foreach ((string name, Color color, float width) in keys)
         {
-            Line(plot, color == Alarm ? [(x + 30, y - 8), (x + 30, y + 8)] : [(x, y), (x + 36, y)], color,
+            canvas.Path(color == Alarm ? [(x + 30, y - 8), (x + 30, y + 8)] : [(x, y), (x + 36, y)], color,
                 Math.Min(width, 4));
-            Write(plot, name, x + 42, y);
+            Write(canvas, name, x + 42, y);
             x += 66 + 12 * name.Length;
         }
     }
 
-    private static void DrawFaultNames(Plot plot, ControllerRun run, ViewAxis x, double top)
+    private static void DrawFaultNames(PlotCanvas canvas, ControllerRun run, ViewAxis x, double top)
     {
         FaultSpan[] faults = [.. run.Faults.Where(x.Shows).OrderBy(fault => fault.Until - fault.From)];
-        foreach (FaultSpan fault in faults) Box(plot, x.At(fault.From), x.At(fault.Until + 1), top, top + 26, Fault);
+        foreach (FaultSpan fault in faults) canvas.Box(x.At(fault.From), x.At(fault.Until + 1), top, top + 26, Fault);
         List<(double From, double To)> taken = [];
         foreach (FaultSpan fault in faults)
         {
             double width = 11 * fault.Text.Length, left = Math.Max(x.Left, Math.Min(x.At(fault.From), x.Right - width));
             if (taken.Exists(other => left < other.To && left + width > other.From)) continue;
             taken.Add((left, left + width));
-            Write(plot, fault.Text, left + 4, top + 13);
+            Write(canvas, fault.Text, left + 4, top + 13);
         }
     }
 
     /// <summary>
     /// Draws a panel's background, shading the halt and any faults that cover only part of the range.
     /// </summary>
-    private static void Shade(Plot plot, ControllerRun run, ViewAxis x, double top, double bottom)
+    private static void Shade(PlotCanvas canvas, ControllerRun run, ViewAxis x, double top, double bottom)
     {
-        Box(plot, x.Left, x.Right, top, bottom, Back);
+        canvas.Box(x.Left, x.Right, top, bottom, Back);
         foreach (FaultSpan fault in run.Faults.Where(one => x.Shows(one) && (one.From > x.From || one.Until < x.Until)))
-            Box(plot, x.At(fault.From), x.At(fault.Until + 1), top, bottom, Fault.WithAlpha(0.6));
+            canvas.Box(x.At(fault.From), x.At(fault.Until + 1), top, bottom, Fault.WithAlpha(0.6));
         if (run.Halt is { } halt && halt.View <= x.Until)
-            Box(plot, x.At(halt.View), x.Right, top, bottom, Alarm.WithAlpha(0.13));
+            canvas.Box(x.At(halt.View), x.Right, top, bottom, Alarm.WithAlpha(0.13));
     }
 
-    private static void DrawTimeouts(Plot plot, ControllerRun run, ViewAxis x, double bottom, double height)
+    private static void DrawTimeouts(PlotCanvas canvas, ControllerRun run, ViewAxis x, double bottom, double height)
     {
         foreach (double at in run.Run.Views.Rows.Where(row => row.EndedByTc is true && row.View >= x.From
             && row.View <= x.Until).Select(row => Math.Round(x.At(row.View))).Distinct())
-            Line(plot, [(at, bottom), (at, bottom - height)], Alarm, 2);
+            canvas.Path([(at, bottom), (at, bottom - height)], Alarm, 2);
     }
 
-    private static void Line(Plot plot, (double X, double Y)[] points, Color color, float width)
-    {
-        if (points.Length == 0) return;
-        Coordinates[] corners = Array.ConvertAll(points, point => new Coordinates(point.X, point.Y));
-        plot.Add.ScatterLine(corners, color).LineWidth = width;
-    }
-
-    private static void Box(Plot plot, double left, double right, double top, double bottom, Color color)
-    {
-        Rectangle box = plot.Add.Rectangle(left, Math.Max(left + 3, right), top, bottom);
-        (box.FillColor, box.LineWidth) = (color, 0);
-    }
-
-    private static void Write(Plot plot, string text, double x, double y, Alignment alignment = Alignment.MiddleLeft,
-        float size = SmallText, Color? color = null)
-    {
-        Text label = plot.Add.Text(text, x, y);
-        (label.LabelFontSize, label.LabelFontName) = (size, EmbeddedFont.Family);
-        (label.LabelAlignment, label.LabelFontColor) = (alignment, color ?? Ink);
-    }
+    private static void Write(PlotCanvas canvas, string text, double x, double y,
+        Alignment alignment = Alignment.MiddleLeft, float size = SmallText) =>
+        canvas.Write(text, x, y, alignment, size, Ink);
 
     private sealed record ViewAxis(ulong From, ulong Until, double Left, double Right)
     {

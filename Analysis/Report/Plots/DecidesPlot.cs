@@ -25,13 +25,12 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
 
     protected override Plot Draw(bool isSvg)
     {
-        EmbeddedFont.Register();
-        var plot = new Plot();
+        Plot plot = PlotFrame.Empty();
         var ticks = new NumericManual();
         double y = 0, most = 0;
         foreach (JudgedThere there in Worlds)
         {
-            if (Worlds.Count > 1) AddText(plot, there.Condition, 0, y--);
+            if (Worlds.Count > 1) plot.Write(Digits.Heading(there.Condition), 0, y--, TextSize);
             for (int set = 0; set < Sets.Count; set++, y--)
             {
                 ticks.AddMajor(y, Sets[set]);
@@ -40,13 +39,13 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
                 double end = figure.HasInterval && double.IsFinite(figure.High) ? figure.High : figure.Value;
                 most = Math.Max(most, end);
                 DrawBar(plot, figure, y, SetStyle.Of(set).Color);
-                AddText(plot, $" {figure.ToValueText(Metric.Decimals)} {Metric.Unit}", end, y);
+                plot.Write($" {figure.ToValueText(Metric.Decimals)} {Metric.Unit}", end, y, TextSize);
             }
         }
 
         string statistic = Metric.CountsCases ? "mean" : "median and 90% CI";
         PlotFrame.Apply(plot, Judged.Study.Scenario, string.Create(CultureInfo.InvariantCulture,
-            $"{Metric.Called}: {statistic} over {Judged.Study.Seeds} seeds"), Metric.Unit, "");
+            $"{Metric.Called}: {statistic} over {Judged.Study.Seeds} seeds"), $"{Metric.Called} ({Metric.Unit})", "");
         plot.Axes.Left.TickGenerator = ticks;
         plot.HideGrid();
         plot.Axes.SetLimits(0, most > 0 ? most * 1.25 : 1, y + 0.4, 0.6);
@@ -63,13 +62,5 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
         LinePlot interval = plot.Add.Line(figure.Low, y, figure.High, y);
         interval.LineColor = Colors.Black;
         interval.LineWidth = 4;
-    }
-
-    private static void AddText(Plot plot, string text, double x, double y)
-    {
-        Text label = plot.Add.Text(text, x, y);
-        label.LabelFontSize = TextSize;
-        label.LabelFontName = EmbeddedFont.Family;
-        label.LabelAlignment = Alignment.MiddleLeft;
     }
 }

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
 using ScottPlot;
 using ScottPlot.Plottables;
@@ -13,24 +14,25 @@ namespace FlowSim.Analysis.Report.Plots;
 public sealed record DivergencePlot(DivergenceResult Result) : Picture
 {
     private const float TextSize = 22;
-    private const float MarkerSize = 17;
     private const double CountsAt = 104;
 
-    private readonly Band[] bands = [.. BandsOf(Result)];
+    /// <summary>The source of the arms' symptoms; null if only the rates are known.</summary>
+    internal IReadOnlyList<Measurement>? Runs { get; init; }
+
+    private Band[] Bands => field ??= [.. BandsOf(Result)];
 
     /// <summary>The x-axis limit, which leaves room for the longest count label.</summary>
-    private double RightEdge => CountsAt + Math.Max(16, 1.5 * bands.SelectMany(band => band.Points)
+    private double RightEdge => CountsAt + Math.Max(16, 1.5 * Bands.SelectMany(band => band.Points)
         .Max(point => point?.Counts.Length ?? 0));
 
-    public override int Height => Math.Max(600, 330 + (int)(30 * bands.Sum(band => band.Height)));
+    public override int Height => Math.Max(600, 330 + (int)(30 * Bands.Sum(band => band.Height)));
 
     protected override Plot Draw(bool isSvg)
     {
-        EmbeddedFont.Register();
-        Plot plot = new();
+        Plot plot = PlotFrame.Empty();
         NumericManual ticks = new();
         double top = 0;
-        foreach ((int index, Band band) in bands.Index())
+        foreach ((int index, Band band) in Bands.Index())
         {
             if (index % 2 == 0) Shade(plot, top, top - band.Height);
             ticks.AddMajor(top - band.Height / 2, band.Label);
@@ -43,7 +45,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         }
 
         DivergenceWindow window = Result.Window;
-        bool hasCensored = bands.Any(band => band.Points.Any(point => point?.IsCensored == true));
+        bool hasCensored = Bands.Any(band => band.Points.Any(point => point?.IsCensored == true));
         PlotFrame.Apply(plot, $"{Result.Scenario}: divergence rates",
             $"{DivergenceText.Size(Result)}; window {CompressionText.Range(window.From, window.Until)}",
             "diverged [%], with 95% CI clustered by run" + (hasCensored ? " (* lower bound: censored cases)" : ""), "");
@@ -51,11 +53,12 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         plot.Axes.Bottom.TickGenerator = new NumericManual([0, 25, 50, 75, 100], ["0", "25", "50", "75", "100"]);
         plot.Grid.YAxisStyle.IsVisible = false;
         plot.Axes.SetLimits(-2, RightEdge, top, 0);
-        if (bands[0].Points.Length > 1) AddLegend(plot);
+        if (DivergenceTable.IsByArm(Result)) return plot;
+        PlotFrame.AddLegend(plot, Result.Arms.Select((arm, i) => (Described(Labelled(arm)), SetStyle.Solid(i))));
         return plot;
     }
 
-    private static IEnumerable<Band> BandsOf(DivergenceResult result)
+    private IEnumerable<Band> BandsOf(DivergenceResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Arms;
         if (DivergenceTable.IsByArm(result))
@@ -72,9 +75,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
                     [.. arms.Select(arm => row.In(arm) is { } rate ? OfCases(rate) : null)]))
                 .Append(new Band($"{DivergenceText.NameOf(shown.Role)}: distinct nodes",
                     [.. arms.Select(arm => OfNodes(arm.Of(shown.Role)))]))),
-            new(arms is [var only] && only.Halts.Count > 0
-                ? $"runs with any divergence\n({HaltsOf(only)})"
-                : "runs with any divergence", [.. arms.Select(arm => Of(arm.RunsWithDivergence))]),
+            new("runs with any divergence", [.. arms.Select(arm => Of(arm.RunsWithDivergence))]),
         ];
 
         static Point? OfCases(KindRate rate) => Of(rate.RepeatsUpgrades ? null : rate.Diverged,
@@ -94,11 +95,10 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
             isStructural);
     }
 
-    private static string HaltsOf(DivergenceArm arm) =>
-        FormattableString.Invariant($"halted in {arm.Halts.Count}/{arm.Runs} runs");
-
-    private static string Labelled(DivergenceArm arm) =>
-        arm.Halts.Count > 0 ? $"{DivergenceText.Qualified(arm)} ({HaltsOf(arm)})" : DivergenceText.Qualified(arm);
+    /// <summary>An arm's name with its symptoms, or with its halts if the runs are not known.</summary>
+    private string Labelled(DivergenceArm arm) => Runs is null && arm.Halts.Count > 0
+        ? FormattableString.Invariant($"{DivergenceText.Qualified(arm)} (halts {arm.Halts.Count}/{arm.Runs})")
+        : SetLabel.Of(arm.Set, Runs ?? [], DivergenceText.Qualified(arm));
 
     private void Shade(Plot plot, double top, double bottom)
     {
@@ -109,50 +109,11 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
 
     private static void Draw(Plot plot, Point point, SetStyle style, double y)
     {
-        Write(plot, point.Counts, CountsAt, y);
+        plot.Write(point.Counts, CountsAt, y, TextSize);
         if (point.Rate is not { } rate) return;
-        if (point.IsStructural)
-        {
-            Write(plot, DivergenceRows.ByConstruction, 2, y);
-        }
-        else
-        {
-            LinePlot interval = plot.Add.Line(100 * rate.Low, y, 100 * rate.High, y);
-            interval.LineColor = style.Color;
-            interval.LineWidth = 3;
-        }
-
-        plot.Add.Marker(100 * rate.Value, y, style.Marker, MarkerSize, style.Color).MarkerLineWidth = 3;
-    }
-
-    private static void Write(Plot plot, string words, double x, double y)
-    {
-        Text text = plot.Add.Text(words, x, y);
-        text.LabelFontSize = TextSize;
-        text.LabelFontName = EmbeddedFont.Family;
-        text.LabelFontColor = Colors.Black;
-        text.LabelAlignment = Alignment.MiddleLeft;
-    }
-
-    private void AddLegend(Plot plot)
-    {
-        foreach ((int place, DivergenceArm arm) in Result.Arms.Index())
-        {
-            SetStyle style = SetStyle.Of(place);
-            plot.Legend.ManualItems.Add(new LegendItem
-            {
-                LabelText = Described(Labelled(arm)),
-                LineColor = style.Color,
-                LineWidth = 3,
-                MarkerStyle = new MarkerStyle(style.Marker, MarkerSize, style.Color)
-                {
-                    LineWidth = 3,
-                    LineColor = style.Color,
-                },
-            });
-        }
-
-        PlotFrame.AddLegend(plot);
+        if (point.IsStructural) plot.Write(DivergenceRows.ByConstruction, 2, y, TextSize);
+        (double low, double high) = point.IsStructural ? (0, 0) : (rate.Low, rate.High);
+        style.Draw(plot, 100 * low, 100 * rate.Value, 100 * high, y);
     }
 
     /// <summary>A labelled group of rates, one per arm.</summary>

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using ScottPlot;
 using ScottPlot.Plottables;
 
@@ -14,8 +15,6 @@ public sealed record CurvePlot(
     string Title, string Subtitle, string XLabel, string YLabel, IReadOnlyList<Curve> Curves) : Picture
 {
     private const int MarkersPerCurve = 8;
-    private const float MarkerSize = 16;
-    private const float MarkerLineWidth = 3;
 
     /// <summary>An optional horizontal reference line.</summary>
     public double? Reference { get; init; }
@@ -26,88 +25,38 @@ public sealed record CurvePlot(
 
     private Plot Draw(Func<int, SetStyle> styleOf)
     {
-        EmbeddedFont.Register();
-        var plot = new Plot();
-        if (Reference is { } level) DrawReference(plot, level);
+        Plot plot = PlotFrame.Empty();
+        if (Reference is { } level) plot.Add.HorizontalLine(level, 2, Colors.Gray).EnableAutoscale = true;
         for (int i = 0; i < Curves.Count; i++) DrawBand(plot, Curves[i], styleOf(i));
         for (int i = 0; i < Curves.Count; i++) DrawCurve(plot, Curves[i], i, styleOf(i));
         bool isEmpty = Curves.All(curve => curve.Points.Count == 0);
         PlotFrame.Apply(plot, Title, isEmpty ? $"{Subtitle}: nothing measured" : Subtitle, XLabel, YLabel);
         if (isEmpty) plot.Axes.SetLimits(0, 1, 0, 1);
-        PlotFrame.AddLegend(plot);
+        PlotFrame.AddLegend(plot, Curves.Select((curve, i) => (Described(curve.Set), styleOf(i))));
         return plot;
-    }
-
-    private static void DrawReference(Plot plot, double level)
-    {
-        HorizontalLine line = plot.Add.HorizontalLine(level, 2, Colors.Gray);
-        line.EnableAutoscale = true;
     }
 
     private static void DrawBand(Plot plot, Curve curve, SetStyle style)
     {
-        var xs = new List<double>();
-        var lows = new List<double>();
-        var highs = new List<double>();
-        foreach (CurvePoint point in curve.Points)
-        {
-            if (!double.IsFinite(point.Low) || !double.IsFinite(point.High)) continue;
-            xs.Add(point.X);
-            lows.Add(point.Low);
-            highs.Add(point.High);
-        }
-
-        if (xs.Count < 2) return;
-        FillY band = plot.Add.FillY(xs.ToArray(), lows.ToArray(), highs.ToArray());
+        CurvePoint[] known = [.. curve.Points.Where(one => double.IsFinite(one.Low) && double.IsFinite(one.High))];
+        if (known.Length < 2) return;
+        FillY band = plot.Add.FillY(Array.ConvertAll(known, one => one.X), Array.ConvertAll(known, one => one.Low),
+            Array.ConvertAll(known, one => one.High));
         band.FillColor = style.Color.WithAlpha(0.15);
         band.LineWidth = 0;
         band.MarkerSize = 0;
     }
 
+    /// <summary>Draws a curve with a few markers, offset by set so that overlapping curves stay visible.</summary>
     private void DrawCurve(Plot plot, Curve curve, int index, SetStyle style)
     {
-        if (curve.Points.Count > 0)
-        {
-            Scatter line = plot.Add.Scatter(Of(curve, 1, 0, p => p.X), Of(curve, 1, 0, p => p.Y));
-            line.Color = style.Color;
-            line.LineWidth = style.LineWidth;
-            line.LinePattern = style.Pattern;
-            line.MarkerSize = 0;
-            DrawMarkers(plot, curve, index, style);
-        }
-
-        plot.Legend.ManualItems.Add(new LegendItem
-        {
-            LabelText = Described(curve.Set),
-            LineColor = style.Color,
-            LineWidth = style.LineWidth,
-            LinePattern = style.Pattern,
-            MarkerStyle = new MarkerStyle(style.Marker, MarkerSize, style.Color)
-            {
-                LineWidth = MarkerLineWidth,
-                LineColor = style.Color,
-            },
-        });
-    }
-
-    /// <summary>Draws a few markers per curve, offset by set so that overlapping curves stay visible.</summary>
-    private void DrawMarkers(Plot plot, Curve curve, int index, SetStyle style)
-    {
-        int step = Math.Max(1, curve.Points.Count / MarkersPerCurve);
-        int first = step * (2 * index + 1) / (2 * Curves.Count) % step;
-        Scatter marks = plot.Add.Scatter(Of(curve, step, first, p => p.X), Of(curve, step, first, p => p.Y));
-        marks.LineWidth = 0;
-        marks.Color = style.Color;
-        marks.MarkerShape = style.Marker;
-        marks.MarkerSize = MarkerSize;
-        marks.MarkerLineWidth = MarkerLineWidth;
-    }
-
-    private static double[] Of(Curve curve, int step, int first, Func<CurvePoint, double> coordinate)
-    {
-        var values = new List<double>();
-        for (int i = first; i < curve.Points.Count; i += step) values.Add(coordinate(curve.Points[i]));
-        return values.ToArray();
+        Coordinates[] points = [.. curve.Points.Select(point => new Coordinates(point.X, point.Y))];
+        if (points.Length == 0) return;
+        Scatter line = plot.Add.ScatterLine(points, style.Color);
+        (line.LineWidth, line.LinePattern) = (style.LineWidth, style.Pattern);
+        int step = Math.Max(1, points.Length / MarkersPerCurve);
+        for (int i = step * (2 * index + 1) / (2 * Curves.Count) % step; i < points.Length; i += step)
+            plot.Add.Marker(points[i]).MarkerStyle = style.MarkerStyle;
     }
 }
 
@@ -125,6 +74,21 @@ public static class PlotFrame
 
     /// <summary>The tick label size in pixels.</summary>
     public const float TickSize = 24;
+
+    internal static Plot Empty()
+    {
+        EmbeddedFont.Register();
+        return new Plot();
+    }
+
+    internal static Text Write(this Plot plot, string text, double x, double y, float size,
+        Alignment alignment = Alignment.MiddleLeft, Color? color = null)
+    {
+        Text label = plot.Add.Text(text, x, y);
+        (label.LabelFontSize, label.LabelFontName) = (size, EmbeddedFont.Family);
+        (label.LabelAlignment, label.LabelFontColor) = (alignment, color ?? Colors.Black);
+        return label;
+    }
 
     /// <summary>Sets the titles, axis labels and margins.</summary>
     public static void Apply(Plot plot, string title, string subtitle, string xLabel, string yLabel)
@@ -162,6 +126,19 @@ public static class PlotFrame
             panel.Padding.Top + more);
     }
 
+    internal static void AddLegend(Plot plot, IEnumerable<(string Label, SetStyle Style)> sets)
+    {
+        plot.Legend.ManualItems.AddRange(sets.Select(set => new LegendItem
+        {
+            LabelText = set.Label,
+            LineColor = set.Style.Color,
+            LineWidth = set.Style.LineWidth,
+            LinePattern = set.Style.Pattern,
+            MarkerStyle = set.Style.MarkerStyle,
+        }));
+        AddLegend(plot);
+    }
+
     /// <summary>Estimates the legend's line count, because ScottPlot reserves room for one line only.</summary>
     private static int LinesOf(Legend legend)
     {
@@ -178,6 +155,8 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
 {
     /// <summary>Width of a line in pixels.</summary>
     public float LineWidth { get; init; } = 4;
+
+    internal MarkerStyle MarkerStyle => new(Marker, 16, Color) { LineWidth = 3, LineColor = Color };
 
     private static readonly Color[] Colors =
     [
@@ -201,22 +180,29 @@ public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Mark
     /// <summary>The style of the i-th set; combinations repeat only after 280 sets.</summary>
     public static SetStyle Of(int index) => new(Colors[index == 0 ? 0 : 1 + (index - 1) % (Colors.Length - 1)],
         Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
+
+    /// <summary>The style of the i-th set's confidence intervals.</summary>
+    internal static SetStyle Solid(int index) => Of(index) with { Pattern = LinePattern.Solid };
+
+    /// <summary>Draws an estimate on its horizontal confidence interval.</summary>
+    internal void Draw(Plot plot, double low, double value, double high, double y)
+    {
+        LinePlot interval = plot.Add.Line(low, y, high, y);
+        (interval.LineColor, interval.LineWidth) = (Color, LineWidth);
+        plot.Add.Marker(value, y).MarkerStyle = MarkerStyle;
+    }
 }
 
-/// <summary>A set's label in plots: its name, and whether its chain halted.</summary>
-/// <remarks>Plots are shown without the report's warnings, so the label must carry halts.</remarks>
+/// <summary>A set's label in plots. Plots are shown without the report's warnings, so it carries symptoms.</summary>
 internal static class SetLabel
 {
-    /// <summary>Builds a label such as <c>steep (halted after 40 s in 3 of 10 runs)</c>.</summary>
+    /// <summary>Builds a label such as <c>steep (halts 3/10)</c>.</summary>
     /// <param name="runs">May include other sets' runs.</param>
-    public static string Of(string set, IReadOnlyList<Measurement> runs)
+    public static string Of(string set, IEnumerable<Measurement> runs, string? name = null)
     {
-        Measurement[] own = [.. runs.Where(run => string.Equals(run.Key.Set, set, StringComparison.Ordinal))];
-        Halt[] halted = [.. own.Select(run => run.Halted).OfType<Halt>()];
-        if (halted.Length == 0) return set;
-        string how = halted.All(halt => halt.Timeout is null) ? "halted" : "stalled";
-        string since = TimeRange.Text([.. halted.Select(halt => halt.Since)]);
-        return FormattableString.Invariant($"{set} ({how} after {since} in {halted.Length} of {own.Length} runs)");
+        ScopedRuns own = new(new FindingScope(set),
+            [.. runs.Where(run => string.Equals(run.Key.Set, set, StringComparison.Ordinal))]);
+        return (name ?? set) + (own.Symptoms.Count == 0 ? "" : $" ({SymptomText.Cell(own)})");
     }
 }
 

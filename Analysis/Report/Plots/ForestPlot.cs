@@ -19,16 +19,9 @@ public sealed record ForestPlot(
     private static readonly Color Band = new(225, 225, 225);
 
     public static ForestPlot Of(
-        JudgedStudy judged, Predicate<MetricDefinition> isShown, IReadOnlyList<Measurement> runs)
-    {
-        List<JudgedMetric> shown = [];
-        foreach (JudgedMetric metric in judged.Metrics)
-        {
-            if (isShown(metric.Metric) && metric.Margin > 0) shown.Add(metric);
-        }
-
-        return new ForestPlot(judged, shown, [.. judged.Study.Sets.Select(set => SetLabel.Of(set, runs))]);
-    }
+        JudgedStudy judged, Predicate<MetricDefinition> isShown, IReadOnlyList<Measurement> runs) =>
+        new(judged, [.. judged.Metrics.Where(metric => isShown(metric.Metric) && metric.Margin > 0)],
+            [.. judged.Study.Sets.Select(set => SetLabel.Of(set, runs))]);
 
     public override int Height => Math.Max(700, 320 + Shown.Count * Math.Max(80, 40 * (Others + 1)));
 
@@ -38,8 +31,7 @@ public sealed record ForestPlot(
 
     protected override Plot Draw(bool isSvg)
     {
-        EmbeddedFont.Register();
-        var plot = new Plot();
+        Plot plot = PlotFrame.Empty();
         double bottom = -RowHeight * Shown.Count;
         Rectangle band = plot.Add.Rectangle(-1, 1, bottom, 0.5);
         band.FillColor = Band;
@@ -54,7 +46,7 @@ public sealed record ForestPlot(
         }
 
         PlotFrame.Apply(plot, Judged.Study.Scenario, Subtitle(), "difference / margin (grey: within the margin)", "");
-        AddLegend(plot);
+        PlotFrame.AddLegend(plot, Sets.Select((set, i) => (Described(set), SetStyle.Solid(i))).Skip(1));
         plot.Axes.Left.TickGenerator = ticks;
         plot.HideGrid();
         plot.Axes.SetLimits(-Reach * 1.02, Reach * 1.8, bottom, 0.5);
@@ -65,7 +57,7 @@ public sealed record ForestPlot(
 
     private static string Label(JudgedMetric metric)
     {
-        string format = metric.Margin >= 100 ? "0" : metric.Margin >= 1 ? "0.##" : "0.####";
+        string format = metric.Margin switch { >= 100 => "0", >= 1 => "0.##", _ => "0.####" };
         string? margin = metric.Margin?.ToString(format, CultureInfo.InvariantCulture);
         string mean = metric.Metric.CountsCases ? ", mean" : "";
         return $"{metric.Metric.Called}{mean}\n(margin {margin} {metric.Metric.Unit})";
@@ -78,7 +70,6 @@ public sealed record ForestPlot(
     private static void DrawDifference(Plot plot, JudgedMetric metric, int set, double y)
     {
         Judged judged = metric.Others[set];
-        SetStyle style = SetStyle.Of(set + 1);
         if (judged.Difference is { } estimate)
         {
             Estimate difference = metric.Metric.Reported(estimate);
@@ -86,17 +77,10 @@ public sealed record ForestPlot(
             double middle = Clipped(difference.Value / scale);
             double low = difference.HasInterval ? Clipped(difference.Low / scale) : middle;
             double high = difference.HasInterval ? Clipped(difference.High / scale) : middle;
-            LinePlot interval = plot.Add.Line(low, y, high, y);
-            interval.LineColor = style.Color;
-            interval.LineWidth = style.LineWidth;
-            Marker mark = plot.Add.Marker(middle, y, style.Marker, 16, style.Color);
-            mark.MarkerLineWidth = 3;
+            SetStyle.Of(set + 1).Draw(plot, low, middle, high, y);
         }
 
-        Text verdict = plot.Add.Text(VerdictText(judged), Reach * 1.06, y);
-        verdict.LabelFontSize = TextSize;
-        verdict.LabelFontName = EmbeddedFont.Family;
-        verdict.LabelAlignment = Alignment.MiddleLeft;
+        plot.Write(VerdictText(judged), Reach * 1.06, y, TextSize);
     }
 
     private static string VerdictText(Judged judged) => judged.SeedsNeeded is { } all
@@ -104,25 +88,4 @@ public sealed record ForestPlot(
         : ContrastText.Verdict(judged);
 
     private static double Clipped(double value) => Math.Clamp(value, -Reach, Reach);
-
-    private void AddLegend(Plot plot)
-    {
-        for (int set = 0; set < Others; set++)
-        {
-            SetStyle style = SetStyle.Of(set + 1);
-            plot.Legend.ManualItems.Add(new LegendItem
-            {
-                LabelText = Described(Sets[set + 1]),
-                LineColor = style.Color,
-                LineWidth = style.LineWidth,
-                MarkerStyle = new MarkerStyle(style.Marker, 16, style.Color)
-                {
-                    LineWidth = 3,
-                    LineColor = style.Color,
-                },
-            });
-        }
-
-        PlotFrame.AddLegend(plot);
-    }
 }

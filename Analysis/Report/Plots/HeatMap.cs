@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using ScottPlot;
 using ScottPlot.Plottables;
@@ -15,11 +16,19 @@ public sealed record HeatMap(MapStudy Map) : Picture
 
     public override int Height => Math.Clamp(300 + 190 * Map.Ys.Count, 700, 2400);
 
+    /// <summary>The source of the cells' symptoms; null if only the map is known.</summary>
+    internal ScenarioResult? Result { get; init; }
+
+    private protected override IEnumerable<string> Footnotes => Signs.Caption;
+
+    private SymptomSigns Signs => new(Map.Cells.SelectMany(SymptomsOf));
+
     protected override Plot Draw(bool isSvg)
     {
-        EmbeddedFont.Register();
-        var plot = new Plot();
-        for (int i = 0; i < Map.Cells.Count; i++) DrawCell(plot, Map.Cells[i], i % Map.Xs.Count, i / Map.Xs.Count);
+        Plot plot = PlotFrame.Empty();
+        SymptomSigns signs = Signs;
+        foreach ((int i, MapCell cell) in Map.Cells.Index())
+            DrawCell(plot, cell, signs, i % Map.Xs.Count, i / Map.Xs.Count);
         string unit = Map.Outcome.Metric.Unit;
         PlotFrame.Apply(plot, $"{Map.Scenario}: share of runs with {Map.Outcome.Text}",
             $"runs met, 95% CI; median of {Map.Outcome.MeasuredText} ({unit})", Map.XName, Map.YName);
@@ -30,7 +39,7 @@ public sealed record HeatMap(MapStudy Map) : Picture
         return plot;
     }
 
-    private void DrawCell(Plot plot, MapCell cell, int x, int y)
+    private void DrawCell(Plot plot, MapCell cell, SymptomSigns signs, int x, int y)
     {
         Rectangle box = plot.Add.Rectangle(x - 0.5, x + 0.5, y - 0.5, y + 0.5);
         byte shade = cell.Probability is { } share ? (byte)(60 + 195 * share.Value) : (byte)255;
@@ -39,12 +48,17 @@ public sealed record HeatMap(MapStudy Map) : Picture
         box.LineWidth = 2;
         Color ink = shade < 140 ? Colors.White : Colors.Black;
         string large = cell.Probability is { } known ? $"{MapTable.Percent(known.Value)} %" : "no run";
-        AddText(plot, large, x, y + 0.2, LargeText, ink);
+        Write($"{large} {signs.Of(SymptomsOf(cell))}".TrimEnd(), 0.2, LargeText);
         if (cell.Probability is not { } probability) return;
-        AddText(plot, FormattableString.Invariant($"{cell.Met}/{cell.Runs}"), x, y, SmallText, ink);
-        AddText(plot, MapTable.RangeText(probability), x, y - 0.15, SmallText, ink);
-        AddText(plot, MedianText(cell), x, y - 0.3, SmallText, ink);
+        Write(FormattableString.Invariant($"{cell.Met}/{cell.Runs}"), 0, SmallText);
+        Write(MapTable.RangeText(probability), -0.15, SmallText);
+        Write(MedianText(cell), -0.3, SmallText);
+
+        void Write(string text, double above, float size) =>
+            plot.Write(text, x, y + above, size, Alignment.MiddleCenter, ink);
     }
+
+    private SymptomKind[] SymptomsOf(MapCell cell) => SymptomSigns.KindsOf(Result?.SymptomsOf(cell.Set) ?? []);
 
     private string MedianText(MapCell cell) => cell.Median is { } median
         ? Bounded.Sign(median.Bound)
@@ -52,19 +66,6 @@ public sealed record HeatMap(MapStudy Map) : Picture
             + (median.N < cell.Runs ? string.Create(CultureInfo.InvariantCulture, $" (n={median.N})") : "")
         : "not measured";
 
-    private static void AddText(Plot plot, string text, double x, double y, float size, Color ink)
-    {
-        Text label = plot.Add.Text(text, x, y);
-        label.LabelFontSize = size;
-        label.LabelFontName = EmbeddedFont.Family;
-        label.LabelFontColor = ink;
-        label.LabelAlignment = Alignment.MiddleCenter;
-    }
-
-    private static NumericManual Ticks(IReadOnlyList<string> levels)
-    {
-        var ticks = new NumericManual();
-        for (int i = 0; i < levels.Count; i++) ticks.AddMajor(i, levels[i]);
-        return ticks;
-    }
+    private static NumericManual Ticks(IReadOnlyList<string> levels) =>
+        new([.. levels.Select((_, i) => (double)i)], [.. levels]);
 }

@@ -19,6 +19,9 @@ public abstract record Picture
 
     internal SetDescriptions? Descriptions { get; init; }
 
+    /// <summary>The caption's explanations of signs.</summary>
+    private protected virtual IEnumerable<string> Footnotes => [];
+
     public void WritePng(Stream stream)
     {
         using Plot plot = Draw(isSvg: false);
@@ -42,9 +45,10 @@ public abstract record Picture
     /// <inheritdoc cref="SetDescriptions.Caption"/>
     private IEnumerable<string> Caption()
     {
-        if (Descriptions is not { ByName.Count: > 0 }) return [];
+        if (Descriptions is not { ByName.Count: > 0 }) return Footnotes;
         using Plot trial = Draw(isSvg: true);
-        return Descriptions.Caption(WebUtility.HtmlDecode(Regex.Replace(trial.GetSvgXml(Width, Height), "<.*?>", "")));
+        string labels = WebUtility.HtmlDecode(Regex.Replace(trial.GetSvgXml(Width, Height), "<.*?>", ""));
+        return Footnotes.Concat(Descriptions.Caption(labels));
     }
 }
 

@@ -39,12 +39,23 @@ internal sealed class PlotCanvas(Plot plot)
         return text.Length > 0 ? [.. lines, text] : [.. lines];
     }
 
-    /// <summary>Fits the axes to the picture, once everything is drawn.</summary>
-    public void Finish(int height)
+    /// <summary>A picture's plot.</summary>
+    /// <param name="draw">Draws from top to bottom, and returns the height.</param>
+    public static Plot Of(Func<PlotCanvas, int> draw)
     {
+        Plot plot = PlotFrame.Empty();
+        int height = draw(new PlotCanvas(plot));
         plot.Layout.Frameless();
         plot.HideGrid();
         plot.Axes.SetLimits(0, Picture.Width, -height, 0);
+        return plot;
+    }
+
+    /// <inheritdoc cref="Of" path="/param"/>
+    public static int HeightOf(Func<PlotCanvas, int> draw)
+    {
+        using Plot trial = PlotFrame.Empty();
+        return draw(new PlotCanvas(trial));
     }
 
     public void Line(double x, double y, double toX, double toY, Color color, float width)
@@ -53,8 +64,18 @@ internal sealed class PlotCanvas(Plot plot)
         (line.LineColor, line.LineWidth) = (color, width);
     }
 
-    public void Path((double X, double Y)[] points, Color color, float width) =>
+    public void Path((double X, double Y)[] points, Color color, float width)
+    {
+        if (points.Length == 0) return;
         plot.Add.ScatterLine(Array.ConvertAll(points, one => new Coordinates(one.X, -one.Y)), color).LineWidth = width;
+    }
+
+    /// <summary>Fills a rectangle that is wide enough to see.</summary>
+    public void Box(double left, double right, double top, double bottom, Color color)
+    {
+        Rectangle box = plot.Add.Rectangle(left, Math.Max(left + 3, right), -bottom, -top);
+        (box.FillColor, box.LineWidth) = (color, 0);
+    }
 
     public void Shape((double X, double Y)[] corners, Color fill, Color outline, float width)
     {
@@ -73,19 +94,9 @@ internal sealed class PlotCanvas(Plot plot)
         if (isHollow) plot.Add.Marker(x, -y, shape, 0.6f * size, Colors.White);
     }
 
-    public Text Write(string text, double x, double y, Alignment alignment)
-    {
-        Text label = plot.Add.Text(text, x, -y - Drop);
-        (label.LabelFontSize, label.LabelFontName) = (TextSize, EmbeddedFont.Family);
-        (label.LabelAlignment, label.LabelFontColor) = (alignment, Colors.Black);
-        return label;
-    }
-
-    public void Write(string text, double x, double y, Alignment alignment, float size, Color color)
-    {
-        Text label = Write(text, x, y + Drop * (size / TextSize - 1), alignment);
-        (label.LabelFontSize, label.LabelFontColor) = (size, color);
-    }
+    public Text Write(
+        string text, double x, double y, Alignment alignment, float size = TextSize, Color? color = null) =>
+        plot.Write(text, x, -y - Drop * size / TextSize, size, alignment, color);
 
     /// <summary>Writes lines from <paramref name="y"/> down, and returns where they end.</summary>
     public double Write(string[] lines, double x, double y, Alignment alignment)

@@ -14,15 +14,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     private static readonly Color Rule = Color.FromHex("#dde1e7");
 
     /// <summary>16:9, unless long texts need more.</summary>
-    public override int Height
-    {
-        get
-        {
-            EmbeddedFont.Register();
-            using Plot trial = new();
-            return Draw(new PlotCanvas(trial));
-        }
-    }
+    public override int Height => PlotCanvas.HeightOf(Draw);
 
     /// <summary>The key chapter, with the most important earlier one and the last one, unless they are close.</summary>
     internal Chapter[] Moments
@@ -39,14 +31,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         }
     }
 
-    protected override Plot Draw(bool isSvg)
-    {
-        EmbeddedFont.Register();
-        Plot plot = new();
-        PlotCanvas canvas = new(plot);
-        canvas.Finish(Draw(canvas));
-        return plot;
-    }
+    protected override Plot Draw(bool isSvg) => PlotCanvas.Of(Draw);
 
     private static double Paragraph(PlotCanvas canvas, string text, double x, double y, double width, float size,
         Color color)
@@ -64,14 +49,6 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     {
         canvas.Ring(x, y, 14, Ink, 2);
         canvas.Write(Invariant($"{index + 1}"), x, y, Alignment.MiddleCenter, Small, Ink);
-    }
-
-    /// <summary>Round values from 0 to a maximum.</summary>
-    private static IEnumerable<double> Ticks(double most, int count)
-    {
-        double step = 0.1;
-        for (int i = 0; step * count < most; i++) step *= i % 3 == 1 ? 2.5 : 2;
-        return Enumerable.Range(0, (int)(most / step) + 1).Select(i => i * step);
     }
 
     private int Draw(PlotCanvas canvas)
@@ -170,13 +147,13 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         foreach ((int i, EpochPeriod one) in epochs.Index())
             Band(one.From, epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End, bottom + 5, bottom + 31, Rule,
                 one.Text, one.Label);
-        foreach (double tick in Ticks(most, 4))
+        foreach (double tick in ValueAxis.Round(0, most, 4))
         {
             canvas.Line(Left, Y(tick), Right, Y(tick), Rule, 1);
             canvas.Write(Invariant($"block {tick:N0}"), Left - 14, Y(tick), Alignment.MiddleRight, Small, Soft);
         }
 
-        foreach (double at in Ticks(real / size, 10).Select(tick => tick * size * seconds / real))
+        foreach (double at in ValueAxis.Round(0, real / size, 10).Select(tick => tick * size * seconds / real))
             canvas.Write(Invariant($"{(Played.Clock?.Real(at) ?? at) / size:#,0.#} {unit}"),
                 Left + (Right - Left) * at / seconds, bottom + 50, Alignment.MiddleCenter, Small, Soft);
         double label = Math.Min(bottom - 26, Y(course.Finalized.Last));

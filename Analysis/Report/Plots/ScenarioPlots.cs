@@ -11,27 +11,13 @@ public static class ScenarioPlots
     private const double ShareStep = 0.005;
 
     /// <summary>How long views took over the course of the run.</summary>
-    public static CurvePlot ViewDuration(IReadOnlyList<Measurement> runs)
-    {
-        SetOfRuns[] sets = SetOfRuns.Group(runs);
-        return new CurvePlot(
-            runs[0].Key.Scenario, $"view duration, {PointText(sets)}{MeanText(sets)}",
-            "view since the start of the run", "view duration (s)",
-            BinnedCurves.Of(sets, "s", row => row.DurationSeconds));
-    }
+    public static CurvePlot ViewDuration(IReadOnlyList<Measurement> runs) =>
+        ByView(runs, "view duration", "view duration (s)", row => row.DurationSeconds);
 
     /// <summary>The schedule error that the block-time controllers observed.</summary>
-    public static CurvePlot ControllerError(IReadOnlyList<Measurement> runs)
-    {
-        SetOfRuns[] sets = SetOfRuns.Group(runs);
-        return new CurvePlot(
-            runs[0].Key.Scenario, $"controller error, {PointText(sets)}{MeanText(sets)}",
-            "view since the start of the run", "controller error e (s), late is positive",
-            BinnedCurves.Of(sets, "s", row => row.ErrorSeconds))
-        {
-            Reference = 0,
-        };
-    }
+    public static CurvePlot ControllerError(IReadOnlyList<Measurement> runs) =>
+        ByView(runs, "controller error", "controller error e (s), late is positive", row => row.ErrorSeconds)
+            with { Reference = 0 };
 
     /// <summary>
     /// The distribution of the time from publication to finality, all seeds of a set together.
@@ -43,6 +29,13 @@ public static class ScenarioPlots
         return new CurvePlot(
             runs[0].Key.Scenario, $"consensus finality over blocks and nodes, {SeedsText(sets)} together",
             "publication to finality (s)", "share of (block, node) pairs", curves);
+    }
+
+    private static CurvePlot ByView(IReadOnlyList<Measurement> runs, string name, string axis, Func<ViewRow, double> of)
+    {
+        SetOfRuns[] sets = SetOfRuns.Group(runs);
+        return new CurvePlot(runs[0].Key.Scenario, $"{name}, {PointText(sets)}{MeanText(sets)}",
+            "view since the start of the run", axis, BinnedCurves.Of(sets, "s", of));
     }
 
     private static List<CurvePoint> Cumulated(SetOfRuns set)
@@ -69,22 +62,12 @@ public static class ScenarioPlots
     }
 
     private static string MeanText(SetOfRuns[] sets) =>
-        MostSeeds(sets) == 1 ? "1 seed, no CI" : $"mean and 95% CI over {SeedsText(sets)}";
+        sets.All(set => set.Runs.Count == 1) ? "1 seed, no CI" : $"mean and 95% CI over {SeedsText(sets)}";
 
     private static string SeedsText(SetOfRuns[] sets)
     {
-        int fewest = int.MaxValue;
-        foreach (SetOfRuns set in sets) fewest = int.Min(fewest, set.Runs.Count);
-        int most = MostSeeds(sets);
-        string range = fewest == most ? "" : fewest.ToString(CultureInfo.InvariantCulture) + "–";
-        return $"{range}{most.ToString(CultureInfo.InvariantCulture)} seed{(most == 1 ? "" : "s")}";
-    }
-
-    private static int MostSeeds(SetOfRuns[] sets)
-    {
-        int most = 0;
-        foreach (SetOfRuns set in sets) most = int.Max(most, set.Runs.Count);
-        return most;
+        (int fewest, int most) = (sets.Min(set => set.Runs.Count), sets.Max(set => set.Runs.Count));
+        return (fewest == most ? "" : FormattableString.Invariant($"{fewest}–")) + DivergenceText.Count(most, "seed");
     }
 }
 
@@ -99,14 +82,8 @@ public static class BinnedCurves
     {
         (ulong first, ulong last) = Range(sets);
         ulong width = ViewsPerPoint(sets);
-        var curves = new Curve[sets.Count];
-        for (int i = 0; i < curves.Length; i++)
-        {
-            curves[i] = new Curve(SetLabel.Of(sets[i].Name, sets[i].Runs),
-                Points(sets[i], first, last, width, unit, quantity));
-        }
-
-        return curves;
+        return [.. sets.Select(set =>
+            new Curve(SetLabel.Of(set.Name, set.Runs), Points(set, first, last, width, unit, quantity)))];
     }
 
     /// <summary>The bin width in views.</summary>
@@ -120,24 +97,14 @@ public static class BinnedCurves
         SetOfRuns set, ulong first, ulong last, ulong width, string unit, Func<ViewRow, double> quantity)
     {
         int bins = (int)((last - first) / width) + 1;
-        var means = new double[set.Runs.Count][];
-        for (int run = 0; run < means.Length; run++)
-        {
-            means[run] = BinMeans(set.Runs[run].Views.Rows, first, width, bins, quantity);
-        }
-
+        double[][] means = [.. set.Runs.Select(run => BinMeans(run.Views.Rows, first, width, bins, quantity))];
         var points = new List<CurvePoint>();
         for (int bin = 0; bin < bins; bin++)
         {
             // Stop the curve once most runs have ended, since a mean of the rest would have survivorship bias.
             ulong start = first + (ulong)bin * width;
             if (2 * set.Runs.Count(run => run.Views.Rows is [.., var end] && end.View >= start) < set.Runs.Count) break;
-            var measured = new List<double>();
-            foreach (double[] run in means)
-            {
-                if (!double.IsNaN(run[bin])) measured.Add(run[bin]);
-            }
-
+            double[] measured = [.. means.Select(run => run[bin]).Where(mean => !double.IsNaN(mean))];
             if (Estimate.OfMean(measured, unit) is not { } mean) continue;
             double centre = (double)((ulong)bin * width) + (width - 1) / 2.0;
             points.Add(new CurvePoint(centre, mean.Value, mean.Low, mean.High));
@@ -160,29 +127,14 @@ public static class BinnedCurves
             counts[bin]++;
         }
 
-        for (int bin = 0; bin < bins; bin++)
-        {
-            sums[bin] = counts[bin] == 0 ? double.NaN : sums[bin] / counts[bin];
-        }
-
-        return sums;
+        return [.. sums.Zip(counts, (sum, count) => count == 0 ? double.NaN : sum / count)];
     }
 
     private static (ulong First, ulong Last) Range(IReadOnlyList<SetOfRuns> sets)
     {
-        ulong first = ulong.MaxValue;
-        ulong last = 0;
-        foreach (SetOfRuns set in sets)
-        {
-            foreach (Measurement run in set.Runs)
-            {
-                if (run.Views.Rows.Count == 0) continue;
-                first = Math.Min(first, run.Views.Rows[0].View);
-                last = Math.Max(last, run.Views.Rows[^1].View);
-            }
-        }
-
-        return first > last ? (0, 0) : (first, last);
+        IReadOnlyList<ViewRow>[] runs =
+            [.. sets.SelectMany(set => set.Runs, (_, run) => run.Views.Rows).Where(rows => rows.Count > 0)];
+        return runs.Length == 0 ? (0, 0) : (runs.Min(rows => rows[0].View), runs.Max(rows => rows[^1].View));
     }
 }
 

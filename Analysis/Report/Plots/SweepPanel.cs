@@ -8,13 +8,8 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>A set's estimate in a sweep's panel.</summary>
 /// <param name="Series">The set's line, counted from 1 as in the HTML report.</param>
 /// <param name="Level">The set's stop on the horizontal axis.</param>
-/// <param name="Harms">The harms that any of its runs has.</param>
-internal sealed record SweepMark(int Series, int Level, IntervalEstimate Estimate, Harm[] Harms)
-{
-    public string Signs => Bounded.Sign(Estimate.Censoring).Trim() + string.Concat(Harms.Select(SignOf));
-
-    public static char SignOf(Harm harm) => "‡†§¶#*"[Harm.All.ToList().IndexOf(harm)];
-}
+/// <param name="Symptoms">Those that any of its runs has.</param>
+internal sealed record SweepMark(int Series, int Level, IntervalEstimate Estimate, SymptomKind[] Symptoms);
 
 /// <summary>One metric against a sweep's first factor, with its own axes.</summary>
 internal sealed record SweepPanel(string Title, string Metric, MetricAxis Values, IReadOnlyList<SweepMark> Marks)
@@ -26,7 +21,7 @@ internal sealed record SweepPanel(string Title, string Metric, MetricAxis Values
         PlotCanvas.Wrap(Metric, height).Length * PlotCanvas.LineHeight + Values.Labels.Max(PlotCanvas.WidthOf) + 26;
 
     /// <summary>Draws the marks in a box and the axes around it, and returns where the panel ends.</summary>
-    public double Draw(PlotCanvas canvas, PixelRect box, LevelAxis levels, int series)
+    public double Draw(PlotCanvas canvas, PixelRect box, LevelAxis levels, int series, SymptomSigns signs)
     {
         foreach ((int i, string label) in Values.Labels.Index())
         {
@@ -44,7 +39,7 @@ internal sealed record SweepPanel(string Title, string Metric, MetricAxis Values
 
         canvas.Line(box.Left, box.Top, box.Left, box.Bottom, Colors.Black, 2);
         canvas.Line(box.Left, box.Bottom, box.Right, box.Bottom, Colors.Black, 2);
-        DrawMarks(canvas, box, levels, series);
+        DrawMarks(canvas, box, levels, series, signs);
         return DrawLevels(canvas, box, levels);
     }
 
@@ -72,7 +67,7 @@ internal sealed record SweepPanel(string Title, string Metric, MetricAxis Values
             Alignment.UpperCenter);
     }
 
-    private void DrawMarks(PlotCanvas canvas, PixelRect box, LevelAxis levels, int series)
+    private void DrawMarks(PlotCanvas canvas, PixelRect box, LevelAxis levels, int series, SymptomSigns signs)
     {
         // A level's marks are offset, so that equal values stay visible.
         double nearest = levels.Places.Zip(levels.Places.Skip(1), (one, next) => next - one).DefaultIfEmpty(1).Min();
@@ -96,11 +91,10 @@ internal sealed record SweepPanel(string Title, string Metric, MetricAxis Values
         {
             (double x, double y) = At(mark);
             canvas.Mark(x, y, mark.Series, isHollow: mark.Estimate.Censoring is not Bound.None);
-            foreach ((int i, char sign) in mark.Signs.Index())
-            {
-                canvas.Write(sign.ToString(), x - 14, y - 12 - 20 * i, Alignment.LowerCenter).LabelFontColor =
-                    SetStyle.Of(mark.Series).Color;
-            }
+            Color color = SetStyle.Of(mark.Series).Color;
+            string all = Bounded.Sign(mark.Estimate.Censoring).Trim() + signs.Of(mark.Symptoms);
+            foreach ((int i, char sign) in all.Index())
+                canvas.Write(sign.ToString(), x - 14, y - 12 - 20 * i, Alignment.LowerCenter, color: color);
         }
 
         double? Up(double? value) => value is { } known ? Y(box, Values.PlaceOf(known)) : null;

@@ -15,15 +15,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
     private const int MostPanels = 24;
     private const double Edge = 24, Gap = 30, Across = Width - 2 * Edge;
 
-    public override int Height
-    {
-        get
-        {
-            EmbeddedFont.Register();
-            using Plot trial = new();
-            return Draw(new PlotCanvas(trial));
-        }
-    }
+    public override int Height => PlotCanvas.HeightOf(Draw);
 
     internal LevelAxis Axis => new(Arms.Select(arm => arm.Factors[0]), Columns);
 
@@ -133,7 +125,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
                let estimate = Limited(metric, arm.Set, condition) ?? Result.Find(metric, arm.Set, condition)?.Estimate
                where estimate is not null
                select new SweepMark(1 + Array.IndexOf(series, arm.Series), levels.IndexOf(arm.Factors[0]), estimate,
-                   [.. HarmsOf(metric, arm.Set, condition).Where(harm => !plotsHalts || harm != Harm.Halt)]),
+                   [.. SymptomSigns.KindsOf(SymptomLabel.Behind(Result, metric, arm.Set, condition))
+                       .Where(kind => !plotsHalts || kind is not SymptomKind.Halt)]),
         ];
     }
 
@@ -156,8 +149,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             yield return "A bar without a cap is open-ended.";
         if (marks.Any(mark => mark.Estimate is { Statistic: Statistic.Share, High: 0 }))
             yield return "A rate of 0 without a bar is 0 by construction.";
-        foreach (Harm harm in Harm.All.Intersect(marks.SelectMany(mark => mark.Harms)))
-            yield return $"{SweepMark.SignOf(harm)} The set {harm.Verb} in one or more runs.";
+        foreach (string signs in SignsOf(panels).Caption) yield return signs;
         string[] proposed = [.. Arms.Where(arm => !arm.IsInFlowGo && IsInFlowGo(arm.Series))
             .Select(arm => Named(arm.Factors)).Distinct(StringComparer.Ordinal)];
         if (proposed.Length > 0) yield return $"Not in flow-go: {string.Join("; ", proposed)}.";
@@ -167,14 +159,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             yield return Invariant($"These are the first {panels.Length} of {Rows.Length * Facets.Length} panels.");
     }
 
-    protected override Plot Draw(bool isSvg)
-    {
-        EmbeddedFont.Register();
-        Plot plot = new();
-        PlotCanvas canvas = new(plot);
-        canvas.Finish(Draw(canvas));
-        return plot;
-    }
+    protected override Plot Draw(bool isSvg) => PlotCanvas.Of(Draw);
 
     private static string Named(IEnumerable<FactorLevel> levels) =>
         string.Join(", ", levels.Select(level => $"{level.Label} {level.Text}"));
@@ -184,16 +169,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
     private bool IsInFlowGo(string series) =>
         Arms.Any(arm => arm.IsInFlowGo && arm.Series.Equals(series, StringComparison.Ordinal));
 
-    /// <summary>The harms of the runs behind a mark. A weighted sum has those of several conditions.</summary>
-    private IEnumerable<Harm> HarmsOf(string metric, string set, string condition)
-    {
-        IEnumerable<string> conditions = condition is JudgedThere.Calm && Digits.IsWeighted(Result, metric)
-            ? Result.Downtime!.Chances.Select(one => one.Condition)
-            : [condition];
-        return Harm.Of(Result.Samples.Where(sample => set.Equals(sample.Scope.Set, StringComparison.Ordinal)
-                && conditions.Contains(sample.Scope.Condition ?? Result.Conditions[0], StringComparer.Ordinal))
-            .SelectMany(sample => sample.Runs));
-    }
+    private static SymptomSigns SignsOf(SweepPanel[] panels) =>
+        new(panels.SelectMany(panel => panel.Marks).SelectMany(mark => mark.Symptoms));
 
     /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
     private IntervalEstimate? Limited(string metric, string set, string condition) => (
@@ -234,7 +211,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             {
                 PixelRect box = new((float)Left(column), (float)(Left(column) + width - margin),
                     (float)(top + height), (float)top);
-                y = Math.Max(y, panel.Draw(canvas, box, levels, Series.Length) + Gap);
+                y = Math.Max(y, panel.Draw(canvas, box, levels, Series.Length, SignsOf(panels)) + Gap);
             }
         }
 

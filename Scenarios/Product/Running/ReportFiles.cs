@@ -125,13 +125,13 @@ internal static class ReportFiles
             else reports.Delete("run.png", "run.svg");
         }
 
-        if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map));
+        if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map) { Result = outcome.Result });
         if (outcome.Result.HaltRisk?.Estimated is [_, ..])
             reports.Figure(HaltRiskSweep.Name, () => SweepPlot.OfHaltRisk(outcome.Result));
         if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
             reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });
         else if (outcome.Rates.Result?.Divergence is { } rates)
-            reports.Figure("divergence", () => new DivergencePlot(rates));
+            reports.Figure("divergence", () => new DivergencePlot(rates) { Runs = runs });
         if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
         if (outcome is { Map: null, On: { } on } && SweepPlot.Of(outcome.Result, PageReport.LevelsOf(on)) is { } sweep)
             reports.Figure("sweep", () => sweep with { Judged = judged });

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 
@@ -21,7 +22,7 @@ internal static class LiveJson
         ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } own ? own.Message : null),
         ["elsewhere"] = state.Elsewhere,
         ["progress"] = state.Progress.Share,
-        ["laterHalts"] = state.Progress.LaterHalts,
+        ["laterBroken"] = state.Progress.LaterBroken,
         ["seeds"] = state.Screen?.Seeds ?? 0,
         ["ofSeeds"] = state.Screen?.OfSeeds ?? 0,
         ["screen"] = state.ScreenRevision,
@@ -46,7 +47,8 @@ internal static class LiveJson
         ["tried"] = state.Tried,
         ["confirmations"] = state.Confirmations,
         ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
-        ["flags"] = ParameterControls.FlagsOf(draft.Scenario, draft.Now.Set),
+        ["flags"] = FlagWarning(state, draft.Now.Set.Name)
+            + ParameterControls.FlagsOf(draft.Scenario, draft.Now.Set),
         ["flagsOf"] = draft.Now.Own.Name,
         ["fileName"] = scenario.FileName,
         ["command"] = $"{CommandHint.Program} run {Quote.Argument(scenario.FileName)}"
@@ -55,6 +57,12 @@ internal static class LiveJson
                 : ""),
         ["needs"] = Texts(draft.Needs),
     };
+
+    /// <summary>A comment for each symptom of a set, so that its flags are never copied without them.</summary>
+    private static string FlagWarning(LiveState state, string set) =>
+        state is not { IsCurrent: true, Screen.Result: { } result } ? "" : string.Concat(
+            SymptomLabel.Primary(result.SymptomsOf(set))
+                .Select(one => $"# Warning: {SymptomText.InRuns(result, one)}\n"));
 
     private static JsonObject Control(LiveState state, LiveDraft draft, LiveControl control)
     {

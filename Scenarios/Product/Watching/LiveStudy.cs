@@ -26,9 +26,9 @@ internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds,
 
 /// <summary>Progress of a draft's runs.</summary>
 /// <param name="Share">The finished fraction of the uncached runs.</param>
-/// <param name="LaterHalts">Finished runs that halted or failed, and whose seed the displayed result does not include
-/// yet.</param>
-internal sealed record LiveProgress(double Share, int LaterHalts);
+/// <param name="LaterBroken">Finished runs that had symptoms or failed, and whose seed the displayed result does not
+/// include yet.</param>
+internal sealed record LiveProgress(double Share, int LaterBroken);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
 /// <remarks>A result always covers a prefix of the seeds, with all their sets and conditions. Taking runs as they
@@ -41,7 +41,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private readonly PlannedRun[][] seeds =
         [.. draft.Plan.GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray())];
     private readonly ConcurrentDictionary<RunKey, (RunRecord? Record, Failure? Failure)> finished = new();
-    private readonly ConcurrentBag<ulong> haltedSeeds = [];
+    private readonly ConcurrentBag<ulong> brokenSeeds = [];
     private int simulated;
     private int complete;
     private int shown;
@@ -58,7 +58,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         try
         {
-            // Load cached runs of later seeds too, so that their halts are counted at once.
+            // Load cached runs of later seeds too, so that their symptoms are counted at once.
             foreach (PlannedRun run in rest.TakeWhile(_ => news.CurrentCount == 0)) Load(run, cancel);
             while (shown < seeds.Length)
             {
@@ -67,7 +67,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
                 LiveScreen? screen = Evaluate();
                 HashSet<ulong> onScreen = [.. seeds.Take(shown).Select(runs => runs[0].Spec.Seed)];
                 double share = simulated / Math.Max(1.0, simulated + draft.Plan.Count - finished.Count);
-                show(new LiveProgress(share, haltedSeeds.Count(seed => !onScreen.Contains(seed))), screen);
+                show(new LiveProgress(share, brokenSeeds.Count(seed => !onScreen.Contains(seed))), screen);
                 if (isOver || shown == seeds.Length) break;
                 // Limit interim evaluation to 25 % of one core.
                 Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(begun), cancel)], cancel);
@@ -130,8 +130,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (record is null && failure is null) return false;
         if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsCourse: true);
         if (finished.TryAdd(run.Key, (record, failure))
-            && (record?.Measurement is not { ForkedSince: null } measured || Harm.Halt.IsIn(measured)))
-            haltedSeeds.Add(run.Spec.Seed);
+            && (record?.Measurement is not { } measured || Symptoms.Of([measured]).Count > 0))
+            brokenSeeds.Add(run.Spec.Seed);
         return true;
     }
 

@@ -37,7 +37,7 @@
  * @property {string | null} error
  * @property {string | null} elsewhere
  * @property {number} progress From 0 to 1.
- * @property {number} laterHalts
+ * @property {number} laterBroken
  * @property {number} seeds
  * @property {number} ofSeeds
  * @property {number} screen The revision of the latest result.
@@ -170,14 +170,15 @@ const statusOf = now => {
   if (!isConnected) return ['failed', 'flowsim watch has stopped. This is its last result.'];
   if (isSettled() && (!now.isValid || now.error))
     return ['failed', (now.error ? 'Stopped by an error.' : 'A value is invalid.') + (now.isCurrent ? '' : outdated)];
-  const halts = isSettled() && now.laterHalts > 0 ? ` ${count(now.laterHalts, 'more run')} halted or failed.` : '';
-  // In a study, a halt is a result, not a failure.
-  const pending = halts && !now.panel?.isStudy ? 'failed' : 'interim';
-  if (!isSettled() || !now.isCurrent) return [pending, `Simulating…${outdated}${halts}`];
+  const broken = isSettled() && now.laterBroken > 0
+    ? ` ${count(now.laterBroken, 'more run')} had symptoms or failed.` : '';
+  // In a study, a symptom is a result, not a failure.
+  const pending = broken && !now.panel?.isStudy ? 'failed' : 'interim';
+  if (!isSettled() || !now.isCurrent) return [pending, `Simulating…${outdated}${broken}`];
   const fresh = now.panel?.freshSeeds
     ? ` (confirmation ${now.panel.confirmations}, on fresh seeds ${now.panel.freshSeeds})` : '';
   const seeds = `${now.seeds} of ${count(now.ofSeeds, 'seed')}${fresh}`;
-  return now.seeds < now.ofSeeds ? [pending, `Interim: ${seeds}.${halts}`] : ['final', seeds];
+  return now.seeds < now.ofSeeds ? [pending, `Interim: ${seeds}.${broken}`] : ['final', seeds];
 };
 
 const showStatus = () => {

@@ -83,7 +83,7 @@ public sealed class FigureTests
         Measurement[] runs = Runs();
         runs[2] = runs[2] with { Halted = new Halt(SimTime.FromSeconds(40), null) };
         Assert.That(draw(runs).Curves.Select(curve => curve.Set),
-            Is.EqualTo(new[] { "one", "two (halted after 40 s in 1 of 2 runs)" }));
+            Is.EqualTo(new[] { "one", "two (halts 1/2)" }));
     }
 
     private static string Svg(CurvePlot figure)

@@ -50,11 +50,8 @@ public sealed class SweepPlotTests
         Assert.That(CaptionOf(exact with { High = null, Censoring = Bound.AtLeast }),
             Does.Contain("≥: a lower bound").And.Contain("open-ended"));
         Measurement run = StudyTests.Run("b", 1, 0.1);
-        foreach (Harm harm in Harm.All)
-        {
-            Assert.That(CaptionOf(exact, run, run with { Values = [new(harm.Metrics[0].Name, 1)] }),
-                Does.EndWith($"intervals. {SweepMark.SignOf(harm)} The set {harm.Verb} in one or more runs."));
-        }
+        Assert.That(CaptionOf(exact, run, run with { Health = new Health { Fallback = 100, Stuck = ["access-001"] } }),
+            Does.EndWith("intervals. In one or more runs: † epoch fallback mode; ‡ stuck nodes."));
     }
 
     [Long]

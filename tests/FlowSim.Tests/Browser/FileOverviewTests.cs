@@ -34,8 +34,8 @@ public sealed class FileOverviewTests
                 Does.Contain("  divergence in 1 of 1 run; verifiers stop; 2 of 6 execution nodes diverged"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
-            Assert.That(await report.Text("#more-answers"), order.Length == 3 ? Is.EqualTo("No check failed.")
-                : Does.Contain("scenarios: counted.").And.Contain("Nodes diverged in 1 of"));
+            Assert.That(await report.Text("#more-answers"),
+                Does.Match("symptoms in .*counted").And.Contain("Nodes diverged in 1 of"));
             Assert.That(await report.Texts(".scenarios .name"), Is.EqualTo(order));
             Assert.That(await report.Texts(".figure:has(svg)"), Has.Length.EqualTo(order.Length));
             Assert.That(await report.Texts(".scenarios .tag.minor"),

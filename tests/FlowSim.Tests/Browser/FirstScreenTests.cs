@@ -28,7 +28,7 @@ public sealed class FirstScreenTests
     {
         await using OpenReport report = await Open(kind);
         Assert.That(await report.Scrolling(), Is.Empty);
-        Assert.That(await report.Texts(".stat-value"), Has.Length.InRange(2, 3).And.None.Empty);
+        Assert.That(await report.Texts(".stat-value"), Has.Length.InRange(2, 4).And.None.Empty);
         Assert.That(await report.Texts(".axis-label"), Is.Not.Empty.And.None.Empty);
         Assert.That(await report.Value<double[]>("""
             [...document.querySelectorAll('#answer, .stat, svg.chart')].map(one => one.getBoundingClientRect().bottom)

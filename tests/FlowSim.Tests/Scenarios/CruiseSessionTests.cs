@@ -20,7 +20,7 @@ public sealed class CruiseSessionTests
         using LiveSession session = Open(Text);
         session.Set("target-view-time", "350ms");
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        JsonArray cards = KeyNumbers(screen);
+        JsonNode?[] cards = [.. KeyNumbers(screen).TakeLast(4)];
         Assert.That(screen.Result.KeyMetrics, Is.EqualTo(CruiseMetrics.All));
         Assert.That(cards.Select(card => (string?)card!["label"]), Is.EqualTo((string[])
             ["Schedule: candidate", "Median finality: candidate", "p99 finality: candidate", "Recovery: candidate"]));

@@ -1,0 +1,140 @@
+using FlowSim.Tests.Scenarios;
+using static FlowSim.Tests.Answers.DecisionTests;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>The HTML report opens on symptoms, and never on green cards or zeros by construction.</summary>
+public sealed class SymptomPageTests
+{
+    private const string P50 = "wait-to-finality-p50";
+
+    private static readonly Health Fallback = new() { Fallback = 100 };
+
+    [Test]
+    public void The_only_set_opens_on_its_symptom()
+    {
+        PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97 }));
+        KeyNumber first = page.Overview!.Numbers[0];
+        Assert.That((first.Tells, first.Value, first.Tone),
+            Is.EqualTo((SymptomKind.UnsealedTransactions, "10 of 10 runs", Tone.Bad)));
+        Assert.That(first.Label, Does.Contain("97%"));
+        Assert.That(page.Triage!.Labels.Select(label => label.Text),
+            Is.EqualTo(["unsealed transactions in 10 of 10 runs"]));
+        Assert.That(page.Triage.IsUnexpected);
+    }
+
+    [Test]
+    public void A_leader_with_a_symptom_is_green_nowhere()
+    {
+        PageScenario page = PageOf(Set("slow", (P50, 3)), Sick("fast", 2, Fallback));
+        Assert.That(page.Overview!.Numbers[0].Tells, Is.EqualTo(SymptomKind.EpochFallback));
+        Assert.That(Tones(page), Has.None.EqualTo(Tone.Good));
+        Assert.That(page.Places[0].Text, Does.EndWith("EFM 10/10").And.Not.Contain("best"));
+    }
+
+    [Test]
+    public void A_leader_without_symptoms_stays_green_and_the_rival_comes_last()
+    {
+        PageScenario page = PageOf(Sick("slow", 3, Fallback), Set("fast", (P50, 2)));
+        IReadOnlyList<KeyNumber> cards = page.Overview!.Numbers;
+        Assert.That((cards[0].Set, cards[0].Tone, page.Places[0].Text), Is.EqualTo(("fast", Tone.Good, "★ best")));
+        Assert.That((cards[^1].Tells, cards[^1].Note), Is.EqualTo((SymptomKind.EpochFallback, "slow")));
+        Assert.That(page.Triage!.IsUnexpected, Is.False);
+    }
+
+    [Test]
+    public void The_set_that_watch_edits_shows_its_symptoms_although_another_leads()
+    {
+        PageScenario page = About("candidate", Set("slow", (P50, 3)), Set("fast", (P50, 1)),
+            Sick("candidate", 2, Fallback));
+        Assert.That((page.Overview!.Numbers[0].Note, page.Overview.Numbers[1].Set, page.Overview.Numbers[1].Tone),
+            Is.EqualTo(("candidate", "candidate", Tone.Plain)));
+    }
+
+    [Test]
+    public void Symptoms_without_room_for_a_card_are_named_on_the_last()
+    {
+        Health many = Fallback with { UnverifiedSeals = 3, UnsealedShare = 0.5, Stuck = ["execution-001"] };
+        KeyNumber[] cards = [.. PageOf(Sick("alone", 3, many)).Overview!.Numbers.Where(one => one.Tells is not null)];
+        Assert.That(cards[^1].Note, Does.EndWith("stuck nodes"));
+    }
+
+    [Test]
+    public void A_graver_symptom_ranks_its_scenario_first() => Assert.That(
+        ((Health[])[new() { HasIncorrectSeal = true }, Fallback, new() { Stuck = ["a"] }, new()])
+            .Select(health => PageOf(Sick("alone", 3, health)).Triage!.Rank),
+        Is.Ordered.And.Unique);
+
+    [Long]
+    [TestCase("[protocol-version]")]
+    [TestCase("[hcu, protocol-version]")]
+    public void An_upgrade_in_which_no_node_can_diverge_opens_on_its_price(string strategies)
+    {
+        ScenarioResult result = Simulate.Yaml($$"""
+            format: 2
+            scenarios:
+              - name: safe
+                question: Is it safe?
+                profile: mainnet-2025
+                nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+                seeds: [1]
+                upgrade-study: { strategies: {{strategies}}, rollout: { over: 1m } }
+            """).Scenarios.Single();
+        var overview = Overview.Of(result, null, []);
+        Assert.That(overview.Numbers.Select(one => one.Label), Has.Some.Contain("pause").And.None.Contain("diverged"));
+        Assert.That(overview.Charts.OfType<Intervals>().Where(chart => chart.IsRates), Is.Empty);
+        Assert.That(overview.More.OfType<Intervals>().Where(chart => chart.IsRates), Has.One.Items);
+    }
+
+    [Test]
+    public void A_runbook_names_the_symptoms_of_its_plan_and_no_length_from_a_compressed_window()
+    {
+        Measurement run = Sick("base", 3, Fallback)[0];
+        SharedSymptom stall = new(SymptomKind.SealingStall, [new(SymptomKind.SealingStall, run, 240)], 1);
+        BriefOrder order = new(
+            Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
+            Playbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
+        Outcome[] planned = [new(order.Playbook.Rehearsals(order)[0], [run])];
+        Assert.That(new BriefSheet(order, planned, new Dictionary<string, Outcome>(StringComparer.Ordinal)).Warning,
+            Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
+        Assert.That(SymptomSentences.Under("If", [stall], order), Does.Contain("4 min"));
+        Assert.That(SymptomSentences.Under("If", [stall], order with { Window = SimDuration.FromSeconds(86_400) }),
+            Does.Contain("compressed").And.Not.Contain("4 min"));
+    }
+
+    [Test]
+    public void The_chosen_procedure_is_named_with_a_symptom_that_a_rival_lacks()
+    {
+        BriefOrder order = new(
+            Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
+            Playbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
+        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
+        ProcedureComparison compared = new(1,
+        [
+            new ProcedureRuns(all[0], Strain.Healthy, Set("slow", ("sealing-lost", 50))),
+            new ProcedureRuns(all[1], Strain.Healthy,
+                [.. Set("fast", ("sealing-lost", 10)).Select(run => run with { Health = Fallback })]),
+        ], IsShareKnown: true);
+        Assert.That(compared.Part.Answer, Does.Contain($"With '{all[1].Name}', the network entered epoch fallback mode")
+            .And.Contain($"unlike with '{all[0].Name}'"));
+    }
+
+    private static Measurement[] Sick(string set, double latency, Health health) =>
+        [.. Set(set, (P50, latency)).Select(run => run with { Health = health })];
+
+    private static PageScenario PageOf(params Measurement[][] sets) => About(null, sets);
+
+    private static PageScenario About(string? subject, params Measurement[][] sets)
+    {
+        JudgedStudy judged = Judged([P50], sets);
+        return new PageScenario("s", "?", [], null, judged.Study.Sets, new PageCommand("s.yaml", ""), [], null)
+        { Subject = subject }.With(SetEvaluation.Of(judged), judged);
+    }
+
+    private static IEnumerable<Tone> Tones(PageScenario page) =>
+    [
+        .. page.Overview!.Numbers.Select(one => one.Tone), .. page.Places.Select(one => one.Tone),
+        .. page.Overview.Charts.Concat(page.Pictures).OfType<Intervals>().SelectMany(chart => chart.Facets)
+            .SelectMany(facet => facet.Rows).Select(row => row.Tone),
+    ];
+}
