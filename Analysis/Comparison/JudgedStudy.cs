@@ -136,9 +136,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
-        (Family family, Family whole) = (FamilyOf(i => !IsAdded(i)), FamilyOf(_ => true));
+        Family[] families = [.. Enumerable.Range(0, 3).Select(release => FamilyOf(i => ReleaseOf(i) <= release))];
         JudgedMetric[] judged =
-            [.. metrics.Select((metric, i) => Judge(metric, differences[i], IsAdded(i) ? whole : family, criteria))];
+            [.. metrics.Select((metric, i) => Judge(metric, differences[i], families[ReleaseOf(i)], criteria))];
+        Family family = families[0];
         return new JudgedStudy(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
             SequentialTest.Fewest(family.LeastEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
@@ -148,7 +149,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             Criteria = criteria,
         };
 
-        bool IsAdded(int i) => i >= decisive && MetricCatalogue.After040.Contains(metrics[i].Metric);
+        // A metric takes no share of the error rate from those that were released before it.
+        int ReleaseOf(int i) => i < decisive ? 0 : MetricCatalogue.ReleasesAfter040(metrics[i].Metric);
 
         Family FamilyOf(Predicate<int> has) => new([.. differences.Where((_, i) => has(i))
             .Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);

@@ -135,8 +135,8 @@ internal static class Symptoms
     private static bool IsStall(Symptom one) => one.Kind is SymptomKind.Halt or SymptomKind.FinalizationStall
         or SymptomKind.ExecutionStall or SymptomKind.SealingStall or SymptomKind.CollectionStall;
 
-    private static Obstacle? CauseIn(Measurement run, Progression of) =>
-        run.Disruptions?.Where(one => one.Of == of).MaxBy(one => one.Held)?.Obstacle;
+    private static Obstacle? CauseIn(Measurement run, params Progression[] of) =>
+        run.Disruptions?.Where(one => of.Contains(one.Of)).MaxBy(one => one.Held)?.Obstacle;
 
     private static Symptom Unsealed(Measurement run, Health health, List<Symptom> graver)
     {
@@ -166,6 +166,7 @@ internal static class Symptoms
         return new Symptom(SymptomKind.NodesBehind, run, nodes.Max(node => node.Blocks))
         {
             Nodes = [.. nodes.OrderByDescending(node => node.Blocks).Select(node => node.Name)],
+            Cause = nodes.All(node => node.IsWithRole) ? CauseIn(run, Progression.Execution) : null,
             IsConsequence = own.Length == 0,
         };
     }

@@ -55,7 +55,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>The wait of the named node whose return removed an obstacle.</summary>
     private OperatorWait? Named(Disruption stall)
     {
-        if (stall.Of is Progression.Epochs
+        if (stall.Of is Progression.Epochs or Progression.Execution
             || stall.Obstacle.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff) return null;
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
             is Involvement.Offline or Involvement.StoppedByOperator or Involvement.Outdated).Select(node => node.Name)];

@@ -42,6 +42,10 @@ public static class MetricCatalogue
         .. CriticalChunks.Kind.Metrics, Recovery.Overshoot, BlockShares.Min, HealthObserver.Symptoms,
     ];
 
+    /// <summary>How many releases after 0.4.0 a metric was added: 0, 1 for 0.5.0, or 2.</summary>
+    internal static int ReleasesAfter040(MetricDefinition metric) =>
+        (After040.Contains(metric) ? 1 : 0) + (metric == HealthObserver.Symptoms ? 1 : 0);
+
     /// <summary>The first precondition for measuring a metric that the run lacks; null for none.</summary>
     public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
         [Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs])

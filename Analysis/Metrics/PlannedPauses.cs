@@ -26,7 +26,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
                 Stopped(node, drain.Boundary, at);
                 break;
             case Notice.Sporked when spec.Upgrade!.Strategy.Spork is { } spork && spork.At == at:
-                pauses.Add(new Pause(at, null, spork.Preparation));
+                pauses.Add(new Pause(at, null, Role.Execution, spork.Preparation));
                 break;
         }
     }
@@ -34,24 +34,26 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
     /// <summary>The budget of the pause that a stall belongs to; null for none.</summary>
     public PauseBudget? Of(Stall stall) => (
         from pause in pauses
-        where stall.Of is not Progression.Collection
-            && (pause.Boundary is null || stall.Of is not Progression.Finalization)
+        where pause.Stage == stall.Of || stall.Of.Follows(pause.Stage)
         let budget = BudgetOf(pause)
         where stall.Overlaps(new Outage(pause.At, pause.At + budget.Length))
         select (PauseBudget?)budget).FirstOrDefault();
 
     /// <summary>How much of a period was a planned pause.</summary>
-    public SimDuration Within(SimTime from, SimTime until) => pauses.Aggregate(SimDuration.Zero, (sum, pause) => sum
-        + SimDuration.Max(SimDuration.Zero,
-            SimTime.Min(until, pause.At + BudgetOf(pause).Length) - SimTime.Max(from, pause.At)));
+    public SimDuration Within(SimTime from, SimTime until) => Outage
+        .Union(pauses.Select(pause => new Outage(pause.At, pause.At + BudgetOf(pause).Length)))
+        .Aggregate(SimDuration.Zero, (sum, pause) => sum + SimDuration.Max(SimDuration.Zero,
+            SimTime.Min(until, pause.Until!.Value) - SimTime.Max(from, pause.From)));
 
-    /// <summary>Only the first stop at a height is planned. A node that returns with its old image stops there again.
+    /// <summary>Only a role's first stop at a height is planned. A node that returns with its old image stops again.
     /// </summary>
     private void Stopped(int node, Height boundary, SimTime at)
     {
-        if (spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade || spec.Nodes[node].Role is not Role.Execution
-            || pauses.Exists(pause => pause.Boundary == boundary)) return;
-        pauses.Add(new Pause(at, boundary, spec.Upgrade.Drain is { } drain ? drain.Window + drain.Grace : default));
+        Role role = spec.Nodes[node].Role;
+        if (spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade || role is not (Role.Execution or Role.Verification)
+            || pauses.Exists(pause => pause.Boundary == boundary && pause.Role == role)) return;
+        SimDuration window = spec.Upgrade.Drain is { } drain ? drain.Window + drain.Grace : SimDuration.Zero;
+        pauses.Add(new Pause(at, boundary, role, window));
     }
 
     private PauseBudget BudgetOf(Pause pause)
@@ -59,19 +61,30 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         const ulong Usual = Reactions.NineInTen;
         OperatorSpec operators = spec.Upgrade!.Operators;
         OfflinePeriod[] stops = [.. offline.All.Where(one => one.From >= pause.At && one.Cause is StopCause.Outdated
-            && spec.Nodes[one.Node].Role is Role.Execution).DistinctBy(one => one.Node)];
+            && spec.Nodes[one.Node].Role == pause.Role).DistinctBy(one => one.Node)];
         // Nodes whose image is on disk already only restart.
         bool isStaged = pause.Boundary is not null && stops.Length > 0
             && stops.All(one => OfflineNodes.KindOf(one) is WaitKind.Downtime);
-        SimDuration rest = pause.Lead + spec.Upgrade.StartUpAt(Usual) + offline.Loading(Usual)
-            + new SimDuration(RoleDowntime.Of(Role.Execution, operators.Migrations)?.Value(Usual) ?? 0);
-        (WaitKind kind, Quantiles wait) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(Role.Execution))
+        SimDuration rest = pause.Lead + spec.Upgrade.StartUpAt(Usual)
+            + (pause.Role is Role.Execution ? offline.Loading(Usual) : SimDuration.Zero)
+            + new SimDuration(RoleDowntime.Of(pause.Role, operators.Migrations)?.Value(Usual) ?? 0);
+        (WaitKind kind, Quantiles wait) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(pause.Role))
             : (WaitKind.SwapDelay, operators.SwapDelay);
         return new PauseBudget(kind, new SimDuration(wait.Value(Usual)), rest);
     }
 
     /// <summary>The beginning of a planned pause.</summary>
     /// <param name="Boundary">The height of an HCU; null for a spork.</param>
+    /// <param name="Role">The role that stops, or that is the last to be back.</param>
     /// <param name="Lead">What precedes the swap: a drain's window, or a spork's preparation.</param>
-    private sealed record Pause(SimTime At, Height? Boundary, SimDuration Lead);
+    private sealed record Pause(SimTime At, Height? Boundary, Role Role, SimDuration Lead)
+    {
+        /// <summary>The first stage that pauses.</summary>
+        public Progression Stage => (Boundary, Role) switch
+        {
+            (null, _) => Progression.Finalization,
+            (_, Role.Execution) => Progression.Execution,
+            _ => Progression.Sealing,
+        };
+    }
 }

@@ -27,9 +27,12 @@ internal static class SymptomFindings
 
     public static Occurrence Of(ScopedRuns sample, SharedSymptom symptom)
     {
-        HashSet<RunKey> runs = [.. symptom.Each.Select(one => one.Run.Key)];
-        Occurrence found =
-            new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns)) { IsIn = run => runs.Contains(run.Key) };
+        ILookup<RunKey, Obstacle?> causes = symptom.Each.ToLookup(one => one.Run.Key, one => one.Cause);
+        Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns))
+        {
+            IsIn = run => causes.Contains(run.Key),
+            CauseIn = symptom.Each.Any(one => one.Cause is not null) ? run => causes[run.Key].First() : null,
+        };
         (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
         return symptom.Kind switch

@@ -70,6 +70,8 @@ internal sealed class ChangeTests
             ? Standstill.Longer(waits)
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.Known.Append(SafetyMeasure.HaltedAtEnd)
+            .Where(metric => metric != HealthObserver.Symptoms
+                || criteria.Decides.Contains(metric.Name, StringComparer.Ordinal))
             .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
         // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
         // first one that the baseline contains.

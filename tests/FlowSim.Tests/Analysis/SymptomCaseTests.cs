@@ -21,6 +21,7 @@ public sealed class SymptomCaseTests
             "faults: [ { slow-node: { factor: 100 }, of: { role: execution }, during: 70s.. } ]")).Single();
         Assert.That(only.Kind, Is.EqualTo(UnsealedTransactions));
         Assert.That(only.Worst.Size!.Value.Value, Is.InRange(0.7, 0.9));
+        Assert.That(only.Worst.Cause?.Cause, Is.EqualTo(StallCause.SlowExecution));
     }
 
     [TestCase(UnsealedTransactions, Faster, "processing: { execute-block: 600ms }")]

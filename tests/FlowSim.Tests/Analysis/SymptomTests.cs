@@ -124,6 +124,29 @@ public sealed class SymptomTests
     }
 
     [Test]
+    public void The_count_of_symptoms_changes_no_other_p_value()
+    {
+        Assert.That(PValues(isCounted: true), Is.EqualTo(PValues(isCounted: false)).And.Some.LessThan(1));
+
+        static double[] PValues(bool isCounted)
+        {
+            Measurement[] runs =
+            [
+                .. from set in Enumerable.Range(0, 2)
+                   from seed in Enumerable.Range(1, 20)
+                   let run = With(new Health { Stuck = set == 1 && seed > 3 ? ["access-001"] : [] }) with
+                   {
+                       Key = new RunKey("made-up", set == 0 ? "a" : "b", (ulong)seed),
+                       Values = [new("collection-outage", set * (60 + seed))],
+                   }
+                   select isCounted ? Symptoms.Counted(run, null) : run,
+            ];
+            return [.. JudgedStudy.Of(runs, Criteria.Usual).Metrics.Single(one => one.Metric == CollectionWatch.Longest)
+                .Others.Select(one => one.AdjustedP)];
+        }
+    }
+
+    [Test]
     public void Every_kind_has_a_finding() => Assert.That(
         Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct(StringComparer.Ordinal),
         Is.SubsetOf(FindingCatalogue.All.Select(rule => rule.Code)));
