@@ -81,7 +81,7 @@ public static class TuneAnswer
 public static class MapAnswer
 {
     /// <summary>The first sentence of the map's statement.</summary>
-    public static string Of(MapStudy map) => MapText.Of(MapResult.Of(map)).Answer;
+    public static string Of(MapStudy map) => MapText.Answer(MapResult.Of(map));
 }
 
 /// <summary>The table of a sensitivity analysis.</summary>

@@ -91,6 +91,10 @@ public sealed record ScenarioResult
     /// <summary>The conclusion that opens the reports, for people. Its wording may change.</summary>
     public string Answer { get; init; } = "";
 
+    /// <summary>Every sentence of the summary, with its topic and rank.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<AnswerClaim> Claims { get; init; } = [];
+
     /// <summary>The size of the network.</summary>
     public required int Nodes { get; init; }
 
@@ -272,6 +276,9 @@ public sealed record ScenarioResult
     /// <summary>The sets that finalize on a QC without broadcasting it, so only the next leader gains.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> SetsWithLeaderOnlyFinality { get; init; } = [];
+
+    /// <summary>Each set's level of each swept factor.</summary>
+    internal IReadOnlyList<(string Set, FactorLevel Level)> Levels { get; init; } = [];
 
     /// <summary>A sentence on the assumptions that set a study's rates; null without a study.</summary>
     internal string? Premise { get; init; }

@@ -18,14 +18,22 @@ internal static class SetSymptoms
             orderby symptom.Kind
             select new ScopedSymptom(sample.Scope, symptom);
 
-        /// <summary>Whether every set has this kind of symptom under the same condition.</summary>
+        /// <summary>Whether every set has this kind of symptom under the same condition, over half as often and over
+        /// half as badly.</summary>
         public bool AllSetsHave(ScopedSymptom symptom) => result.Samples
             .Where(rival => rival.Scope with { Set = null } == symptom.Scope with { Set = null })
-            .All(rival => rival.Symptoms.Any(one => one.Kind == symptom.Symptom.Kind));
+            .All(rival => rival.Symptoms.Any(one => Rivals(one, symptom.Symptom)));
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
             result.SymptomsOf(set).Where(one => !result.AllSetsHave(one));
+
+        /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
+        public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any();
     }
+
+    private static bool Rivals(SharedSymptom one, SharedSymptom other) => one.Kind == other.Kind
+        && 2L * one.Each.Count * other.OfRuns > (long)other.Each.Count * one.OfRuns
+        && !(2 * one.Worst.Size?.Magnitude.High < other.Worst.Size?.Magnitude.Value);
 }

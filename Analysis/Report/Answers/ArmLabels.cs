@@ -43,6 +43,7 @@ internal sealed class ArmLabels
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {
         Sets = Of(result.Sets),
+        Levels = [.. result.Levels.Select(one => (Of(one.Set), one.Level))],
         SetsWithRules = Of(result.SetsWithRules),
         SetsWithLeaderOnlyFinality = Of(result.SetsWithLeaderOnlyFinality),
         RuleRollouts = result.RuleRollouts?.Select(one => one with { Set = Of(one.Set) }).ToArray(),

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -15,30 +13,27 @@ public static class ResultText
     {
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
-        Diagnostic[] diagnostics = FindingCatalogue.Of(labelled, isShort);
-        Statement statement = Body(labelled, isShort);
-        // The report's conclusion may be quoted alone, so mark each set in it that flow-go lacks.
-        if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
-        statement = statement.WithHaltRisk(labelled).WithOutages(labelled).WithRules(labelled).WithOverrides(labelled);
+        Statement statement =
+            Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled, isShort), isShort);
         return statement with
         {
-            Answer = WithHarms(labelled, statement, Qualified(labelled, statement.Answer, diagnostics)),
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
             Tables = new SetDescriptions(result).Noted(statement.Tables),
-            Notes = [.. statement.Notes, .. EstimateText.Notes(labelled)],
-            Details = [.. statement.Details, .. EstimateText.Deciding(labelled),
-                .. JoinerText.Lines(result.Joiners ?? []),
-                .. ResultTables.IsAboutTransactions(result) ? [ResultTables.TwoClocks] : (string[])[]],
-            Minor = [.. statement.Minor, .. EstimateText.Deciding(labelled), ResultTables.TwoClocks,
-                .. JoinerText.Lines(result.Joiners?.Where(one => !JoinerText.IsFarOff(one)) ?? [])],
-            Diagnostics = diagnostics,
         };
     }
 
     /// <summary>A copy of the result with its conclusion, findings and qualifiers filled in.</summary>
-    public static ScenarioResult WithAnswer(ScenarioResult result) =>
-        Qualification.Applied(result) with { Answer = Of(result).Answer, Findings = FindingsOf(result) };
+    public static ScenarioResult WithAnswer(ScenarioResult result)
+    {
+        (Statement statement, ArmLabels labels) = (Of(result), new(result));
+        return Qualification.Applied(result) with
+        {
+            Answer = statement.Answer,
+            Claims = [.. statement.Claims.Select(one => one with { Sets = [.. one.Sets.Select(labels.SetOf)!] })],
+            Findings = FindingsOf(result),
+        };
+    }
 
     /// <summary>A result's findings, most severe first.</summary>
     public static IReadOnlyList<ResultFinding> FindingsOf(ScenarioResult result)
@@ -85,86 +80,18 @@ public static class ResultText
         Sets = sets,
     };
 
-    /// <summary>
-    /// Appends caveats to the report's conclusion: a single set's longest outage, features that flow-go lacks, and bias
-    /// from time compression.
-    /// </summary>
-    private static string Qualified(ScenarioResult result, string answer, Diagnostic[] diagnostics)
+    private static string Size(ScenarioResult result)
     {
-        if (answer.Length == 0 || result.Runs == 0) return answer;
-        if (result is { Sets.Count: 1, RareCause: null } && !result.Problems.Any(problem => problem.IsHalt)
-            && diagnostics.FirstOrDefault(one => one.Code is RunFindings.Outage)?.Occurrences
-                .MaxBy(one => one.Evidence.Value) is { } longest)
+        string nodes = result switch
         {
-            answer = $"{answer.TrimEnd('.')}; {HaltFindings.Stalled([longest])}"
-                + $"{FindingText.Where(result, longest.Scope)}.";
-        }
-
-        if (result is { Sets: [var only], RareCause: null } && !result.IsInFlowGo(only)
-            && !answer.Contains(ArmLabels.NotInFlowGo, StringComparison.Ordinal))
-            answer = $"{answer.TrimEnd('.')}{ArmLabels.NotInFlowGo}.";
-        bool isBiased = result.TimeCompression is { } compression && (compression.ExceedsRule
-            || (result.Divergence is { } rates && ImpactText.Leads(rates))
-            || result.PrimaryMetrics.Any(metric => Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
-        return isBiased ? $"{answer} Compression may bias this." : answer;
-    }
-
-    /// <summary>Adds the harms of the favoured sets to a conclusion. A single set's answer reports its own halts.
-    /// </summary>
-    private static string WithHarms(ScenarioResult result, Statement statement, string answer)
-    {
-        bool isSingle = result is { Sets.Count: 1, RareCause: null, Map: null, Limitations: null };
-        return HarmText.Added(answer, result, isSingle ? result.Sets : statement.Favoured, (harm, scope) =>
-            harm == Harm.Halt && (statement.TellsHalts ? scope.Condition is null : isSingle));
-    }
-
-    private static Statement Body(ScenarioResult result, bool isShort)
-    {
-        if (result is { PlannedRuns: 0, Sensitivity.Inputs: { } inputs }) return InputStatement.Of(result, inputs);
-        if (result.Runs == 0) return new Statement("No run has a result.");
-        if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
-            return new Statement("These runs have no answer without their scenario file.");
-        if (result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null })
-            return new ArmText(result).Of(isShort);
-        Statement own = result switch
-        {
-            { RareCause: { } risks } => RareCauseText.Of(risks, isShort),
-            { Limitations: { } table } => LimitationsText.Of(result, table, isShort),
-            { Map: { } map } => MapText.Of(map),
-            { Tune: { } tune } => new TuneText(result, tune).Of(isShort),
-            { Sensitivity: { } sensitivity } => SensitivityStatement.Of(result, sensitivity, isShort),
-            { Robustness: { } robustness } => RobustnessStatement.Of(result, robustness, isShort),
-            { Estimates.Count: 0 } => new Statement("") { Tables = ScoreTables(result.Scoreboard) },
-            { Committees: { } committees } => new CommitteeText(result, committees).Of(isShort),
-            { Sets.Count: 1 } => SingleSetText.Of(result),
-            _ => DecisionText.Of(result, isShort),
+            { Committees: { } all } => Invariant(
+                $"{all.Min(one => one.ConsensusNodes)} to {all.Max(one => one.ConsensusNodes)} consensus nodes, "),
+            { Nodes: > 0 } => Invariant($"{result.Nodes} nodes, "),
+            _ => "",
         };
-        if (result.Divergence is not { } divergence) return own;
-        Statement rates = DivergenceAnswer.Of(divergence).WithImpact(divergence);
-        if (!AsksForDivergence(result)) return own.Then(rates);
-        if (result.Scoreboard.Count > 0) rates = rates with { Key = own.Tables[0] };
-        return rates.Then(
-            own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [], Caveats = [] });
+        string set = result.Kind is StudyKind.Map or StudyKind.Grid ? "cell" : "set";
+        return nodes + (result.Sets.Count > 1 ? $"{Count(result.Sets.Count, set)} x " : "")
+            + (result.Conditions.Count > 1 ? $"{Count(result.Conditions.Count, "condition")} x " : "")
+            + Count(result.Seeds, "seed");
     }
-
-    private static string Size(ScenarioResult result) =>
-        (result.Committees is { } all ? Invariant($"{all.Min(one => one.ConsensusNodes)} to ")
-            + Invariant($"{all.Max(one => one.ConsensusNodes)} consensus nodes, ")
-            : result.Nodes > 0 ? Invariant($"{result.Nodes} nodes, ") : "")
-        + (result.Sets.Count > 1
-            ? $"{Count(result.Sets.Count, result.Kind is StudyKind.Map or StudyKind.Grid ? "cell" : "set")} x "
-            : "")
-        + (result.Conditions.Count > 1 ? $"{Count(result.Conditions.Count, "condition")} x " : "")
-        + Count(result.Seeds, "seed");
-
-    private static SummaryTable[] ScoreTables(IReadOnlyList<ScoreResult> scores) => scores.Count == 0 ? [] :
-    [
-        new SummaryTable("Seeds that meet each criterion",
-            ["", .. scores.Select(score => score.Strategy).Distinct(StringComparer.Ordinal)],
-            [
-                .. scores.GroupBy(score => score.Criterion, StringComparer.Ordinal).Select(criterion => (string[])
-                    [criterion.Key, .. criterion.Select(score =>
-                        Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
-            ], []),
-    ];
 }

@@ -3,10 +3,19 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A result's summary in words and tables, in the order in which every format shows them.</summary>
-/// <param name="Answer">The report's conclusion in about 25 words; empty if no run has a result.</param>
+/// <param name="Answer">The symptoms of the only or leading set, then the conclusion and its qualifiers.</param>
 public sealed record Statement(string Answer)
 {
     internal const int MostWords = 25;
+
+    /// <summary>Every sentence. The other properties are views of this list.</summary>
+    internal IReadOnlyList<AnswerClaim> Claims { get; init; } = [new(Topic.Study, ClaimRank.Conclusion, Answer)];
+
+    public string Answer
+    {
+        get => string.Join(' ', At(ClaimRank.Symptom, ClaimRank.Conclusion, ClaimRank.Qualifier));
+        init => Claims = Replaced([value], ClaimRank.Conclusion, ClaimRank.Symptom, ClaimRank.Qualifier);
+    }
 
     /// <summary>The scenario and its question.</summary>
     public string Title { get; init; } = "";
@@ -22,38 +31,45 @@ public sealed record Statement(string Answer)
     }
 
     /// <summary>The findings, most severe first.</summary>
-    internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
+    internal IReadOnlyList<Diagnostic> Diagnostics { get; init => field = Untold = value; } = [];
 
-    /// <summary>The sets that the conclusion speaks well of. Their harms are added to its first sentence.</summary>
-    internal IReadOnlyList<string> Favoured { get; init; } = [];
+    /// <summary>The findings behind the claims of rank <see cref="ClaimRank.Symptom"/>.</summary>
+    internal IReadOnlyList<Diagnostic> Symptoms { get; init; } = [];
 
-    /// <summary>Whether the conclusion already reports the halts of the base case.</summary>
-    internal bool TellsHalts { get; init; }
+    /// <summary>The findings without the symptoms that precede the conclusion.</summary>
+    internal IReadOnlyList<Diagnostic> Untold { get; init; } = [];
+
+    /// <summary>The conclusion with its qualifiers, without the symptoms before it.</summary>
+    internal string Conclusion => string.Join(' ', At(ClaimRank.Conclusion, ClaimRank.Qualifier));
+
+    /// <summary>The sets that the conclusion speaks well of.</summary>
+    internal IReadOnlyList<string> Favoured => [.. Of(ClaimRank.Conclusion).SelectMany(claim => claim.Sets)];
 
     /// <summary>Sentences that complete the report's conclusion.</summary>
-    public IReadOnlyList<string> Details { get; init; } = [];
-
-    /// <summary>The details that only the full summary has, as they concern methods or repeat the key table.</summary>
-    internal IReadOnlyList<string> Minor { get; init; } = [];
-
-    /// <summary>The notes and drawbacks that limit the conclusion, which the short answer keeps.</summary>
-    internal IReadOnlyList<string> Caveats { get; init; } = [];
+    public IReadOnlyList<string> Details
+    {
+        get => At(ClaimRank.Detail, ClaimRank.Minor);
+        init => Claims = Replaced(value, ClaimRank.Detail, ClaimRank.Minor);
+    }
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
     internal SummaryTable? Key { get; init; }
 
-    /// <summary>
-    /// Sentences on what changing flow-go would gain, shown even in short output; null if not applicable.
-    /// </summary>
-    internal IReadOnlyList<string>? Changes { get; init; }
-
     /// <summary>Trade-offs of the report's conclusion, each naming its set.</summary>
-    public IReadOnlyList<string> Drawbacks { get; init; } = [];
+    public IReadOnlyList<string> Drawbacks
+    {
+        get => At(ClaimRank.Drawback);
+        init => Claims = Replaced(value, ClaimRank.Drawback);
+    }
 
     /// <summary>Caveats about the evidence.</summary>
-    public IReadOnlyList<string> Notes { get; init; } = [];
+    public IReadOnlyList<string> Notes
+    {
+        get => At(ClaimRank.Caveat, ClaimRank.Note);
+        init => Claims = Replaced(value, ClaimRank.Note, ClaimRank.Caveat);
+    }
 
     /// <summary>The first wording with at most 25 words, or else the last.</summary>
     /// <remarks>A shorter wording may drop amounts. It must keep every condition and bound.</remarks>
@@ -62,19 +78,13 @@ public sealed record Statement(string Answer)
 
     internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
 
-    /// <summary>Adds a note that limits the conclusion, which every format keeps.</summary>
-    internal Statement WithCaveat(string note) => this with { Caveats = [.. Caveats, note], Notes = [.. Notes, note] };
+    internal IEnumerable<AnswerClaim> Of(params ClaimRank[] ranks) => Claims.Where(one => ranks.Contains(one.Rank));
 
-    /// <summary>Appends a second summary, whose conclusion becomes a detail sentence.</summary>
-    internal Statement Then(Statement next) => this with
-    {
-        Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],
-        Minor = [.. Minor, .. next.Minor],
-        Caveats = [.. Caveats, .. next.Caveats],
-        Tables = [.. Tables, .. next.Tables],
-        Drawbacks = [.. Drawbacks, .. next.Drawbacks],
-        Notes = [.. Notes, .. next.Notes],
-    };
+    internal string[] At(params ClaimRank[] ranks) => [.. Of(ranks).Select(one => one.Sentence)];
+
+    /// <summary>The claims with other sentences for some ranks. The new ones get the first rank.</summary>
+    private AnswerClaim[] Replaced(IEnumerable<string> sentences, params ClaimRank[] ranks) =>
+        [.. Claims.Except(Of(ranks)), .. sentences.Select(text => new AnswerClaim(Topic.Study, ranks[0], text))];
 }
 
 /// <summary>The emphasis of a piece of text, which terminals show as colour.</summary>

@@ -63,33 +63,28 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
     /// <summary>The printed line, such as <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
     public string Line => Code.Length == 0 ? Text : $"{Kind}: {Text} [{Code}]";
 
-    /// <summary>The text without the counts of runs; null if they cannot be left out.</summary>
-    public string? Uncounted { get; private init; }
-
-    public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort)
-    {
-        string causes = AffectedRuns.CauseSentence(rule.Code, found);
-        string whole = rule.Say(new FindingText(result, found, isShort));
-        string rest = rule.Say(new FindingText(result, found, isShort) { IsCounted = true });
-        return new(rule.Code, found.Any(one => one.IsInAnswer) ? FindingSeverity.Note : rule.Severity, whole + causes)
+    public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) =>
+        new(rule.Code, found.Any(one => one.IsInAnswer) ? FindingSeverity.Note : rule.Severity,
+            rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule.Code, found))
         {
             Concern = rule.Concern,
             Occurrences = found,
-            Uncounted = rest.Equals(whole, StringComparison.Ordinal) ? null : rest + causes,
         };
-    }
+
+    /// <summary>The same finding, for some of its occurrences.</summary>
+    public Diagnostic Of(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
+
+    private FindingRule Rule => FindingCatalogue.All.First(rule => rule.Code.Equals(Code, StringComparison.Ordinal));
 
     /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="setOf">Maps a label to its set.</param>
     public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
-        from rule in FindingCatalogue.All
-        where rule.Code.Equals(Code, StringComparison.Ordinal)
         from one in Occurrences
         select new ResultFinding(Code, Severity, one.Scope with { Set = setOf(one.Scope.Set) }, one.Evidence)
         {
             Status = one.Status,
-            Message = rule.Say(new FindingText(result, [one], isShort: false)),
+            Message = Rule.Say(new FindingText(result, [one], isShort: false)),
             Example = one.Keys is [var first, ..] ? first : null,
             Causes = AffectedRuns.Causes(Code, one),
         };

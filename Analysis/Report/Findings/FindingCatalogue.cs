@@ -69,7 +69,8 @@ public static class FindingCatalogue
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },
-        new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule, HarmFindings.SayOffSchedule,
+        new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
+            text => text.InRuns("The target view time was not held"),
             "Cruise control is saturated and still [loses ground](../read-results.md#harms), so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
             + "runs end off schedule by over 10% of their length (`value`), and do not recover."),

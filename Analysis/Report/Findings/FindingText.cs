@@ -15,41 +15,35 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
-    /// <summary>Whether a table counts the affected runs, so that <see cref="InRuns"/> leaves them out.</summary>
-    public bool IsCounted { get; init; }
-
-    public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort) { IsCounted = IsCounted };
+    public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
 
     /// <summary>
     /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
     /// </summary>
     public string InRuns(string lead, string? advice = null) =>
-        (IsCounted ? lead.TrimEnd(',') + Parenthesized(Example()) : $"{lead} {Places()}")
-        + (advice is null ? "." : $"; {advice}.");
-
-    /// <summary>The affected runs in a few words: <c>hcu: 4/15 runs, rolling: 2/15 runs, 3 more</c>.</summary>
-    public string Shares() => string.Join(", ", all.OrderByDescending(Gravity).Take(MostNamed - 1).Select(one =>
-            Invariant($"{Scope(one)}: {one.Evidence.Runs}/{one.Evidence.OfRuns} runs")))
-        + (all.Count < MostNamed ? "" : Invariant($", {all.Count - MostNamed + 1} more"));
-
-    /// <summary>The detail that all occurrences share, or else that of the most affected set; null for none.</summary>
-    private string? Example() => all.Where(one => one.Detail is not null).MaxBy(Gravity) is not { } worst ? null
-        : all.All(one => string.Equals(one.Detail, worst.Detail, StringComparison.Ordinal)) ? worst.Detail
-        : $"{Scope(worst)}: {worst.Detail}";
+        $"{lead} {Places()}" + (advice is null ? "." : $"; {advice}.");
 
     /// <summary>Where and when the finding occurred. A detail that all occurrences share is given once.</summary>
     public string Places()
     {
         bool isShared = all.Select(one => one.Detail).Distinct(StringComparer.Ordinal).Count() == 1;
-        Occurrence[] named = !isShort || all.Count <= MostNamed ? [.. all]
-            : [.. all.OrderByDescending(one => (double?)one.Evidence.Runs / one.Evidence.OfRuns).Take(MostNamed - 1)];
-        string[] places =
-        [
-            .. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail))),
-            .. named.Length == all.Count ? (string[])[]
-                : [Invariant($"in {all.Count - named.Length} more {(IsBySet ? "sets" : "sets or conditions")}")],
-        ];
-        return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");
+        if (!isShort || all.Count <= MostNamed)
+        {
+            return Joined(all.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail))), "and")
+                + When() + (isShared ? Parenthesized(all[0].Detail) : "");
+        }
+
+        Occurrence worst = all.MaxBy(one =>
+            ((double?)one.Evidence.Runs / one.Evidence.OfRuns, Math.Abs(one.Evidence.Value ?? 0)))!;
+        // Strata have different weights, so their runs cannot be pooled.
+        if (result.RareCause is not null)
+        {
+            return Runs(result, worst) + Parenthesized(worst.Detail)
+                + Invariant($" and in {all.Count - 1} more sets or strata") + When();
+        }
+
+        return Pooled() + When() + Parenthesized(isShared || worst.Detail is null ? worst.Detail
+            : $"{(NameOf(result, worst) + Where(result, worst.Scope)).TrimStart()}: {worst.Detail}");
     }
 
     /// <summary>Joins occurrences whose details are full sentences.</summary>
@@ -83,12 +77,35 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
             ? text
             : null;
 
-    private bool IsBySet => all.All(one => one.Scope is { Condition: null, Stratum: null });
+    /// <summary>The runs of many occurrences together: <c>in 9 of 30 runs with timeout=4s under condition 'a'</c>.
+    /// </summary>
+    private string Pooled()
+    {
+        HashSet<string?> sets = [.. all.Select(one => one.Scope.Set)];
+        HashSet<string?> conditions = [.. all.Select(one => result.AsSampled(one.Scope).Condition)];
+        int runs = Math.Max(all.Sum(one => one.Evidence.OfRuns ?? 0), result.Samples
+            .Where(one => sets.Contains(one.Scope.Set) && conditions.Contains(one.Scope.Condition))
+            .Sum(one => one.Runs.Count));
+        return Invariant($"in {all.Sum(one => one.Evidence.Runs)} of {runs} runs") + Who(sets) + conditions switch
+        {
+            { Count: 1 } => Where(result, all[0].Scope),
+            _ when conditions.Count == result.Conditions.Count && result.Sensitivity is null => "",
+            { Count: > MostNamed } => Invariant($" under {conditions.Count} conditions or variants"),
+            _ => " under " + Joined(all.Select(one => one.Scope.Condition is { } name ? $"'{name}'" : "the base case")
+                .Distinct(StringComparer.Ordinal), "and"),
+        };
+    }
 
-    private string Scope(Occurrence one) => (NameOf(result, one) + Where(result, one.Scope)).TrimStart();
-
-    private static (double?, double) Gravity(Occurrence one) =>
-        ((double?)one.Evidence.Runs / one.Evidence.OfRuns, Math.Abs(one.Evidence.Value ?? 0));
+    /// <summary>Names some sets, by the level of a swept factor if exactly they have it.</summary>
+    private string Who(HashSet<string?> sets)
+    {
+        if (sets.Count == result.Sets.Count) return sets.Count > 1 ? " of all sets" : "";
+        if (sets.Count > 1 && result.Levels.GroupBy(one => one.Level, one => one.Set)
+            .FirstOrDefault(level => sets.SetEquals(level)) is { Key: var shared })
+            return $" with {shared.Factor}={shared.Text}";
+        return sets.Count > MostNamed ? $" of {Count(sets.Count, "set")}"
+            : $" of {Joined(all.Select(one => NameOf(result, one)!).Distinct(StringComparer.Ordinal), "and")}";
+    }
 
     private static string Parenthesized(string? detail) => detail is null ? "" : $" ({detail})";
 

@@ -38,14 +38,6 @@ internal static class HarmFindings
         where drift is not null || !found.Symptom.IsConsequence
         select drift is { } mean ? Drifting(found.Sample, mean) : Unrecovered(found.Sample, found.Symptom);
 
-    /// <summary>Leaves out the drift if a table's schedule has it.</summary>
-    public static string SayOffSchedule(FindingText text) =>
-        text.IsCounted && text.Result.KeyMetrics.Contains(ScheduleDrift.Drift.Name, StringComparer.Ordinal)
-            ? text.Of(text.All.Select(one => one.Evidence.Value is null ? one : one with { Detail = null })).InRuns(
-                DivergenceText.Joined(text.All.Select(one => one.Scope.Set!).Distinct(StringComparer.Ordinal), "and")
-                + " did not hold the target view time")
-            : text.InRuns("The target view time was not held");
-
     /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
     public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
         2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;

@@ -23,6 +23,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal PageWarnings? Warnings { get; init; }
 
+    /// <summary>The first of <see cref="Answer"/> without the symptoms, which <see cref="Warnings"/> has.</summary>
+    [JsonInclude]
+    internal string? Conclusion { get; init; }
+
     /// <summary>
     /// The set that the key numbers of a comparison describe; null for the one that the report's conclusion names.
     /// </summary>
@@ -75,7 +79,8 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         {
             IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
-            Warnings = PageWarnings.Of(FirstScreen.Of(statement.Diagnostics)),
+            Warnings = PageWarnings.Of(statement),
+            Conclusion = statement.Conclusion,
             Triage = Triage.Of(result, statement.Diagnostics, leading),
             Remarks = ShortAnswer.Remarks(result, statement),
             Answer = [statement.Answer, .. statement.Details],
@@ -122,13 +127,21 @@ internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, 
 /// <param name="More">How many further warnings the details list.</param>
 internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<string> First, int More)
 {
-    /// <summary>The worst run behind each error, and then each warning; null if it is not about single runs.</summary>
+    /// <summary>The symptoms of the only or leading set, shown between the errors and the conclusion.</summary>
+    public IReadOnlyList<string> Symptoms { get; private init; } = [];
+
+    /// <summary>The worst run behind each error, symptom and warning; null if it is not about single runs.</summary>
     public IReadOnlyList<RunKey?> Runs { get; private init; } = [];
 
-    public static PageWarnings Of(FirstScreen screen) =>
-        new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)], screen.MoreWarnings)
+    public static PageWarnings Of(Statement statement)
+    {
+        var screen = FirstScreen.Of(statement.Untold);
+        IEnumerable<Diagnostic> all = [.. screen.Errors, .. statement.Symptoms, .. screen.First];
+        return new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)],
+            screen.MoreWarnings)
         {
-            Runs = [.. screen.Errors.Concat(screen.First)
-                .Select(one => one.Occurrences.SelectMany(found => found.Runs).MaxBy(Symptoms.Gravity)?.Key)],
+            Symptoms = statement.At(ClaimRank.Symptom),
+            Runs = [.. all.Select(one => one.Occurrences.SelectMany(found => found.Runs).MaxBy(Comparison.Symptoms.Gravity)?.Key)],
         };
+    }
 }

@@ -13,6 +13,7 @@
  * @property {string} question
  * @property {string[]} answer The answer, then its details.
  * @property {string | null} against
+ * @property {string} [conclusion] The answer without its symptoms.
  * @property {string[]} failures
  * @property {Warnings | null} [warnings] Absent in a scenario that an earlier release left in the report.
  * @property {string[]} sets
@@ -177,17 +178,17 @@ const showTabs = tabs => {
 };
 
 /**
- * @typedef {{ errors: string[], first: string[], more: number, runs?: (RunKey | null)[] }} Warnings
- *   `PageWarnings` in C#.
+ * @typedef {{ errors: string[], symptoms?: string[], first: string[], more: number, runs?: (RunKey | null)[] }}
+ *   Warnings `PageWarnings` in C#.
  */
 
 /**
  * @param {string} kind
  * @param {string[]} sentences
- * @param {Content[][]} links What follows each.
+ * @param {Content[][]} links What follows each. Those that are used are removed.
  */
-const warningsOf = (kind, sentences, links) => sentences.map((text, i) =>
-  element('li', {}, element('span', { class: 'tag' }, kind), ' ', text, ...links[i] ?? []));
+const warningsOf = (kind, sentences, links) => sentences.map(text =>
+  element('li', {}, element('span', { class: 'tag' }, kind), ' ', text, ...links.shift() ?? []));
 
 /**
  * @param {string} question
@@ -201,8 +202,9 @@ const showHeader = (question, size, warnings, [answer, ...more], scenario) => {
     ? [' ', button(() => openRun(scenario, run), { class: 'link to-run' }, 'Show a run')] : []);
   byId('question').textContent = question;
   byId('size').textContent = size;
-  byId('errors').replaceChildren(...warningsOf('Error', warnings.errors, links));
-  byId('failures').replaceChildren(...warningsOf('Warning', warnings.first, links.slice(warnings.errors.length)));
+  byId('errors').replaceChildren(...warningsOf('Error', warnings.errors, links),
+    ...warningsOf('Symptom', warnings.symptoms ?? [], links));
+  byId('failures').replaceChildren(...warningsOf('Warning', warnings.first, links));
   if (warnings.more > 0) {
     byId('failures').lastElementChild?.append(' ',
       detailsLink(`${warnings.more} more warning${warnings.more === 1 ? '' : 's'}`));
@@ -248,7 +250,8 @@ const showScenario = async (name, query = '') => {
   if (block) {
     const [scenario] = scenarios, hasAnswer = Boolean(scenario.answer[0]);
     // A search's details appear below its parameter values instead.
-    const sentences = scenario.answer.slice(0, scenario.overview?.charts[0]?.kind === 'settings' ? 1 : Infinity);
+    const sentences = [scenario.conclusion ?? scenario.answer[0],
+      ...scenario.overview?.charts[0]?.kind === 'settings' ? [] : scenario.answer.slice(1)];
     showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '',
       scenario.warnings ?? { errors: [], first: scenario.failures, more: 0 },
       hasAnswer ? sentences : [scenario.question || name], scenario);

@@ -40,6 +40,15 @@ internal static class SymptomText
             .Select(one => Invariant($"{Noun(one.Kind)} {one.Each.Count}/{one.OfRuns}")));
     }
 
+    /// <summary>A set's avoidable symptoms for a sentence that speaks well of it, as in <c> (symptoms: EFM)</c>.
+    /// </summary>
+    public static string Beside(ScenarioResult result, string set) => result.MayBeBest(set) ? "" : $" ({Heading}: "
+        + string.Join(", ", result.SymptomsOf(set).Where(one => !one.Symptom.IsConsequence)
+            .Select(one => one.Symptom.Kind).Distinct().Select(Noun)) + ")";
+
+    /// <summary>The predicate of a set that ranks first.</summary>
+    public static string IsBest(ScenarioResult result, string set) => result.MayBeBest(set) ? "is best" : "leads";
+
     /// <summary>What happened, as a clause in lower case: <c>finalization stalled for up to 10 min</c>.</summary>
     public static string Clause(SharedSymptom symptom)
     {

@@ -3,39 +3,44 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds a key table with a row per set and condition: its labels, harms and ranks.</summary>
+/// <summary>Builds a key table with a row per set and condition: its labels, symptoms and ranks.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 /// <param name="sets">The sets that may be shown, the baseline first.</param>
 internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadOnlyList<string> sets)
 {
     private const int MostNamed = 3;
 
-    /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, and the best.</summary>
+    /// <summary>The rows. Of many sets, they have the baseline, those of the conclusion, the best, and all with
+    /// symptoms.</summary>
     public (string Set, string Condition)[] All => field ??=
     [
         .. sets.Intersect(sets.Take(1).Concat(statement.Favoured)
                 .Concat(result.Decision?.Ranking.Select(one => one.Set) ?? sets).Intersect(sets, StringComparer.Ordinal)
-                .Take(MostSets(result)), StringComparer.Ordinal)
+                .Except(Troubled, StringComparer.Ordinal).Take(MostSets(result)).Concat(Troubled),
+                StringComparer.Ordinal)
             .SelectMany(_ => result.Conditions, (set, condition) => (set, condition)),
     ];
 
+    private IEnumerable<string> Troubled =>
+        result.Samples.Where(one => one.Symptoms.Count > 0).Select(one => one.Scope.Set!);
+
     public string[] Omitted => [.. sets.Except(All.Select(row => row.Set), StringComparer.Ordinal)];
 
-    public HarmColumns Harms => field ??= new(result, statement,
-        new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])]));
-
-    /// <summary>The sentences on a decision that the table's ranks replace. A rank names no limit.</summary>
-    public static string[] Repeated(ScenarioResult result, Decision decision, bool isShort)
+    /// <summary>Adds the sentences on a decision's ranks. Those that the table's ranks replace are minor. A rank names
+    /// no limit.</summary>
+    /// <param name="contention">The sentences on ties.</param>
+    public static Claims WithRanks(Claims claims, ScenarioResult result, IEnumerable<string> contention, bool isShort)
     {
         bool isWhole = result.Sets.Count <= MostSets(result);
-        IEnumerable<PlacedSet> shown = decision.Ranking.Intersect(
-            decision.Ranking.OrderByDescending(one => Same(one.Set, result.Sets[0])).Take(MostSets(result)));
-        return
-        [
-            .. isWhole ? DecisionText.Contention(result, decision) : [],
-            .. result.Limits.DistinctBy(limit => limit.Metric, StringComparer.Ordinal).Skip(1).Any() ? []
-                : LimitText.Exclusions(result, [.. shown], isShort && isWhole),
-        ];
+        bool hasOneLimit = !result.Limits.DistinctBy(limit => limit.Metric, StringComparer.Ordinal).Skip(1).Any();
+        PlacedSet[] shown = [.. result.Decision!.Ranking.OrderByDescending(one => Same(one.Set, result.Sets[0]))
+            .Take(hasOneLimit ? MostSets(result) : 0)];
+        ILookup<bool, PlacedSet> isShown = result.Decision.Ranking.ToLookup(shown.Contains);
+        return claims with
+        {
+            Details = [.. isWhole ? [] : contention, .. LimitText.Exclusions(result, [.. isShown[false]], isShort)],
+            Minor = [.. isWhole ? contention : [], .. LimitText.Exclusions(result, [.. isShown[true]], isShort)],
+        };
     }
 
     public KeyColumn Column(string heading, Func<string, string, KeyCell> cell) =>
@@ -54,27 +59,29 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
         [
             .. overall, Column("", (set, condition) => new KeyCell(Label(set, condition))) with { IsLabel = true },
             .. values,
-            .. Harms.All().Where(harm => harm.Code is null || !values.Any(one => Same(one.Code ?? "", harm.Code))),
+            SymptomColumn.Of(result, new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])])),
             Column("", (set, condition) => Same(condition, RankedAt(set)) ? Standing(set) : new KeyCell("")),
         ];
-        return new KeyTable(caption, [.. All.Select(row => Marked(row.Set, rowOf(row.Set)))],
+        return new KeyTable(caption, [.. All.Select(row => rowOf(row.Set) with
+            {
+                IsInFlowGo = result.IsInFlowGo(row.Set),
+            })],
             [.. columns.Where(column => column.Cells.Any(cell => cell.Text.Length > 0))],
             Omitted.Length is > 0 and <= MostNamed ? [$"The report also has {DivergenceText.Joined(Omitted, "and")}."]
                 : KeyTable.More(Omitted.Length, "set"));
     }
 
-    /// <summary>A table of values that hold under all conditions: a row per set, and its harms by condition.</summary>
+    /// <summary>A table of values that hold under all conditions: a row per set, and its symptoms by condition.
+    /// </summary>
     public KeyTable Overall(string caption, Func<string, KeyRow> rowOf, KeyColumn[] overall)
     {
         KeyTable whole = Table(caption, rowOf, overall, []);
-        IEnumerable<KeyColumn> harms =
-            from harm in Harms.All()
-            from condition in result.Conditions
-            let cells = Under(condition, harm.Cells.Select((cell, i) => result.IsCancelled(All[i].Set, condition)
-                ? cell with { Text = $"{cell.Text} ({OverrideText.NotTested})" } : cell))
-            where harm.Heading is HarmColumns.Halted || cells.Any(cell => cell.Tone is Tone.Bad)
-            select harm with { Heading = $"{harm.Heading}: {Label("", condition)}", Cells = cells };
-        KeyColumn[] columns = [.. overall.Select(Once), .. harms, Once(Column("", Standing))];
+        string[] shown = Under(result.Conditions[0], All.Select(row => row.Set));
+        KeyColumn symptoms = SymptomColumn.Of(result, RowSamples.BySet(result, shown) with
+        {
+            Order = string.Join(", ", result.Conditions.Select(Digits.Heading)),
+        });
+        KeyColumn[] columns = [.. overall.Select(Once), symptoms, Once(Column("", Standing))];
         return whole with
         {
             Rows = Under(result.Conditions[0], whole.Rows),
@@ -89,15 +96,15 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
 
     private static int MostSets(ScenarioResult result) => Math.Max(3, KeyTable.MostRows / result.Conditions.Count);
 
-    private KeyRow Marked(string set, KeyRow row) =>
-        result.IsInFlowGo(set) ? row : row with { Label = row.Label + ArmLabels.NotInFlowGo };
-
-    private string Label(string set, string condition) => result.Conditions is [JudgedThere.Calm] ? ""
-        : Digits.Heading(condition) + (result.IsCancelled(set, condition)
-            ? $" ({OverrideText.NotTested})"
-            : result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
+    private string Label(string set, string condition)
+    {
+        if (result.Conditions is [JudgedThere.Calm]) return "";
+        if (result.IsCancelled(set, condition)) return $"{Digits.Heading(condition)} ({OverrideText.NotTested})";
+        return Digits.Heading(condition)
+            + (result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
                 ? $" (chance {DowntimeText.Percent(weight.Chance)})"
                 : "");
+    }
 
     /// <summary>The condition whose row has a set's rank: the one under which it breaks a limit, if any.</summary>
     private string RankedAt(string set) => LimitText.Of(result, set).Take(1)
@@ -114,7 +121,7 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             not null when Same(set, TuneText.RecommendedIn(result) ?? "") => Rank(),
             null or SetPlace.Beaten => new KeyCell(""),
             // These conclusions have a ranking of their own: of proposals, or of the sets that flow-go supports.
-            <= SetPlace.Unbeaten when result.Tune is not null || statement.Changes is not null
+            <= SetPlace.Unbeaten when result.Tune is not null || ArmText.RanksFlowGo(result)
                 || result.Decision!.Ranking.All(one => one.Place is SetPlace.Unbeaten) => new KeyCell(""),
             _ => Rank(),
         };

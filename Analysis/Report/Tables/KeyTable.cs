@@ -8,14 +8,14 @@ internal sealed record KeyCell(string Text, Tone Tone = Tone.Plain)
 {
     /// <summary>The value that a bar shows, on its column's scale from zero; null for no bar.</summary>
     public double? Bar { get; init; }
+
+    /// <summary>The pieces between which a narrow layout may break the text; null if it must not.</summary>
+    public IReadOnlyList<string>? Parts { get; init; }
 }
 
 /// <summary>A column of a <see cref="KeyTable"/>, with a cell for each row.</summary>
 internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
 {
-    /// <summary>The code of the finding whose runs it counts; null for other columns.</summary>
-    public string? Code { get; init; }
-
     /// <summary>Whether a narrow layout may leave it out.</summary>
     public bool IsOptional { get; init; }
 
@@ -28,7 +28,8 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
 
 /// <summary>A row of a <see cref="KeyTable"/>. The rows of one set's conditions have the same label.</summary>
 /// <param name="Description">What the set stands for; null for nothing.</param>
-internal sealed record KeyRow(string Label, string? Description);
+/// <param name="IsInFlowGo">Whether flow-go has everything that the set needs.</param>
+internal sealed record KeyRow(string Label, string? Description, bool IsInFlowGo = true);
 
 /// <summary>The small table that supports a result's conclusion, independent of any layout.</summary>
 /// <param name="Caption">The size of the study, and what the cells are.</param>
@@ -51,10 +52,10 @@ internal sealed record KeyTable(
         if (statement.Tables.Count == 0) return null;
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         SetDescriptions descriptions = new(result);
-        return statement.Key is { } own ? Of(own, labelled, statement, descriptions)
-            : ResultText.AsksForDivergence(result) ? new UpgradeColumns(labelled, statement).Table(descriptions)
-            : result is { Estimates.Count: > 0, Kind: StudyKind.Single or StudyKind.Comparison or StudyKind.Tune }
-                ? new MetricColumns(labelled, statement).Table(descriptions)
+        if (statement.Key is { } own) return Of(own, labelled, statement, descriptions);
+        if (ResultText.AsksForDivergence(result)) return new UpgradeColumns(labelled, statement).Table(descriptions);
+        return result is { Estimates.Count: > 0, Kind: StudyKind.Single or StudyKind.Comparison or StudyKind.Tune }
+            ? new MetricColumns(labelled, statement).Table(descriptions)
             : Of(statement.Tables[0], labelled, statement, descriptions);
     }
 
@@ -65,12 +66,9 @@ internal sealed record KeyTable(
     private static KeyTable Of(
         SummaryTable table, ScenarioResult result, Statement statement, SetDescriptions descriptions)
     {
-        int[] rows = [.. Enumerable.Range(0, table.Rows.Count)
-            .Where(i => i < MostRows || result.Map is not null || table.ToneOf(i) is Tone.Bad)];
-        // Zeros would mislead if only omitted rows have the harm.
-        IEnumerable<KeyColumn> harms = table.Samples is not { } samples ? []
-            : new HarmColumns(result, statement, samples with { Rows = [.. rows.Select(i => samples.Rows[i])] }).All()
-                .Where(harm => rows.Length == table.Rows.Count || harm.Cells.Any(cell => cell.Tone is Tone.Bad));
+        KeyColumn? symptoms = table.Samples is { } samples ? SymptomColumn.Of(result, samples) : null;
+        int[] rows = [.. Enumerable.Range(0, table.Rows.Count).Where(i => i < MostRows || result.Map is not null
+            || table.ToneOf(i) is Tone.Bad || symptoms?.Cells[i].Tone is Tone.Bad)];
         return new KeyTable(table.Title is "" ? statement.Size : $"{statement.Size}. {table.Title}",
             [.. rows.Select(i => new KeyRow(table.Rows[i][0], null))],
             [
@@ -78,7 +76,8 @@ internal sealed record KeyTable(
                     [.. rows.Select(i => new KeyCell(table.Rows[i][column.Index],
                         column.Index == table.Header.Count - 1 ? table.ToneOf(i) : Tone.Plain))])
                     { IsLabel = column is (1, "") && table.Header.Count > 2 }),
-                .. harms,
+                .. symptoms is null ? (KeyColumn[])[]
+                    : [symptoms with { Cells = [.. rows.Select(i => symptoms.Cells[i])] }],
             ],
             [
                 .. descriptions.Noted([table])[0].Notes.Distinct(StringComparer.Ordinal),

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -52,11 +51,10 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
         string heading = KeyMetricText.Heading(metric) ?? (isCompared ? names.ComparedLabel : names.Label);
         if (IsSchedule(metric))
         {
-            KeyColumn schedule = rows.Column(heading, (set, condition) =>
+            return rows.Column(heading, (set, condition) =>
                 KeyMetricText.Schedule(result, set, condition) is var text && text is KeyMetricText.OnTime
                     ? new KeyCell(text)
                     : new KeyCell(text, Tone.Bad));
-            return schedule with { Code = rows.Harms.Covered(Harm.OffSchedule.Code) };
         }
 
         return rows.Column(heading + CompressionText.ClockOf(result, metric), (set, condition) =>
@@ -75,11 +73,9 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     private static bool IsSchedule(string metric) => MetricCatalogue.Named(metric) == ScheduleDrift.Drift;
 
-    /// <summary>The values that a search proposes, unless the conclusion recommends them.</summary>
+    /// <summary>The values that a search proposes.</summary>
     private string? Proposal(string set) =>
         result.Tune?.Chosen.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
-        && !(set.Equals(TuneText.RecommendedIn(result), StringComparison.Ordinal) && found.Changes
-            .All(one => statement.Answer.Contains($"{one.Name} {one.Value}", StringComparison.Ordinal)))
             ? TuneText.Changes(found, hasToday: false)
             : null;
 

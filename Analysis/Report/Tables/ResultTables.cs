@@ -184,30 +184,27 @@ internal static class ResultTables
     public static MetricEstimate? AsCompared(MetricEstimate? one) => one is null || one.Compared == one.Estimate ? one
         : one with { Estimate = one.Compared, SkewedMean = null };
 
-    /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best.</summary>
-    public static string PlaceText(ScenarioResult result, string set) => result.Decision! switch
+    /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best, and only without
+    /// symptoms that a rival lacks.</summary>
+    public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set) switch
     {
-        var decision when Same(set, TuneText.RecommendedIn(result) ?? "") =>
-            HarmText.Label("recommended", decision.PlaceOf(set).HarmKinds),
-        var decision when decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
-        _ when result.Cancelled.Any(one => one.IsRanked && one.Set.Equals(set, StringComparison.Ordinal)) =>
-            OverrideText.NotTested,
-        { NotRuledOut.Count: > 0 } decision when decision.PlaceOf(set).Place <= SetPlace.Unbeaten =>
-            decision.PlaceOf(set).Beats.Count > 0
-                ? HarmText.Label("leads", decision.PlaceOf(set).HarmKinds)
-                : "not yet ruled out",
-        var decision when decision.PlaceOf(set) is { Place: <= SetPlace.Unbeaten } first =>
-            HarmText.Label(PlaceText(first.Place), first.HarmKinds),
-        var decision => PlaceText(decision.PlaceOf(set).Place),
+        _ when Same(set, TuneText.RecommendedIn(result) ?? "") => "recommended",
+        _ when result.Decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
+        _ when result.Cancelled.Any(one => one.IsRanked && Same(one.Set, set)) => OverrideText.NotTested,
+        { Place: <= SetPlace.Unbeaten } first when result.Decision.NotRuledOut.Count > 0 =>
+            first.Beats.Count > 0 ? "leads" : "not yet ruled out",
+        { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
+        var other => PlaceText(other.Place),
     };
 
     /// <summary>The emphasis of a set's rank. A search praises only the set that it recommends.</summary>
     public static Tone ToneOf(ScenarioResult result, string set) => result.Decision?.PlaceOf(set) switch
     {
         { Place: >= SetPlace.BreaksLimit } => Tone.Bad,
-        { HarmKinds.Count: 0 } when Same(set, TuneText.RecommendedIn(result) ?? "") => Tone.Good,
-        { Place: SetPlace.Winner } when result.Tune is null && result.Decision.IsHarmlessBest(set) => Tone.Good,
-        _ => Tone.Plain,
+        null => Tone.Plain,
+        _ when result.SymptomsOf(set).Any() => Tone.Plain,
+        _ when result.Tune is not null => Same(set, TuneText.RecommendedIn(result) ?? "") ? Tone.Good : Tone.Plain,
+        _ => result.Decision.Best.Contains(set, StringComparer.Ordinal) ? Tone.Good : Tone.Plain,
     };
 
     public static string PlaceText(SetPlace place) => place switch

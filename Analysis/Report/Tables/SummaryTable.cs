@@ -21,7 +21,7 @@ public sealed record SummaryTable(
     [JsonIgnore]
     public IReadOnlyList<Tone> Tones { get; init; } = [];
 
-    /// <summary>The runs whose harms a short answer adds as columns; null for none.</summary>
+    /// <summary>The runs whose symptoms a short answer adds as a column; null for none.</summary>
     internal RowSamples? Samples { get; init; }
 
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;

@@ -22,64 +22,78 @@ internal sealed class ArmText(ScenarioResult result)
 
     public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
 
-    public Statement Of(bool isShort)
+    private SweepText? Sweep { get; } = new SweepText(result) is { HasLines: true } lines ? lines : null;
+
+    /// <summary>The conclusion on the sets that flow-go supports, if the study has one.</summary>
+    private string? Today => result.Decision is { } decision && Sweep is null
+        && !IsRankedAsUsual(result.BestInFlowGo ?? decision) ? downtime.Today() : null;
+
+    /// <summary>The conclusion if a difference is significant, or a sweep has a trend; otherwise null.</summary>
+    private string? Decided => Today ?? Sweep?.Answer() ?? Verdict(result.Decision!);
+
+    /// <summary>Whether the conclusion ranks only the sets that flow-go supports.</summary>
+    public static bool RanksFlowGo(ScenarioResult result) =>
+        result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null }
+        && OverrideText.Answer(result) is null && new ArmText(result).Today is not null;
+
+    /// <summary>What the study says about its arms.</summary>
+    /// <param name="marked">The same study with the names that its conclusion uses.</param>
+    public Claims Of(ArmText marked, bool isShort)
     {
-        Statement rates = DivergenceAnswer.Of(divergence);
         if (result.Decision is not { } decision)
         {
-            return (rates with
+            Claims rates = DivergenceAnswer.Of(divergence);
+            return rates with
             {
-                Details = [.. rates.Details, .. downtime.LeftOut(), .. ExpectationText.Tally(result)],
-                Tables = [.. result.Conditions.Count > 1 ? Tables(isShort, isExplained: false) : rates.Tables],
-                Answer = downtime.OfOneArm() ?? rates.Answer,
-                Notes = [.. downtime.Notes(), .. rates.Notes],
-            }).WithImpact(divergence);
+                Conclusion = downtime.OfOneArm() ?? DivergenceAnswer.Conclusion(divergence),
+                Qualifiers = [HaltRiskText.Basis(result)],
+                Details = downtime.LeftOut(),
+                Tables = result.Conditions.Count > 1 ? [.. Tables(isShort, isExplained: false)] : rates.Tables,
+                Notes = downtime.Notes(),
+            };
         }
 
-        SweepText? sweep = new SweepText(result) is { HasLines: true } lines ? lines : null;
-        string? today = sweep is null && !IsRankedAsUsual(result.BestInFlowGo ?? decision) ? downtime.Today() : null;
-        string? verdict = today ?? (sweep is null ? Verdict(decision) : sweep.Answer());
-        string open = verdict is null ? Inconclusive(decision) : "";
-        IReadOnlyList<SummaryTable> cases = IsOfStrategies ? rates.Tables : [];
-        bool isExplained = cases.Count > 0;
-        return (rates with
+        SummaryTable[] cases = IsOfStrategies ? [DivergenceTable.Of(divergence)] : [];
+        Claims claims = new(Topic.Study)
         {
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
                 + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
-            Answer = verdict ?? (AsksForRates ? rates.Answer : open),
-            Favoured = sweep is not null ? sweep.Compared
-                : verdict is null && AsksForRates ? []
-                : today is not null ? downtime.Favoured()
-                : DecisionText.Favoured(result, decision),
-            Details =
-            [
-                .. today is null ? Ranking() : downtime.Changes(),
-                .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens(),
-                .. LimitText.Exclusions(result, decision.Ranking, isShort),
-                .. ExpectationText.Tally(result),
-            ],
-            Minor = sweep is not null ? []
-                : [.. KeyRows.Repeated(result, decision, isShort), .. verdict is null ? [] : Unconfirmed()],
-            Key = sweep?.Key(),
-            Changes = today is null ? null : [.. downtime.Changes()],
-            Tables = [.. sweep?.Tables() ?? Tables(isShort, isExplained), .. cases],
-            Drawbacks = sweep is not null ? [] :
-            [
-                .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold).Distinct()], isShort),
-                .. rates.Drawbacks,
-            ],
-            Notes = [.. Notes(sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
-        }).WithImpact(divergence);
+            Conclusion = marked.Conclusion(),
+            Qualifiers = [HaltRiskText.Basis(result)],
+            Favoured = Favoured(decision),
+            Details = [.. Ranking(decision), .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens()],
+            Caveats = Gaps(divergence),
+            Key = Sweep?.Key(),
+            Tables = [.. Sweep?.Tables() ?? Tables(isShort, isExplained: cases.Length > 0), .. cases],
+            Notes = [.. Notes(Sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
+        };
+        if (Sweep is not null) return claims with { Details = LimitText.Exclusions(result, decision.Ranking, isShort) };
+        bool isRanked = Today is null && Decided is not null;
+        return KeyRows.WithRanks(claims with
+        {
+            Minor = isRanked && decision is not { Winners.Count: 1, Gains.Count: 0 } ? Unconfirmed() : [],
+            Drawbacks = [.. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold).Distinct()], isShort),
+                .. Drawbacks(divergence)],
+        }, result, isRanked ? DecisionText.Contention(result, decision) : [], isShort);
+    }
 
-        string[] Ranking() =>
-        [
-            .. sweep is null && IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : [],
-            .. verdict is null ? [AsksForRates ? open : Advice()]
-                : sweep?.Details() ?? DecisionText.Contention(result, decision),
-            .. sweep is null && verdict is not null && decision is not { Winners.Count: 1, Gains.Count: 0 }
-                ? Unconfirmed() : [],
-            .. sweep is null ? InFlowGo() : [],
-        ];
+    private string Conclusion() =>
+        Decided ?? (AsksForRates ? DivergenceAnswer.Conclusion(divergence) : Inconclusive(result.Decision!));
+
+    private string[] Favoured(Decision decision)
+    {
+        if (Sweep is not null) return Sweep.Compared;
+        if (Today is not null) return downtime.Favoured();
+        return Decided is null && AsksForRates ? [] : DecisionText.Favoured(result, decision);
+    }
+
+    private IEnumerable<string> Ranking(Decision decision)
+    {
+        if (Sweep is not null) return Sweep.Details();
+        if (Today is not null) return downtime.Changes();
+        List<string> lines = [.. IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : []];
+        if (Decided is null) lines.Add(AsksForRates ? Inconclusive(decision) : Advice());
+        return [.. lines, .. InFlowGo()];
     }
 
     private IEnumerable<SummaryTable> Tables(bool isShort, bool isExplained)
@@ -146,16 +160,19 @@ internal sealed class ArmText(ScenarioResult result)
         string head = $"{leader} " + decision.Winners.Count switch
         {
             _ when !Same(leader, decision.Ranking[0].Set) => $"beats {result.Sets[0]}",
-            1 => "is best",
-            > 1 when decision.NotRuledOut.Count == 0 => "ties for best",
+            1 => SymptomText.IsBest(result, leader),
+            > 1 when decision.NotRuledOut.Count == 0 && result.MayBeBest(leader) => "ties for best",
             _ => "leads",
         };
         string where = Digits.Under(gain, result);
-        string? what = Same(gain.Metric, WindowMetrics.Diverged.Name) ? "of execution nodes diverge"
-            : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
-            : Same(gain.Metric, WindowMetrics.HaltRisk.Name) ? "of upgrades halt"
-            : Same(gain.Metric, WindowMetrics.Downtime.Name) ? "of downtime per upgrade"
-            : null;
+        string? what = gain.Metric switch
+        {
+            "diverged-execution-share" => "of execution nodes diverge",
+            "halted" => "of runs halt",
+            "halt-risk" => "of upgrades halt",
+            "expected-downtime" => "of downtime per upgrade",
+            _ => null,
+        };
         if (what is null)
         {
             head += ContrastText.InTypicalRuns(gain);
@@ -228,12 +245,16 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
         if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
         const string Start = "Without a flow-go release,";
-        yield return place > SetPlace.Unbeaten ? $"{Start} no set is eligible." : HarmText.Added(
-            decision.Ranking.Count == 1 ? $"{Start} only {best} remains."
-            : decision.Outcome is DecisionOutcome.TradeOff
-                ? $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric."
-            : Tied(decision) is { } tied ? $"{Start} {best} leads, but {tied}."
-            : $"{Start} {best} is best.", result, [best]);
+        string named = best + SymptomText.Beside(result, best);
+        yield return decision switch
+        {
+            _ when place > SetPlace.Unbeaten => $"{Start} no set is eligible.",
+            { Ranking.Count: 1 } => $"{Start} only {named} remains.",
+            { Outcome: DecisionOutcome.TradeOff } =>
+                $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric.",
+            _ when Tied(decision) is { } tied => $"{Start} {named} leads, but {tied}.",
+            _ => $"{Start} {named} {SymptomText.IsBest(result, best)}.",
+        };
         if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }

@@ -46,27 +46,26 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         : set.MeetsLimits is true ? Tone.Good
         : Tone.Plain;
 
-    public Statement Of(bool isShort) => new Statement(
-        HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend())
+    public Claims Of(bool isShort) => new(Topic.Study)
     {
+        Conclusion = HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend(),
         Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
         Details =
         [
             .. HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count
                 ? lines.Select(line => $"With {NameOf(line)}, {Support(line)[0]}.")
                 : [],
-            .. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort),
             .. committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
                 ? [$"Some limits are not confirmed: {LimitText.Advice(result)}."]
                 : (string[])[],
             .. HasLimits ? (string[])[] : ["To see which sizes these settings support, add 'limits', such as "
                 + "{ metric: epoch-end-error, within: 1s }."],
-            .. ExpectationText.Tally(result),
         ],
-        Minor = [.. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort)],
+        Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort),
+        Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [Table()],
         Notes = ["Committees of different sizes have different leaders. Their runs are not paired, so no size wins."],
-    }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
+    };
 
     private static string NameOf(CommitteeResult[] line) =>
         line[0].Settings is "" ? "the scenario's settings" : line[0].Settings;
@@ -125,17 +124,15 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         string[] counts = [Counted(Limits), Counted("the limits")];
         if (lines is [var only])
         {
-            return OutageText.LeavingRoom(result,
-                [.. Support(only).Select(text => $"{Digits.Capitalized(text)}."), .. counts]);
+            return Statement.Fitting([.. Support(only).Select(text => $"{Digits.Capitalized(text)}."), .. counts]);
         }
 
-        if (met.Length == 0) return OutageText.LeavingRoom(result, counts);
+        if (met.Length == 0) return Statement.Fitting(counts);
         IEnumerable<string> each = lines
             .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size", NameOf,
                 StringComparer.Ordinal)
             .Select(same => $"{same.Key} with {Joined(same, "or")}");
-        return OutageText.LeavingRoom(result,
-            [$"Committee sizes that meet {Limits}: {string.Join("; ", each)}.", .. counts]);
+        return Statement.Fitting([$"Committee sizes that meet {Limits}: {string.Join("; ", each)}.", .. counts]);
 
         string Counted(string limits) => met.Length == 0
             ? $"No size is shown to meet {limits}{(lines.Length > 1 ? ", with any of the settings" : "")}"
@@ -145,16 +142,10 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     }
 
     /// <summary>
-    /// The report's conclusion if the scenario has no limits: any halts, otherwise the first metric by committee size.
+    /// The report's conclusion if the scenario has no limits: the first metric by committee size.
     /// </summary>
     private string Trend()
     {
-        if (committees.Where(one => one.Exclusion is SetPlace.Halts).ToArray() is [_, ..] halted)
-        {
-            return Statement.Fitting($"The chain halts in some runs of {Joined(halted.Select(one => one.Set), "and")}.",
-                Invariant($"The chain halts in some runs of {halted.Length} of {committees.Count} sets."));
-        }
-
         string metric = Metrics[0];
         (int Size, IntervalEstimate Value)[] points =
         [
@@ -167,7 +158,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         Digits amounts = new(metric, points.Select(one => (double?)one.Value.Value));
         string start = lines.Length > 1 ? $"With {NameOf(lines[0])}, {amounts.Subject}"
             : Digits.Capitalized(amounts.Subject);
-        return OutageText.LeavingRoom(result, [Sentence(points), Sentence([points[0], points[^1]])]);
+        return Statement.Fitting([Sentence(points), Sentence([points[0], points[^1]])]);
 
         string Sentence((int Size, IntervalEstimate Value)[] some) => $"{start} " + Joined(some.Select((one, i) =>
             Invariant($"{amounts.Text(one.Value)} at {one.Size}{(i == 0 ? " consensus nodes" : "")}")), "and") + ".";

@@ -10,30 +10,42 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a comparison of parameter sets.</summary>
 internal static class DecisionText
 {
-    public static Statement Of(ScenarioResult result, bool isShort)
+    public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
     {
-        Decision? decision = result.Decision;
-        string own = decision is null ? Undecided(result) : Answer(result, decision);
-        // Without a primary metric ('decides'), the conclusion is whether the expectations or limits hold.
-        string? asked = ExpectationText.Answer(result)
-            ?? (result.HasDefaultMetric && decision is not null ? LimitText.Answer(result, decision) : null);
-        Contrast? basis = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
-        return new Statement(asked ?? own)
+        Claims claims = new(Topic.Study)
         {
-            Favoured = decision is null ? []
-                : asked is null ? Favoured(result, decision)
-                : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
-            Details =
-            [
-                .. asked is null ? (string[])[] : [own], .. decision is null ? [] : Details(result, decision, isShort),
-                .. ExpectationText.Tally(result),
-            ],
-            Minor = decision is null ? [] : KeyRows.Repeated(result, decision, isShort),
             Tables = ResultTables.Of(result, isShort),
-            Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
+            Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
             Notes = [.. NoDrawback(result), .. Unrated(result), .. Model(result)],
-        }.WithCaveat(Evidence(basis, result.Seeds));
+        };
+        // Without a primary metric ('decides'), the conclusion is whether the expectations or limits hold.
+        string? asked = ExpectationText.Answer(marked);
+        if (result.Decision is not { } decision)
+        {
+            return claims with
+            {
+                Conclusion = asked ?? Undecided(result),
+                Details = [asked is null ? null : Undecided(result)],
+                Caveats = [Evidence(null, result.Seeds)],
+            };
+        }
+
+        asked ??= result.HasDefaultMetric ? LimitText.Answer(marked, marked.Decision!) : null;
+        return KeyRows.WithRanks(claims with
+        {
+            Conclusion = asked ?? Answer(marked, marked.Decision!),
+            Favoured = asked is null ? Favoured(result, decision)
+                : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
+            Details = [asked is null ? null : Answer(result, decision), .. Second(result, decision),
+                DefaultMetric(result), .. GainsAndCosts(result, decision)],
+            Caveats = [Evidence(Improvement(result, decision) ?? decision.Gains.FirstOrDefault(), result.Seeds)],
+        }, result, Contention(result, decision), isShort);
     }
+
+    /// <summary>Says which metric ranks the sets, if the scenario names none; otherwise null.</summary>
+    public static string? DefaultMetric(ScenarioResult result) => result.HasDefaultMetric
+        ? $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'."
+        : null;
 
     /// <summary>The sets that the report's conclusion names as better or best.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
@@ -52,7 +64,7 @@ internal static class DecisionText
 
     /// <summary>The decision in at most 25 words. Where possible, it compares with the baseline.</summary>
     public static string Answer(ScenarioResult result, Decision decision) =>
-        OutageText.LeavingRoom(result, VersusBaseline(result, decision) ?? WithBaseline(result, decision));
+        Statement.Fitting(VersusBaseline(result, decision) ?? WithBaseline(result, decision));
 
     /// <summary>
     /// A second sentence that ranks the sets, when the report's conclusion only compares with the baseline.
@@ -105,16 +117,17 @@ internal static class DecisionText
         if (decision.Unmeasured.Count > 0 || decision.At(SetPlace.MissingRuns).Count > 0) return null;
         if (Improvement(result, decision) is { } gain && !(decision.Winners is [var only] && Same(only, gain.Set)))
         {
-            string[] one = Compared(result, $"{gain.Set} is better than {baseline}", "it", gain);
             string[] better = Improvers(result, decision);
+            string[] leads = Compared(result, $"{gain.Set} leads", "it", gain, $" vs {baseline}");
+            if (!better.All(result.MayBeBest)) return leads;
+            string[] one = Compared(result, $"{gain.Set} is better than {baseline}", "it", gain);
             if (decision.Outcome is DecisionOutcome.TradeOff && better.Length > 1)
             {
                 return [.. Compared(result, $"{Joined(better, "and")} are better than {baseline}", gain.Set, gain),
                     .. one];
             }
 
-            bool leads = better.Length > 1 && Same(decision.Ranking[0].Set, gain.Set);
-            return !leads ? one : Compared(result, $"{gain.Set} leads", "it", gain, $" vs {baseline}");
+            return better.Length > 1 && Same(decision.Ranking[0].Set, gain.Set) ? leads : one;
         }
 
         if (decision.Winners.Count == 1) return null;
@@ -180,11 +193,7 @@ internal static class DecisionText
         DecisionOutcome.Equivalent => Equivalent(result, decision),
         DecisionOutcome.Inconclusive =>
             [.. InconclusiveText.Reasons(result, decision).Select(why => $"Inconclusive: {why}.")],
-        DecisionOutcome.NoneEligible => [decision.At(SetPlace.SealsIncorrectly).Count > 0
-                ? $"{Disqualified(decision)}, and every other set halts or breaks a limit."
-            : decision.At(SetPlace.Halts).Count == 0 ? "No set meets the limits."
-            : decision.At(SetPlace.BreaksLimit).Count == 0 ? AllHalt(result)
-            : "No set meets the limits without a halt."],
+        DecisionOutcome.NoneEligible => [NoneEligible(result, decision)],
         DecisionOutcome.Unranked => Unranked(result, decision),
         var outcome => throw new InvalidOperationException($"{outcome} has no text"),
     };
@@ -214,18 +223,18 @@ internal static class DecisionText
     private static string Disqualified(Decision decision) =>
         $"Incorrect seals rule out {Joined(decision.At(SetPlace.SealsIncorrectly), "and")}";
 
-    private static string AllHalt(ScenarioResult result)
+    private static string NoneEligible(ScenarioResult result, Decision decision)
     {
+        if (decision.At(SetPlace.SealsIncorrectly).Count > 0)
+            return $"{Disqualified(decision)}, and every other set halts or breaks a limit.";
+        if (decision.At(SetPlace.Halts).Count == 0) return "No set meets the limits.";
+        if (decision.At(SetPlace.BreaksLimit).Count > 0) return "No set meets the limits without a halt.";
         ResultProblem[] halts = [.. result.Problems.Where(problem => problem.IsHalt)];
-        string start = "No winner: every set " + (halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork)
-            ? "forks"
-            : "halts") + " in some runs";
-        if (halts.Select(one => one.Condition).Distinct(StringComparer.Ordinal).ToArray() is not [var condition])
-            return $"{start}.";
-        start += Digits.Under(condition, result);
-        string counts = string.Join(", ", halts.DistinctBy(one => one.Set, StringComparer.Ordinal)
-            .Select(one => Invariant($"{one.Set} in {one.Runs} of {one.OfRuns}")));
-        return halts.Length == result.Sets.Count ? Statement.Fitting($"{start} ({counts}).", $"{start}.") : $"{start}.";
+        bool forks = halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork);
+        return $"No winner: every set {(forks ? "forks" : "halts")} in some runs"
+            + (halts.Select(one => one.Condition).Distinct(StringComparer.Ordinal).ToArray() is [var condition]
+                ? $"{Digits.Under(condition, result)}."
+                : ".");
     }
 
     private static string Undecided(ScenarioResult result)
@@ -247,11 +256,11 @@ internal static class DecisionText
 
     private static string[] Winner(ScenarioResult result, Decision decision)
     {
-        string winner = decision.Winners[0];
+        string winner = decision.Winners[0], isBest = $"{winner} {SymptomText.IsBest(result, winner)}";
         string[] rivals = Rivals(decision);
         if (rivals.Length > 0)
         {
-            string start = $"{winner} is best within the limits";
+            string start = $"{isBest} within the limits";
             string rest = $"{Joined(rivals, "and")} {(rivals.Length == 1 ? "is" : "are")} "
                 + $"{(result.Seeds < SequentialTest.FewestForMean ? "typically " : "")}better but may break one.";
             return [$"{start}{ValueOf(result, winner, decision.Beats(winner, result.Sets[0]))}; {rest}",
@@ -263,20 +272,22 @@ internal static class DecisionText
         bool hasLimits = decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
         if (GivesValue(decision))
         {
-            string only = decision.Gains.Count == 0 && decision.PlaceOf(winner).Beats.Count > 0
-                    && decision.At(SetPlace.Beaten).Count > 0 ? $"{winner} is best if halted runs count at their worst"
-                : decision.At(SetPlace.Beaten).Count > 0 ? $"No set beats {winner}"
-                : decision.At(SetPlace.SealsIncorrectly).Count > 0
-                    ? $"{Disqualified(decision)}, which leaves {winner}"
-                : !hasLimits ? $"Only {winner} avoids a halt"
-                : $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}";
+            string only = (decision.At(SetPlace.Beaten).Count, decision.At(SetPlace.SealsIncorrectly).Count) switch
+            {
+                ( > 0, _) when decision.Gains.Count == 0 && decision.PlaceOf(winner).Beats.Count > 0 =>
+                    $"{isBest} if halted runs count at their worst",
+                ( > 0, _) => $"No set beats {winner}",
+                (_, > 0) => $"{Disqualified(decision)}, which leaves {winner}",
+                _ when !hasLimits => $"Only {winner} avoids a halt",
+                _ => $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}",
+            };
             return [$"{only}{ValueOf(result, winner)}.", $"{only}."];
         }
 
         Contrast gain = decision.Gains[0];
-        if (result.Sets.Count > 2)
+        if (result.Sets.Count > 2 || !result.MayBeBest(winner))
         {
-            return Compared(result, $"{winner} is best{(hasLimits ? " within the limits" : "")}", "it", gain,
+            return Compared(result, isBest + (hasLimits ? " within the limits" : ""), "it", gain,
                 $" vs {gain.Reference}");
         }
 
@@ -299,12 +310,13 @@ internal static class DecisionText
     private static string[] Tie(ScenarioResult result, Decision decision)
     {
         string typical = decision.Gains is [var first, ..] ? InTypicalRuns(first) : "";
+        string tie = $"tie for {(decision.Best.All(result.MayBeBest) ? "best" : "the lead")}{typical}";
         string head = decision.NotRuledOut.Count > 0 ? $"{decision.Leader} leads{typical}"
-            : $"{Joined(decision.Best, "and")} tie for best{typical}";
+            : $"{Joined(decision.Best, "and")} {tie}";
         string effect = decision.Gains is [var gain, ..]
             ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain, result)}"
             : "";
-        return [$"{head}{effect}.", $"{head}.", $"{Count(decision.Best.Count, "set")} tie for best{typical}."];
+        return [$"{head}{effect}.", $"{head}.", $"{Count(decision.Best.Count, "set")} {tie}."];
     }
 
     private static string[] TradeOff(ScenarioResult result, Decision decision)
@@ -349,29 +361,18 @@ internal static class DecisionText
         return [$"{start}; this metric has no preferred direction.", $"{start}."];
     }
 
-    private static IEnumerable<string> Details(ScenarioResult result, Decision decision, bool isShort)
-    {
-        foreach (string line in Second(result, decision)) yield return line;
-        if (result.HasDefaultMetric)
-            yield return $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
-        foreach (string line in Contention(result, decision)) yield return line;
-        if (decision.Outcome is DecisionOutcome.TradeOff)
-        {
-            foreach ((string what, IReadOnlyList<Contrast> all) in
-                ((string, IReadOnlyList<Contrast>)[])[("gains", decision.Gains), ("pays", decision.Costs)])
-            {
-                string[] changes = [.. all.Where(one => !one.IsMixed).Select(one =>
-                    $"{Called(one)} {Change(one)}{Digits.Under(one, result)}")];
-                if (changes.Length > 0) yield return $"{decision.Leader} {what}: {string.Join("; ", changes)}.";
-            }
-        }
-
-        foreach (string line in LimitText.Exclusions(result, decision.Ranking, isShort)) yield return line;
-    }
+    private static IEnumerable<string> GainsAndCosts(ScenarioResult result, Decision decision) =>
+        from side in ((string Verb, IReadOnlyList<Contrast> All)[])[("gains", decision.Gains), ("pays", decision.Costs)]
+        where decision.Outcome is DecisionOutcome.TradeOff
+        let changes = side.All.Where(one => !one.IsMixed)
+            .Select(one => $"{Called(one)} {Change(one)}{Digits.Under(one, result)}").ToArray()
+        where changes.Length > 0
+        select $"{decision.Leader} {side.Verb}: {string.Join("; ", changes)}.";
 
     private static IEnumerable<string> NoDrawback(ScenarioResult result) =>
         from set in result.Decision?.Winners ?? []
-        where !result.Drawbacks.Any(one => one.Contrast.Set.Equals(set, StringComparison.Ordinal))
+        where result.MayBeBest(set)
+            && !result.Drawbacks.Any(one => one.Contrast.Set.Equals(set, StringComparison.Ordinal))
         let other = set.Equals(result.Sets[0], StringComparison.Ordinal) ? result.Decision!.Reference : set
         let metrics = result.Estimates.Where(one => one.Set.Equals(other, StringComparison.Ordinal)
             && one.VersusBaseline is { IsHigherBetter: not null }).ToLookup(one => one.Metric, StringComparer.Ordinal)

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
@@ -7,27 +8,45 @@ public static class DivergenceAnswer
 {
     /// <summary>Builds the summary with errors and warnings.</summary>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
-    public static Statement Of(DivergenceResult result, bool isShort) =>
-        Of(result) with { Diagnostics = DiagnosticsOf(result, isShort) };
+    public static Statement Of(DivergenceResult result, bool isShort)
+    {
+        Statement statement =
+            Composer.Of(Framed(result), [Of(result) with { Conclusion = Conclusion(result) }], isShort);
+        return statement with
+        {
+            Diagnostics = DiagnosticsOf(result, isShort),
+            Untold = [.. statement.Untold.Where(one => !one.IsInAnswer)],
+        };
+    }
 
     /// <summary>
     /// The findings of a standalone divergence result, except those that the report's conclusion already states.
     /// </summary>
     internal static Diagnostic[] DiagnosticsOf(DivergenceResult result, bool isShort) =>
-    [
-        .. FindingCatalogue.Of(ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result },
-            isShort).Where(one => !one.IsInAnswer),
-    ];
+        [.. FindingCatalogue.Of(Framed(result), isShort).Where(one => !one.IsInAnswer)];
 
-    /// <summary>Builds the summary without errors and warnings.</summary>
-    internal static Statement Of(DivergenceResult result) =>
-        new(RecoveryText.Answer(result) ?? DivergenceText.Answer(result))
-        {
-            Details = RecoveryText.Answer(result) is null ? [] : [DivergenceText.Answer(result)],
-            Size = DivergenceText.Size(result),
-            Tables = [DivergenceTable.Of(result)],
-            Drawbacks = [.. DivergenceText.Drawbacks(result)],
-            Caveats = [.. DivergenceText.Gaps(result)],
-            Notes = [.. DivergenceText.Limits(result)],
-        };
+    /// <summary>The rates of a scenario with an upgrade; null without one.</summary>
+    internal static Claims? Of(ScenarioResult result) => result.Divergence is not { } rates ? null : Of(rates) with
+    {
+        Conclusion = Conclusion(rates),
+        MayLead = ResultText.AsksForDivergence(result),
+        Size = ResultText.AsksForDivergence(result) ? DivergenceText.Size(rates) : null,
+    };
+
+    internal static string Conclusion(DivergenceResult result) =>
+        RecoveryText.Answer(result) ?? DivergenceText.Answer(result);
+
+    /// <summary>Everything but the conclusion.</summary>
+    internal static Claims Of(DivergenceResult result) => new(Topic.Divergence)
+    {
+        Details = RecoveryText.Answer(result) is null ? [] : [DivergenceText.Answer(result)],
+        Size = DivergenceText.Size(result),
+        Tables = [DivergenceTable.Of(result)],
+        Drawbacks = DivergenceText.Drawbacks(result),
+        Caveats = DivergenceText.Gaps(result),
+        Notes = DivergenceText.Limits(result),
+    };
+
+    private static ScenarioResult Framed(DivergenceResult result) =>
+        ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result };
 }

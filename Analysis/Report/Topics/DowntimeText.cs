@@ -41,9 +41,10 @@ internal sealed class DowntimeText(ScenarioResult result)
         string[] beaten = [.. others.Where(set => InFlowGo.Beats(Best, set))];
         string other = beaten.Concat(others).First();
         string values = $"{Value(Best)} of downtime per upgrade{where}, vs {Value(other)} with {other}.";
+        string standing = beaten.Length == others.Length ? SymptomText.IsBest(result, Best) : "leads";
         return beaten.Length == 0
             ? $"With today's flow-go, no set is best after {Count(result.Seeds, "seed")}: {Best} has {values}"
-            : $"With today's flow-go, {Best} {(beaten.Length == others.Length ? "is best" : "leads")}: {values}";
+            : $"With today's flow-go, {Best} {standing}: {values}";
     }
 
     /// <summary>The arms that <see cref="Today"/> may favour: the best, and those that only a failure holds back.
@@ -69,11 +70,11 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Contrasts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
         yield return change.MeanGain > 0
-            ? HarmText.Added($"The best change to flow-go is {changed}, with {Value(changed!)}"
+            ? $"The leading change to flow-go is {changed}{SymptomText.Beside(result, changed!)}, "
+                + $"with {Value(changed!)}"
                 + (result.Decision.Beats(changed!, result.Sets[0]) ? $", which beats {result.Sets[0]}" : "")
                 + $". Its paired difference from {Best} is "
-                + $"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}.",
-                result, [changed!])
+                + $"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}."
             : $"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.";
     }
 

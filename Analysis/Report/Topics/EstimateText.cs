@@ -18,12 +18,15 @@ public static class EstimateText
             var all => $" ({string.Join(", ", all.Select(one => $"{Events(one.Cause)} {Percent(one.Share)}"))}).",
         };
 
+    internal static Claims Of(ScenarioResult result) =>
+        new(Topic.Estimates) { Minor = Deciding(result), Notes = Notes(result) };
+
     /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
     internal static IEnumerable<string> Deciding(ScenarioResult result) =>
         InAnswer(result).Select(Deciding).OfType<string>();
 
     /// <summary>Notes that state the estimates behind the report's conclusion.</summary>
-    internal static IEnumerable<string> Notes(ScenarioResult result) =>
+    private static IEnumerable<string> Notes(ScenarioResult result) =>
         from one in InAnswer(result)
         let rate = result.Divergence?.Arms
             .FirstOrDefault(arm => arm.Condition is null && arm.Set.Equals(one.Set, StringComparison.Ordinal))

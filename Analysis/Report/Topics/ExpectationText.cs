@@ -23,7 +23,7 @@ internal static class ExpectationText
         {
             string held = Clause(result, [new ExpectationResult(miss.Metric!, null, miss.Min, miss.Max, 0, 0)]);
             string with = result.Sets.Count > 1 ? $"with {miss.Set}, " : "", runs = Count(miss.OfRuns, "run");
-            return OutageText.LeavingRoom(result,
+            return Statement.Fitting(
             [
                 .. miss.Runs == miss.OfRuns ? (string[])[]
                     : [Invariant($"Not as expected: {with}{held} in only {miss.OfRuns - miss.Runs} of {runs}.")],
@@ -35,7 +35,7 @@ internal static class ExpectationText
         if (result.Problems.Any(problem => problem is { IsHalt: true, Condition: null })) return null;
         string[] clauses =
             [.. all.GroupBy(one => one.Metric, StringComparer.Ordinal).Select(same => Clause(result, [.. same]))];
-        return OutageText.LeavingRoom(result,
+        return Statement.Fitting(
         [
             .. clauses.Select((_, less) => $"In {Checked(result)}, {Joined(clauses[..^less], "and")}, as expected."),
             $"In {Checked(result)}, the expectations hold.",

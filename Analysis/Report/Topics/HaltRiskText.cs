@@ -10,20 +10,19 @@ internal static class HaltRiskText
 {
     private static readonly double[] Listed = [0.0001, 0.001, 0.01, 0.1, 1];
 
-    /// <summary>Adds the estimates and their assumptions, and labels a conclusion that rests on them.</summary>
-    public static Statement WithHaltRisk(this Statement statement, ScenarioResult result)
+    /// <summary>The estimates and their assumptions; null without any.</summary>
+    public static Claims? Of(ScenarioResult result)
     {
-        if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return statement;
-        bool decides = result.PrimaryMetrics.Any(metric => arms.Any(arm => arm.Estimates(metric)));
-        return statement with
+        if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return null;
+        ArmHaltRisk? only = Only(result);
+        SummaryTable table = Table(result, arms);
+        return new Claims(Topic.HaltRisk)
         {
-            Answer = Only(result) is { } only ? Answer(only.AsWritten!)
-                : decides ? $"{statement.Answer} Estimated from critical chunks."
-                : statement.Answer,
-            TellsHalts = statement.TellsHalts || Only(result) is not null,
-            Details = [.. statement.Details, .. Safest(result, arms), .. risk.BreakEvens.Select(Text)],
-            Key = Only(result) is null ? statement.Key : Table(result, arms),
-            Tables = [.. statement.Tables, Table(result, arms)],
+            MayLead = only is not null,
+            Conclusion = only is null ? null : Answer(only.AsWritten!),
+            Details = [.. Safest(result, arms), .. risk.BreakEvens.Select(Text)],
+            Tables = [table],
+            Key = table,
         };
 
         string Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
@@ -32,6 +31,12 @@ internal static class HaltRiskText
             + $": above {Percent(one.Share)} of chunks, {one.Above} "
             + $"overtakes {one.Below}" + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
     }
+
+    /// <summary>The qualifier of a conclusion that rests on the estimates; null for other conclusions.</summary>
+    public static string? Basis(ScenarioResult result) => Only(result) is null
+        && result.HaltRisk?.Estimated.Any(arm => result.PrimaryMetrics.Any(arm.Estimates)) is true
+            ? "Estimated from critical chunks."
+            : null;
 
     /// <summary>The arm whose estimate is the conclusion of a study without a comparison; otherwise null.</summary>
     public static ArmHaltRisk? Only(ScenarioResult result) =>
@@ -81,6 +86,7 @@ internal static class HaltRiskText
                 .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Percent(at.Risk.Value)
                     + (at.DowntimeSeconds is { } down ? Invariant($" ({RecoveryText.Minutes(down.Value)})") : "")),
             ])],
-            [Assumptions(arms)]);
+            [Assumptions(arms)])
+        { Samples = new RowSamples("", [.. arms.Select(arm => ((string, string?)[])[(arm.Set, arm.Condition)])]) };
     }
 }

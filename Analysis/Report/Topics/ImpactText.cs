@@ -1,5 +1,6 @@
 using System.IO;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
@@ -8,24 +9,23 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A release's performance impact, as sentences and a table for terminal, Markdown and HTML.</summary>
 internal static class ImpactText
 {
-    /// <summary>Adds the rollout's performance impact, if measured, to a divergence summary.</summary>
-    public static Statement WithImpact(this Statement statement, DivergenceResult result)
+    /// <summary>The rollout's performance impact; null without an upgrade.</summary>
+    public static Claims? Of(ScenarioResult scenario)
     {
+        if (scenario.Divergence is not { } result) return null;
         DivergenceArm[] arms = [.. result.Arms.Where(arm => arm.Impact is not null)];
         DivergenceArm[] measured = [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         bool isNamed = result.Arms.Count > 1;
         string[] summary = [.. Summary(measured, isNamed)];
-        bool leads = Leads(result);
-        return statement with
+        SummaryTable? table = measured.Length == 0 ? null : Table(measured, isNamed, result.Compression);
+        return new Claims(Topic.Impact)
         {
-            Answer = leads ? summary[0] : statement.Answer,
-            Details = leads ? [.. summary[1..], statement.Answer, .. statement.Details]
-                : [.. statement.Details, .. summary],
-            Tables = measured.Length == 0 ? statement.Tables
-                : [.. statement.Tables, Table(measured, isNamed, result.Compression)],
-            Key = leads ? Table(measured, isNamed, result.Compression) with { Notes = [] } : statement.Key,
-            Caveats = [.. LeftOut(arms, isNamed), .. statement.Caveats],
-            Notes = [.. LeftOut(arms, isNamed), .. statement.Notes],
+            MayLead = Leads(result) && ResultText.AsksForDivergence(scenario),
+            Conclusion = summary.FirstOrDefault(),
+            Details = summary.Skip(1),
+            Caveats = LeftOut(arms, isNamed),
+            Tables = table is null ? [] : [table],
+            Key = table is null ? null : table with { Notes = [] },
         };
     }
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>States which limitations an upgrade mechanism has, and which repair removes them.</summary>
 internal static class LimitationsText
 {
-    public static Statement Of(ScenarioResult scenario, LimitationsResult result, bool isShort)
+    public static Claims Of(ScenarioResult scenario, LimitationsResult result, bool isShort)
     {
         MechanismResult current = result.Current;
         SummaryTable[] lists = isShort ? [Unsafe(current)] :
@@ -16,8 +16,9 @@ internal static class LimitationsText
                 Orderings(result, outcome => outcome == OrderingOutcome.Diverges)),
             Table(result, "Stuck orderings", Orderings(result, outcome => outcome == OrderingOutcome.Stuck)),
         ];
-        return new Statement(Answer(result))
+        return new Claims(Topic.Study)
         {
+            Conclusion = Answer(result),
             Size = Invariant($"{scenario.Nodes} nodes, {DivergenceText.Count(result.Mechanisms.Count, "mechanism")} x ")
                 + Invariant($"{Ordering.All.Count} orderings x {DivergenceText.Count(scenario.Seeds, "seed")}"),
             Details = [.. Details(result)],

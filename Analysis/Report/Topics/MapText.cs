@@ -14,23 +14,24 @@ internal static class MapText
 
     private const int MostDetails = 3;
 
-    public static Statement Of(MapResult map)
+    public static Claims Of(MapResult map) => new(Topic.Study)
+    {
+        Conclusion = Answer(map),
+        Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
+        Minor = Lines(map).SelectMany(line => line).All(IsHeld) ? []
+            : Lines(map).Skip(1).Take(MostDetails).Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}."),
+        Tables = [Table(map)],
+        Key = Key(map),
+    };
+
+    public static string Answer(MapResult map)
     {
         IGrouping<string, MapCellResult>[] lines = Lines(map);
-        string outcome = Outcome(map);
-        string answer = lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
-            : lines.SelectMany(line => line).All(IsHeld) ? $"{Digits.Capitalized(outcome)} in {Everywhere(map)}."
-            : Statement.Fitting($"With {NameOf(map, lines[0])}, {outcome} {Boundary(map, lines[0])}.",
-                $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.");
-        string[] others = lines.SelectMany(line => line).All(IsHeld) ? []
-            : [.. lines.Skip(1).Take(MostDetails).Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}.")];
-        return new Statement(HarmText.Inserted(answer, Harms(map)))
-        {
-            Details = others,
-            Minor = others,
-            Tables = [Table(map)],
-            Key = Key(map),
-        };
+        if (lines.Length == 0) return "No run can be counted: each forked or ended before its fault.";
+        if (lines.SelectMany(line => line).All(IsHeld))
+            return $"{Digits.Capitalized(Outcome(map))} in {Everywhere(map)}.";
+        return Statement.Fitting($"With {NameOf(map, lines[0])}, {Outcome(map)} {Boundary(map, lines[0])}.",
+            $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.");
     }
 
     /// <summary>
@@ -40,20 +41,6 @@ internal static class MapText
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
 
     public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
-
-    /// <summary>The harms of the runs that meet the outcome; empty for none.</summary>
-    private static string Harms(MapResult map)
-    {
-        string[] counts =
-        [
-            .. from harm in Harm.All
-               let runs = map.Cells.Sum(cell => cell.Harms.Count(one => one == harm))
-               where runs > 0
-               select Invariant($"{harm.Verb} in {runs}"),
-        ];
-        return counts.Length == 0 ? "" : $"the network {DivergenceText.Joined(counts, "and")} of the "
-            + $"{DivergenceText.Count(map.Cells.Sum(cell => cell.Met.Events), "run")} with this outcome";
-    }
 
     /// <summary>The harms of a cell that its mark for halts does not cover.</summary>
     private static IEnumerable<Harm> OtherHarms(MapCellResult cell) => cell.Harms.Where(harm => harm != Harm.Halt);
@@ -92,7 +79,7 @@ internal static class MapText
 
     public static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
 
-    /// <summary>The table with shorter cells, and columns of harms instead of marks.</summary>
+    /// <summary>The table with shorter cells, and a column of symptoms instead of marks.</summary>
     private static SummaryTable Key(MapResult map) => Table(map) with
     {
         Title = $"Runs in which {Outcome(map)} (95% CI)",

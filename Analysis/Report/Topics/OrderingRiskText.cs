@@ -22,20 +22,21 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         .Distinct(StringComparer.Ordinal)
         .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];
 
-    public Statement Of(bool isShort)
+    public Claims Of(bool isShort)
     {
         DivergenceResult first = result.Samples[0].Result;
         string[] told = isShort && Strategies.Length > MostTables ? Strategies[..1] : Strategies;
         int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];
-        return new Statement(Answer())
+        return new Claims(Topic.Study)
         {
+            Conclusion = Answer(),
             Size = Invariant($"{first.Nodes} nodes, ")
                 + (Strategies.Length == 1 ? ""
                     : Invariant($"{Strategies.Length} {(first.ComparesStrategies ? "strategies" : "arms")}, "))
                 + Count(seeds.Sum(), "seed")
                 + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
                 + CompressionText.Size(first),
-            Details = [.. told.SelectMany(Details), .. WithoutGain(screening)],
+            Details = told.SelectMany(Details),
             Tables = [.. told.Select(Table), .. Strategies.Length > MostTables ? [Totals()] : (SummaryTable[])[]],
             Key = Totals(),
             Minor = [.. WithoutGain(screening)],

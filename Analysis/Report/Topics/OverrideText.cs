@@ -31,22 +31,20 @@ internal static class OverrideText
             ? $"No winner: '{sets.Key}' does not reach {Named(sets)}."
             : null;
 
-    /// <summary>Replaces a conclusion that needs every set with the verdicts among those that can be ranked.</summary>
-    public static Statement WithOverrides(this Statement statement, ScenarioResult result) =>
-        Answer(result) is not { } answer ? statement : statement with
+    /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>
+    public static Claims? Of(ScenarioResult result) => Answer(result) is not { } answer ? null
+        : new Claims(Topic.Overrides)
         {
-            Answer = answer,
-            Favoured = [],
-            Changes = null,
+            Conclusion = answer,
             Details =
             [
                 .. result.Decision!.Ranking.Where(set => set is { IsEligible: true, Beats.Count: > 0 }).Take(1)
                     .Select(set => $"Among the other sets, {set.Set} beats {Named(set.Beats)}."),
-                .. new DowntimeText(result).BreakEvens(), .. ExpectationText.Tally(result),
+                .. new DowntimeText(result).BreakEvens(),
             ],
         };
 
-    private static string Named(IEnumerable<string> names) => names.ToArray() is { Length: > MostNamed } many
+    public static string Named(IEnumerable<string> names) => names.ToArray() is { Length: > MostNamed } many
         ? FormattableString.Invariant($"{string.Join(", ", many[..(MostNamed - 1)])} and ")
             + Count(many.Length - MostNamed + 1, "other")
         : Joined(names, "and");

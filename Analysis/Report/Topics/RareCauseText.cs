@@ -52,13 +52,14 @@ public static class RareCauseText
     private static string OneIn(double probability) =>
         $"1 in {TwoDigits(1 / Math.Max(probability, 1e-18), Math.Round)}";
 
-    internal static Statement Of(RareCauseResult result, bool isShort)
+    internal static Claims Of(RareCauseResult result, bool isShort)
     {
         if (result.Screening is not null) return new OrderingRiskText(result).Of(isShort);
         DivergenceResult first = result.Samples[0].Result;
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct(StringComparer.Ordinal)];
-        return new Statement(Answer(result, strategies))
+        return new Claims(Topic.Study)
         {
+            Conclusion = Answer(result, strategies),
             Size = Invariant($"{first.Nodes} nodes, ")
                 + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
                 + Joined(result.Samples.Select(sample =>

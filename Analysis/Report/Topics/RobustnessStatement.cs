@@ -8,37 +8,43 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary that <c>flowsim robustness</c> prints.</summary>
 internal static class RobustnessStatement
 {
-    public static Statement Of(ScenarioResult result, RobustnessResult robustness, bool isShort) =>
-        new Statement(Answer(robustness, result.Decision, result.Seeds))
+    public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
+    {
+        RobustnessResult robustness = result.Robustness!;
+        SummaryTable[] tables = [.. Tables(robustness)];
+        return new Claims(Topic.Study)
         {
+            Conclusion = Answer(marked.Robustness!, marked.Decision, result.Seeds,
+                robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
             Details =
             [
-                .. result.Decision is { } decision
-                    ? [HarmText.Added($"With the assumed model: {DecisionText.Answer(result, decision)}", result,
-                        DecisionText.Recommended(result, decision).Except(robustness.Robust, StringComparer.Ordinal))]
-                    : (string[])[],
-                .. result.HasDefaultMetric
-                    ? [$"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'."]
-                    : (string[])[],
+                result.Decision is { } decision
+                    ? $"With the assumed model: {DecisionText.Answer(result, decision)}"
+                    : null,
+                DecisionText.DefaultMetric(result),
                 .. robustness.Unbeaten.Count == 0 ? [] : robustness.Tested.Except(robustness.Unbeaten,
                     StringComparer.Ordinal).Select(set => $"{set} {Losses(robustness, set)}."),
             ],
-            Tables = [.. Tables(robustness)],
-            Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
-            Caveats = [.. SensitivityStatement.NotVaried(robustness.NotVaried)],
-            Notes =
-            [
-                "A case is a condition with one model variant. A set loses a case if another beats it there, or it "
-                    + "breaks a limit or halts.",
-                .. SensitivityStatement.NotVaried(robustness.NotVaried),
-            ],
-        }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
+            Tables = tables,
+            Key = tables.Length == 0 ? null : tables[0] with
+            {
+                Samples = new RowSamples("by case", [.. tables[0].Rows.Select(row => result.Samples
+                    .Where(one => row[0].Equals(one.Scope.Set, StringComparison.Ordinal))
+                    .Select(one => (row[0], one.Scope.Condition)).ToArray())]),
+            },
+            Drawbacks = DrawbackText.Lines(result, result.Drawbacks, isShort),
+            Caveats =
+                [.. SensitivityStatement.NotVaried(robustness.NotVaried), ContrastText.Evidence(null, result.Seeds)],
+            Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
+                + "it breaks a limit or halts."],
+        };
+    }
 
     /// <summary>The report's conclusion in at most 25 words.</summary>
-    public static string Answer(RobustnessResult robustness, Decision? decision, int seeds)
+    public static string Answer(RobustnessResult robustness, Decision? decision, int seeds, bool mayBeBest = true)
     {
         string cases = $"{robustness.Cases.Count.ToString(CultureInfo.InvariantCulture)} combinations of condition "
             + "and model variant";
@@ -70,7 +76,8 @@ internal static class RobustnessStatement
 
         if (decision.Outcome is DecisionOutcome.Winner)
         {
-            string best = decision.Gains is [var gain, ..] ? $"best{ContrastText.InTypicalRuns(gain)}" : "best";
+            string best = (mayBeBest ? "best" : "first")
+                + (decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "");
             if (sets.Count > 1 && decision.NotRuledOut.Count > 0)
                 return $"Robust: no set beats {sets[0]} in any of {cases}. Others are not yet ruled out.";
             string rest = sets.Count > 1 ? $"tie for {best}, and no set beats them"

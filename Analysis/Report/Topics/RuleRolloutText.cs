@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
@@ -13,42 +12,31 @@ internal static class RuleRolloutText
         + "message and reports its sender, so all nodes must know this one first.";
 
     /// <summary>
-    /// Adds the verdict on a consensus-rule rollout to a summary. The verdict becomes the report's conclusion, unless
-    /// the scenario asks about a metric or has several rollouts of one kind (node by node, or by protocol version).
+    /// The verdict on each rollout of consensus rules; null without any. It answers the scenario's question, unless
+    /// that asks about a metric or has several rollouts of one kind (node by node, or by protocol version).
     /// </summary>
-    public static Statement WithRules(this Statement statement, ScenarioResult result)
+    public static Claims? Of(ScenarioResult result)
     {
-        if (result.RuleRollouts is not { } all || result.Runs == 0) return statement;
+        if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
-        string[] notes = rolling.Any(one => one.AddsMessage) ? [UnknownMessage] : [];
-        if (notes is [var note]) statement = statement.WithCaveat(note);
+        Claims claims = new(Topic.Rules) { Caveats = [rolling.Any(one => one.AddsMessage) ? UnknownMessage : null] };
         if (!ResultText.AsksForDivergence(result) || rolling.Length > 1 || all.Count > rolling.Length + 1)
-        {
-            string[] lines = [.. all.Select(one => $"{one.Set}: {Told(one)}")];
-            return statement with { Details = [.. statement.Details, .. lines] };
-        }
-
+            return claims with { Details = all.Select(Told) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
-        string[] others = [.. all.Where(one => one != first).Select(Told)];
-        string ranking = HarmText.Added(statement.Answer, result, statement.Favoured);
-        Statement verdict = !AsksOnlyThis(result)
-            ? statement with { Answer = Verdict(first), Details = [.. others, ranking, .. statement.Details] }
-            : new Statement(Verdict(first))
-            {
-                Size = statement.Size,
-                Details = [.. others, .. ExpectationText.Tally(result)],
-                Tables = [Table(all)],
-                Key = Table(all),
-                Caveats = notes,
-                Notes = [.. notes, .. Limits(result.Divergence!, hasKinds: false)],
-            }.WithCaveat(ContrastText.Evidence(null, first.Runs));
-        return verdict with { Favoured = [first.Set], TellsHalts = true };
+        claims = claims with
+        {
+            Conclusion = Verdict(first),
+            Favoured = [first.Set],
+            Details = all.Where(one => one != first).Select(Told),
+        };
+        if (!AsksOnlyThis(result)) return claims;
+        SummaryTable table = Table(all) with { Samples = RowSamples.BySet(result, all.Select(one => one.Set)) };
+        return claims with { Tables = [table], Key = table, Caveats = [ContrastText.Evidence(null, first.Runs)] };
 
-        string Told(RuleRollout one) => HarmText.Added(
-            Verdict(one), result, [one.Set], (harm, scope) => harm == Harm.Halt && scope.Condition is null);
+        string Told(RuleRollout one) => $"{one.Set}{SymptomText.Beside(result, one.Set)}: {Verdict(one)}";
     }
 
-    /// <summary>Whether the rule rollout is the only question, so divergence rates would add nothing.</summary>
+    /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
     private static bool AsksOnlyThis(ScenarioResult result) =>
         result is { Conditions.Count: 1, Limits.Count: 0, PrimaryMetrics.Count: 2 }
         && result.PrimaryMetrics.ToHashSet(StringComparer.Ordinal).SetEquals(WindowMetrics.PrimaryOfRules)

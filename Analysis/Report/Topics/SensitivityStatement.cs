@@ -12,30 +12,27 @@ internal static class SensitivityStatement
 {
     private const int MostNamed = 3;
 
-    public static Statement Of(ScenarioResult result, SensitivityResult sensitivity, bool isShort) =>
-        sensitivity.Inputs is not { } inputs ? Simulated(result, sensitivity, isShort)
-        : InputStatement.Added(Simulated(result, sensitivity, isShort), result, inputs,
-            isUrgent: Halted(result) is not null || sensitivity.Answers.Any(one => Reversal(one) is not null));
-
-    private static Statement Simulated(ScenarioResult result, SensitivityResult sensitivity, bool isShort)
+    public static Claims Of(ScenarioResult result, ScenarioResult marked, bool isShort)
     {
+        SensitivityResult sensitivity = result.Sensitivity!;
         SensitivityAnswer[] answers = InOrder(sensitivity);
-        bool isSeveral = answers.Length > 1;
-        string? halted = Halted(result);
-        return new Statement(halted ?? Answer(answers[0], isSeveral))
+        bool isSeveral = answers.Length > 1, leads = !InputStatement.Leads(result);
+        return new Claims(Topic.Study)
         {
-            Favoured = halted is not null || answers[0].Reference is not { } reference ? []
+            MayLead = leads,
+            Conclusion = (leads ? "" : "Among the simulated variants: ")
+                + Answer(InOrder(marked.Sensitivity!)[0], isSeveral),
+            Favoured = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Details =
             [
-                .. halted is null ? (string[])[] : [$"Apart from that: {Answer(answers[0], isSeveral)}"],
                 .. Details(answers[0]), .. answers.Skip(1).Select(one => Answer(one, isSeveral)),
-                .. Winners(result.Decision, sensitivity),
+                .. Winners(result, sensitivity),
             ],
             Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
-            Caveats = [.. NotVaried(sensitivity.NotVaried)],
+            Caveats = [.. NotVaried(sensitivity.NotVaried), ContrastText.Evidence(null, result.Seeds)],
             Notes =
             [
                 (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."
@@ -44,10 +41,9 @@ internal static class SensitivityStatement
                     + " Only the base case is run; 'flowsim robustness' adds the conditions.",
                 .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
                     $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
-                .. NotVaried(sensitivity.NotVaried),
                 .. isShort && isSeveral ? ["sensitivity.md has a table for each metric and set."] : (string[])[],
             ],
-        }.WithCaveat(ContrastText.Evidence(null, result.Seeds));
+        };
     }
 
     /// <summary>The per-metric results in report order: reversed verdicts first.</summary>
@@ -55,17 +51,6 @@ internal static class SensitivityStatement
         .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
         .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
         .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
-
-    /// <summary>The sentence on a halt, which outranks any shift in a metric; null without a halt.</summary>
-    private static string? Halted(ScenarioResult result)
-    {
-        if (result.Problems.Where(problem => problem.IsHalt).MinBy(problem => problem.Condition is null ? 0 : 1)
-            is not { } halt) return null;
-        string start = $"The chain {(halt.Kind is ProblemKind.Fork ? "forks" : "halts")} "
-            + Invariant($"in {halt.Runs} of {Count(halt.OfRuns, "run")}")
-            + (result.Sets.Count > 1 ? $" of {halt.Set}" : "");
-        return halt.Condition is null ? $"{start} even with the assumed model." : $"{start} with {halt.Condition}.";
-    }
 
     public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) =>
         from names in assumptions.GroupBy(name => name.Contains('=', StringComparison.Ordinal))
@@ -173,12 +158,13 @@ internal static class SensitivityStatement
             : $"{answer.Set} is {Named(others, one => $"{Verdict(one)} with {one.Name}")}.";
     }
 
-    private static IEnumerable<string> Winners(Decision? decision, SensitivityResult sensitivity)
+    private static IEnumerable<string> Winners(ScenarioResult result, SensitivityResult sensitivity)
     {
+        Decision? decision = result.Decision;
         VariantDecision[] others = [.. sensitivity.Decisions.Where(one => one.Winners.Count > 0
             && !one.Winners.Intersect(decision?.Winners ?? [], StringComparer.Ordinal).Any())];
         if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
-        yield return $"Best as assumed: {Joined(decision.Winners, "and")}. Best instead: "
+        yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: "
             + $"{Named(others, one => $"{Joined(one.Winners, "and")} with {one.Variant}")}.";
     }
 

@@ -13,35 +13,44 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
 
-    public Statement Of(bool isShort) => new Statement(Answer())
+    public Claims Of(bool isShort) => new(Topic.Study)
     {
-        Favoured = (tune.Overall.Set ?? Recommended) is { } set ? [set] : [],
-        Details = [.. Details(isShort), .. ExpectationText.Tally(result)],
+        Conclusion = Answer(),
+        Favoured = [.. new[] { tune.Overall.Set ?? Recommended, Stopgap }.OfType<string>()],
+        Details = [.. Details(), DecisionText.DefaultMetric(result)],
         Minor =
         [
+            .. Standing(tune.Overall), .. NamesFlagsOnly && tune.FlagsOnly is { } flags ? Standing(flags) : [],
             .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort),
-            .. new[] { tune.Overall, tune.FlagsOnly }.OfType<TuneChoice>().SelectMany(Standing),
         ],
-        Caveats = [.. Advised.SelectMany(Fragility), .. RangeEnds()],
+        Caveats = [.. Advised.SelectMany(Fragility), .. RangeEnds(),
+            Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds)],
         Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
-        Drawbacks =
-        [
-            .. DrawbackText.Lines(result, result.Drawbacks, isShort),
-            .. tune.Chosen.SelectMany(Fragility),
-        ],
+        Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort), .. tune.Chosen.SelectMany(Fragility)],
         Notes =
         [
-            .. tune.Chosen.SelectMany(Checks), .. RangeEnds(),
-            "All values come from seeds that the search did not use.",
+            .. tune.Chosen.SelectMany(Checks), "All values come from seeds that the search did not use.",
             .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
         ],
-    }.WithCaveat(Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds));
+    };
+
+    /// <summary>Whether the advice without a release differs from the overall one.</summary>
+    private bool NamesFlagsOnly => !IsOfFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
+        || (tune.FlagsOnly is { } own && !Same(own.Set, tune.Overall.Set)));
+
+    /// <summary>Whether the overall advice is to change flags.</summary>
+    private bool IsOfFlags =>
+        tune.Overall is { Advice: TuneAdvice.Change, Set: { } set } && tune.Find(set).Flags is not null;
+
+    /// <summary>The set that is advised until a release; null for none.</summary>
+    private string? Stopgap => NamesFlagsOnly && tune.FlagsOnly is { } flags && !KeepsFlags(flags) ? flags.Set : null;
 
     /// <summary>The recommended set, possibly the baseline; null for none.</summary>
     public string? Recommended => tune.Overall switch
     {
         { Advice: TuneAdvice.Keep } => tune.Today,
-        { Advice: TuneAdvice.Change, Set: { } set } when Missed(tune.Find(set)) is null => set,
+        { Advice: TuneAdvice.Change, Set: { } set } when Missed(tune.Find(set)) is null && result.MayBeBest(set) =>
+            set,
         _ => null,
     };
 
@@ -88,21 +97,25 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         TuneChoice choice = tune.Overall;
         if (choice.Set is null)
         {
-            return choice.Advice is TuneAdvice.Keep ? $"Keep today's values. {Nothing(choice, "set")}"
-                : choice.Advice is TuneAdvice.NoneEligible
-                    ? "No recommendation: today's values and every set found break a limit or halt."
-                    : $"Inconclusive: {Unconfirmed(choice)}.";
+            return choice.Advice switch
+            {
+                TuneAdvice.Keep => $"Keep today's values. {Nothing(choice, "set")}",
+                TuneAdvice.NoneEligible =>
+                    "No recommendation: today's values and every set found break a limit or halt.",
+                _ => $"Inconclusive: {Unconfirmed(choice)}.",
+            };
         }
 
         ProposedSet set = tune.Find(choice.Set);
         string[] names = [Changes(set), Changes(set, hasToday: false), Named(set)];
         if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner && Missed(set) is { } missed)
         {
-            return $"Not recommended yet: the best set, {set.Set}, misses the expectation on {missed.Metric} "
+            return $"Not recommended yet: the leading set, {set.Set}, misses the expectation on {missed.Metric} "
                 + Invariant($"in {missed.Runs} of {Count(missed.OfRuns, "run")}.");
         }
 
         string warning = choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner ? Warning(set) : "";
+        string advice = result.MayBeBest(set.Set) ? "Recommended: " : "Leading, despite its symptoms: ";
         return Statement.Fitting(
         [
             .. from name in names
@@ -110,8 +123,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                // To shorten the sentence, drop the current parameter values (the table has them) before the effect
                // size.
                where detail == 2 || warning.Length > 0 || !Same(name, names[0])
-               select (choice.Advice is TuneAdvice.Change ? "Recommended: " : "")
-                   + Sentence(choice, name, detail) + warning,
+               select (choice.Advice is TuneAdvice.Change ? advice : "") + Sentence(choice, name, detail) + warning,
         ]);
     }
 
@@ -121,13 +133,15 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         Contrast? gain = Gain(choice);
         Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed)
             ?? Serious(choice.Set!)?.Contrast;
-        SetPlace today = choice.Decision.PlaceOf(tune.Today).Place;
-        string why = detail == 0 ? ""
-            : today is SetPlace.Halts ? " Today's values halt."
-            : today is SetPlace.SealsIncorrectly ? " Today's values seal incorrect results."
-            : today is SetPlace.BreaksLimit ? " Today's values break a limit."
-            : gain is null ? ""
-            : $" It {(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain, hasAmount: detail == 2)}{Where(gain)}.";
+        string why = choice.Decision.PlaceOf(tune.Today).Place switch
+        {
+            _ when detail == 0 => "",
+            SetPlace.Halts => " Today's values halt.",
+            SetPlace.SealsIncorrectly => " Today's values seal incorrect results.",
+            SetPlace.BreaksLimit => " Today's values break a limit.",
+            _ when gain is null => "",
+            _ => $" It {(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain, hasAmount: detail == 2)}{Where(gain)}.",
+        };
         return choice.Advice switch
         {
             TuneAdvice.Change => $"{name}.{why}",
@@ -191,24 +205,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             : $"today's values are not shown to meet the limits, and no set found is better; "
                 + LimitText.Advice(result);
 
-    private IEnumerable<string> Details(bool isShort)
+    private IEnumerable<string> Details()
     {
-        ProposedSet? first = tune.Overall.Set is { } name ? tune.Find(name) : null;
         foreach (string line in About(tune.Overall)) yield return line;
-        if (tune.Overall.Advice is TuneAdvice.Change && first!.Flags is not null)
-        {
-            if (tune.SearchedConstants) yield return "With a release: no change of a constant is shown to do better.";
-        }
-        else if (first is { Flags: null } || (tune.FlagsOnly is { } own && !Same(own.Set, tune.Overall.Set)))
-        {
-            yield return "Without a release: " + WithoutRelease(tune.FlagsOnly);
-            foreach (string line in tune.FlagsOnly is { } flags ? About(flags) : []) yield return line;
-        }
-
-        if (result.HasDefaultMetric)
-            yield return $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
-        foreach (string line in LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort))
-            yield return line;
+        if (IsOfFlags && tune.SearchedConstants)
+            yield return "With a release: no change of a constant is shown to do better.";
+        if (!NamesFlagsOnly) yield break;
+        yield return "Without a release: " + WithoutRelease(tune.FlagsOnly);
+        foreach (string line in tune.FlagsOnly is { } flags ? About(flags) : []) yield return line;
     }
 
     private string WithoutRelease(TuneChoice? choice) => choice switch
@@ -218,8 +222,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
         { Set: null } => $"{Unconfirmed(choice)}.",
         _ when KeepsFlags(choice) =>
-            $"keep today's flags. {HarmText.Added(Sentence(choice, choice.Set, 2), result, [choice.Set])}",
-        _ => HarmText.Added(Sentence(choice, Changes(tune.Find(choice.Set)), 2), result, [choice.Set]),
+            $"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set), 2)}",
+        _ => Sentence(choice, Changes(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set), 2),
     };
 
     private bool KeepsFlags(TuneChoice choice) => choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
@@ -243,7 +247,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
-        foreach (string line in Standing(choice)) yield return line;
         string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
         if (ties.Length > 0 && ties.Length < choice.Decision.Winners.Count)
         {

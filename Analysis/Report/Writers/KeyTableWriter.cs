@@ -6,10 +6,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Lays out a key table for a terminal.</summary>
 internal static class KeyTableWriter
 {
-    private const int Gap = 2, LongestBar = 10, ShortestBar = 4, LongestCorner = 36;
+    private const int Gap = 2, LongestBar = 10, ShortestBar = 4, LongestCorner = 36, NarrowCell = 24;
 
-    /// <summary>Writes the richest layout that fits. It first narrows the headings, then moves the descriptions below
-    /// the table, then omits optional columns, and at last splits the table into blocks.</summary>
+    /// <summary>Writes the richest layout that fits. It first narrows the headings, then wraps long cells, then moves
+    /// the descriptions below the table, then omits optional columns, and at last splits the table into blocks.
+    /// </summary>
     /// <param name="hasBars">Whether spare room is used for bars.</param>
     public static void Write(TextWriter text, KeyTable table, int width, bool hasBars)
     {
@@ -18,8 +19,9 @@ internal static class KeyTableWriter
             .. from omitted in Enumerable.Range(0, table.Columns.Count(column => column.IsOptional) + 1)
                let columns = table.Columns.Except(table.Columns.Where(one => one.IsOptional).TakeLast(omitted))
                from isDescribed in new[] { true, false }
+               from room in new[] { int.MaxValue, NarrowCell, 0 }
                from lines in new[] { 1, 2, 3 }
-               select new Layout(table with { Columns = [.. columns] }, isDescribed, lines),
+               select new Layout(WithCellsWrapped(table with { Columns = [.. columns] }, room), isDescribed, lines),
         ];
         Layout layout = layouts.FirstOrDefault(one => one.Width <= width, layouts[^1] with { HasCorner = false });
         Layout taller = layout with { HeadingLines = Math.Max(2, layout.HeadingLines) };
@@ -28,7 +30,8 @@ internal static class KeyTableWriter
         foreach (KeyCell[][] block in layout.Blocks(width)) WriteBlock(text, block);
         foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
             Line($"{row.Label}: {row.Description}");
-        foreach (KeyColumn omitted in table.Columns.Except(layout.Table.Columns))
+        foreach (KeyColumn omitted in table.Columns.ExceptBy(
+            layout.Table.Columns.Select(one => one.Heading), one => one.Heading, StringComparer.Ordinal))
         {
             if (omitted.Substitute is { } line) Line(line);
         }
@@ -38,6 +41,37 @@ internal static class KeyTableWriter
             Line(note);
 
         void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
+    }
+
+    /// <summary>Breaks the cells that have parts, and repeats their rows for the further lines.</summary>
+    private static KeyTable WithCellsWrapped(KeyTable table, int room)
+    {
+        int[] heights =
+            [.. table.Rows.Select((_, i) => table.Columns.Select(one => Lines(one.Cells[i]).Length).Append(1).Max())];
+        return table with
+        {
+            Rows = [.. table.Rows.SelectMany((row, i) => Enumerable.Repeat(row, heights[i]))],
+            Columns = [.. table.Columns.Select(column => column with
+            {
+                Cells = [.. column.Cells.SelectMany((cell, i) =>
+                    Lines(cell).Concat(Enumerable.Repeat(new KeyCell(""), heights[i])).Take(heights[i]))],
+            })],
+        };
+
+        KeyCell[] Lines(KeyCell cell) => cell.Parts is null ? [cell]
+            : [.. Wrapped([.. cell.Parts.Select(part => $"{part} ")], room).Select(line => cell with { Text = line })];
+    }
+
+    private static string[] Wrapped(string[] words, int room)
+    {
+        List<string> lines = [words[0]];
+        foreach (string word in words.Skip(1))
+        {
+            if (lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);
+            else lines[^1] += word;
+        }
+
+        return [.. lines.Select(line => line.TrimEnd())];
     }
 
     private static int WidthOf(KeyCell[] column) => Gap + column.Max(cell => cell.Text.Length);
@@ -108,8 +142,7 @@ internal static class KeyTableWriter
         private string Label(int i)
         {
             KeyRow row = Table.Rows[i];
-            string name = row.Label.Replace(ArmLabels.NotInFlowGo, "", StringComparison.Ordinal);
-            string[] parts = [name, name.Length < row.Label.Length ? ArmLabels.NotInFlowGo : "",
+            string[] parts = [row.Label, row.IsInFlowGo ? "" : ArmLabels.NotInFlowGo,
                 IsDescribed && row.Description is { } text ? $" ({text})" : ""];
             return string.Concat(parts.Where(part => part.Length > 0)
                 .Skip(Table.Rows.Take(i).Reverse().TakeWhile(row.Equals).Count())
@@ -149,17 +182,5 @@ internal static class KeyTableWriter
 
         /// <summary>Splits after spaces and hyphens, except within brackets.</summary>
         private static string[] Words(string heading) => Regex.Split(heading, @"(?<=[ -])(?![^(\[]*[)\]])");
-
-        private static string[] Wrapped(string[] words, int room)
-        {
-            List<string> lines = [words[0]];
-            foreach (string word in words.Skip(1))
-            {
-                if (lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);
-                else lines[^1] += word;
-            }
-
-            return [.. lines.Select(line => line.TrimEnd())];
-        }
     }
 }

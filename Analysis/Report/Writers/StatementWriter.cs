@@ -15,9 +15,13 @@ public static class StatementWriter
     {
         int width = WidthFor(columns);
         Paragraph([(statement.Title, Tone.Plain, Indent), (statement.Size, Tone.Plain, Indent)]);
-        var screen = FirstScreen.Of(statement.Diagnostics);
+        var screen = FirstScreen.Of(statement.Untold);
         Paragraph(Lines(screen.Errors));
-        (string, Tone, string)[] answer = [(statement.Answer, Tone.Strong, "")];
+        (string, Tone, string)[] answer =
+        [
+            .. statement.Of(ClaimRank.Symptom).Select(one => (Coded(one), Tone.Bad, "")),
+            (statement.Conclusion, Tone.Strong, ""),
+        ];
         if (screen.First.Length > 0) Paragraph([.. answer, .. Lines(screen.First), (More(screen), Tone.Plain, Indent)]);
         Paragraph([.. screen.First.Length > 0 ? [] : answer,
             .. statement.Details.Select(line => (line, Tone.Plain, Indent))]);
@@ -40,11 +44,12 @@ public static class StatementWriter
     public static string Markdown(Statement statement)
     {
         using StringWriter text = new(CultureInfo.InvariantCulture);
-        var screen = FirstScreen.Of(statement.Diagnostics);
+        var screen = FirstScreen.Of(statement.Untold);
         string[] paragraphs =
         [
             Literal(statement.Title), Literal(statement.Size), .. screen.Errors.Select(one => Literal(one.Line)),
-            statement.Answer.Length > 0 ? $"**{Literal(statement.Answer)}**" : "",
+            .. statement.Of(ClaimRank.Symptom).Select(Coded).Append(statement.Conclusion)
+                .Where(line => line.Length > 0).Select(line => $"**{Literal(line)}**"),
             .. screen.First.Select(one => Literal(one.Line)), More(screen), .. statement.Details.Select(Literal),
         ];
         foreach (string paragraph in paragraphs.Where(paragraph => paragraph.Length > 0))
@@ -61,6 +66,9 @@ public static class StatementWriter
         foreach (string note in notes) text.Write($"- {Literal(note)}\n");
         return text + (notes.Length > 0 ? "\n" : "");
     }
+
+    /// <summary>A symptom's sentence, followed by the code of its finding.</summary>
+    internal static string Coded(AnswerClaim symptom) => $"{symptom.Sentence} [{symptom.Code}]";
 
     internal static int WidthFor(int? columns) => Math.Min(columns ?? MostColumns, MostColumns);
 

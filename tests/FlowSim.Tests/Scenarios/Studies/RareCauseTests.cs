@@ -32,7 +32,7 @@ public sealed class RareCauseTests
         Assert.That(without.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 1.0 / 4)).Within(1e-3));
         Assert.That(result.Findings.Select(one => one.Code), Does.Contain("verifiers-stop"));
         Assert.That(new object?[] { result.Divergence, result.DivergenceRates }, Has.All.Null);
-        Assert.That(RareCauseText.Of(risks, isShort: true).Details[0], Does.Contain(
+        Assert.That(ResultText.Of(result).Details[0], Does.Contain(
             $"{RareCauseText.Chance(with.Risk.Low.Value)} to {RareCauseText.Chance(with.Risk.High.Value)}"));
     }
 

@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What one topic says about a result. Its sentences can be added, but only the composer reads them.</summary>
+internal sealed record Claims(Topic Topic)
+{
+    public IReadOnlyList<AnswerClaim> All { get; private init; } = [];
+
+    /// <summary>The topic's own conclusion; null for none. Unless the topic leads, it becomes a detail.</summary>
+    public string? Conclusion { init => All = With(ClaimRank.Conclusion, [value]); }
+
+    public IEnumerable<string?> Qualifiers { init => All = With(ClaimRank.Qualifier, value); }
+
+    public IEnumerable<string?> Details { init => All = With(ClaimRank.Detail, value); }
+
+    public IEnumerable<string?> Minor { init => All = With(ClaimRank.Minor, value); }
+
+    public IEnumerable<string?> Caveats { init => All = With(ClaimRank.Caveat, value); }
+
+    public IEnumerable<string?> Drawbacks { init => All = With(ClaimRank.Drawback, value); }
+
+    public IEnumerable<string?> Notes { init => All = With(ClaimRank.Note, value); }
+
+    /// <summary>Whether its conclusion answers the scenario's question, if no earlier topic's does.</summary>
+    public bool MayLead { get; init; } = true;
+
+    /// <summary>The sets that the conclusion speaks well of.</summary>
+    public IReadOnlyList<string> Favoured { get; init; } = [];
+
+    public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
+
+    /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
+    public SummaryTable? Key { get; init; }
+
+    /// <summary>The size of the study; null for the usual wording.</summary>
+    public string? Size { get; init; }
+
+    /// <summary>The tables, drawbacks and notes, for runs that support no conclusion on this topic.</summary>
+    public Claims WithoutVerdict() =>
+        this with { All = [.. All.Where(claim => claim.Rank >= ClaimRank.Caveat)], Favoured = [] };
+
+    private AnswerClaim[] With(ClaimRank rank, IEnumerable<string?> sentences) =>
+        [.. All, .. sentences.Where(text => text is [_, ..]).Select(text => new AnswerClaim(Topic, rank, text!))];
+}

@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Asks every topic about a result. A topic sees the result, and nothing that another topic says.</summary>
+internal static class TopicCatalogue
+{
+    /// <summary>What each topic says; null where it does not apply.</summary>
+    /// <param name="result">The result, with the labels of its arms.</param>
+    /// <param name="marked">The same with a mark on each set that flow-go lacks. A conclusion names sets by these, as
+    /// it may be quoted alone.</param>
+    public static Claims?[] Of(ScenarioResult result, ScenarioResult marked, bool isShort)
+    {
+        if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return [InputStatement.Of(result)];
+        if (result.Runs == 0) return [new(Topic.Study) { Conclusion = "No run has a result." }];
+        if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
+            return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
+        Claims study = Study(result, marked, isShort);
+        return
+        [
+            SymptomClaims.Of(result),
+            OverrideText.Of(result),
+            RuleRolloutText.Of(result),
+            HaltRiskText.Of(result),
+            ImpactText.Of(result),
+            OverrideText.Answer(result) is null ? study : study.WithoutVerdict(),
+            InputStatement.Of(result),
+            EstimateText.Of(result),
+            IsOfArms(result) ? null : DivergenceAnswer.Of(result),
+            new(Topic.Expectations) { Details = ExpectationText.Tally(result) },
+            OutageText.Of(result),
+            ModelText.Of(result),
+        ];
+    }
+
+    private static bool IsOfArms(ScenarioResult result) =>
+        result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null };
+
+    private static Claims Study(ScenarioResult result, ScenarioResult marked, bool isShort)
+    {
+        if (IsOfArms(result)) return new ArmText(result).Of(new ArmText(marked), isShort);
+        Claims own = result switch
+        {
+            { RareCause: { } risks } => RareCauseText.Of(risks, isShort),
+            { Limitations: { } table } => LimitationsText.Of(result, table, isShort),
+            { Map: { } map } => MapText.Of(map),
+            { Tune: { } tune } => new TuneText(result, tune).Of(isShort),
+            { Sensitivity: not null } => SensitivityStatement.Of(result, marked, isShort),
+            { Robustness: not null } => RobustnessStatement.Of(result, marked, isShort),
+            { Estimates.Count: 0 } => Scores(result.Scoreboard),
+            { Committees: { } committees } => new CommitteeText(result, committees).Of(isShort),
+            { Sets.Count: 1 } => SingleSetText.Of(result),
+            _ => DecisionText.Of(result, marked, isShort),
+        };
+        // Without a primary metric, such a scenario asks nothing of the other metrics.
+        return ResultText.AsksForDivergence(result) && result.Scoreboard.Count == 0
+            ? new Claims(Topic.Study) { Tables = own.Tables, MayLead = false }
+            : own;
+    }
+
+    private static Claims Scores(IReadOnlyList<ScoreResult> scores)
+    {
+        if (scores.Count == 0) return new Claims(Topic.Study);
+        SummaryTable table = new("Seeds that meet each criterion",
+            ["", .. scores.Select(score => score.Strategy).Distinct(StringComparer.Ordinal)],
+            [
+                .. scores.GroupBy(score => score.Criterion, StringComparer.Ordinal).Select(criterion => (string[])
+                    [criterion.Key, .. criterion.Select(score =>
+                        Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
+            ], []);
+        return new Claims(Topic.Study) { Tables = [table], Key = table };
+    }
+}

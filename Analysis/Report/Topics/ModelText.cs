@@ -1,0 +1,40 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What the runs simulate and assume, as far as it limits any conclusion.</summary>
+internal static class ModelText
+{
+    public static Claims Of(ScenarioResult result)
+    {
+        ILookup<bool, JoinerShare> joiners = (result.Joiners ?? []).ToLookup(JoinerText.IsFarOff);
+        bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
+            && !result.IsInFlowGo(only);
+        bool isOfConsensus = result.Samples.Count > 0
+            && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
+        return new Claims(Topic.Model)
+        {
+            Qualifiers =
+            [
+                needsRelease ? $"This assumes a change to the software{ArmLabels.NotInFlowGo}." : null,
+                IsBiased(result) ? "Compression may bias this." : null,
+            ],
+            Details = JoinerText.Lines(joiners[true]),
+            Minor =
+            [
+                .. JoinerText.Lines(joiners[false]),
+                ResultTables.IsAboutTransactions(result) ? ResultTables.TwoClocks : null,
+            ],
+            Caveats =
+            [
+                isOfConsensus ? "Only consensus was simulated." : null,
+                result.Premise ?? (result.Divergence?.Assumptions is [var one] ? one : null),
+            ],
+        };
+    }
+
+    private static bool IsBiased(ScenarioResult result) => result.TimeCompression is { } compression
+        && (compression.ExceedsRule || (result.Divergence is { } rates && ImpactText.Leads(rates))
+            || result.PrimaryMetrics.Any(metric => Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
+}

@@ -1,0 +1,78 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The symptoms that precede a conclusion, and the table of all symptoms.</summary>
+internal static class SymptomClaims
+{
+    /// <summary>The codes of the findings that report symptoms, the gravest first.</summary>
+    private static readonly string[] Codes =
+        ["incorrect-seal", "halt", "outage", "collection-outage", "epoch-fallback", "unapproved-seals", "called-off", "stuck-nodes", "off-schedule"];
+
+    /// <summary>Separates the symptoms of the favoured sets, and those that all sets have, from other findings.
+    /// </summary>
+    /// <param name="favoured">The sets that the conclusion speaks well of. Without any, it speaks of all.</param>
+    /// <returns>Those symptoms, the gravest first, and the findings that remain to be told as warnings.</returns>
+    public static (Diagnostic[] Leading, Diagnostic[] Untold) Split(
+        ScenarioResult result, Diagnostic[] all, IReadOnlyList<string> favoured, bool isShort)
+    {
+        (Diagnostic Whole, Occurrence[] Own)[] parts = [.. all.Select(one => (one, Leading(one)))];
+        return (
+            [.. from part in parts
+                where part.Own.Length > 0
+                orderby Array.IndexOf(Codes, part.Whole.Code)
+                select part.Whole.Of(part.Own, result, isShort)],
+            [.. from part in parts
+                let rest = part.Whole.Occurrences.Except(part.Own).ToArray()
+                where rest.Length > 0
+                select part.Own.Length == 0 ? part.Whole : part.Whole.Of(rest, result, isShort)]);
+
+        Occurrence[] Leading(Diagnostic one)
+        {
+            if (one.Severity is FindingSeverity.Error || !Codes.Contains(one.Code, StringComparer.Ordinal)) return [];
+            bool isOfAll = favoured.Count == 0 || SetsOf(one.Occurrences).Length == result.Sets.Count;
+            return [.. one.Occurrences.Where(found =>
+                isOfAll || favoured.Contains(found.Scope.Set, StringComparer.Ordinal))];
+        }
+    }
+
+    public static AnswerClaim ClaimOf(Diagnostic symptom) => new(Topic.Symptoms, ClaimRank.Symptom, symptom.Text)
+    { Code = symptom.Code, Sets = SetsOf(symptom.Occurrences) };
+
+    /// <summary>A planned pause of over a minute, and a table of every sample that has symptoms.</summary>
+    public static Claims Of(ScenarioResult result)
+    {
+        string[][] rows =
+        [
+            .. from sample in result.Samples
+               where sample.Symptoms.Count > 0
+               select (string[])[sample.Scope.Set + FindingText.Where(result, sample.Scope), SymptomText.Cell(sample)],
+        ];
+        return new Claims(Topic.Symptoms)
+        {
+            MayLead = false,
+            Details = [Planned(result)],
+            Tables = rows.Length == 0 ? [] : [new("Runs with each symptom", ["", SymptomText.Heading], rows, [])],
+        };
+    }
+
+    private static string? Planned(ScenarioResult result)
+    {
+        (string Set, double Seconds)[] pauses =
+        [
+            .. from sample in result.Samples
+               let longest = sample.Runs.Max(Symptoms.PlannedPause)
+               where longest is not null
+               select (sample.Scope.Set!, longest.Value),
+        ];
+        if (pauses.Length == 0) return null;
+        string[] sets = [.. pauses.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
+        return $"The planned pause lasts {(result.Runs > 1 ? "up to " : "")}"
+            + HaltFindings.Length(pauses.Max(one => one.Seconds))
+            + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".");
+    }
+
+    private static string[] SetsOf(IEnumerable<Occurrence> found) =>
+        [.. found.Select(one => one.Scope.Set).OfType<string>().Distinct(StringComparer.Ordinal)];
+}

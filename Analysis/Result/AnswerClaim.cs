@@ -1,0 +1,69 @@
+using System.Text.Json.Serialization;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What a part of an answer is about, in the order of precedence. result.json has the names.</summary>
+internal enum Topic : byte
+{
+    Symptoms,
+
+    /// <summary>Conditions that do not reach every set.</summary>
+    Overrides,
+
+    /// <summary>Whether new consensus rules can ship node by node.</summary>
+    Rules,
+
+    HaltRisk,
+
+    /// <summary>The release's impact on performance.</summary>
+    Impact,
+
+    /// <summary>The question of the kind of study: a comparison, a map, a search and so on.</summary>
+    Study,
+
+    /// <summary>Divergence that is estimated from the operators' schedules.</summary>
+    Estimates,
+
+    Divergence,
+    Expectations,
+
+    /// <summary>How many runs had a random node outage.</summary>
+    Outages,
+
+    /// <summary>What was simulated and assumed.</summary>
+    Model,
+}
+
+/// <summary>A sentence's place in an answer. result.json has the names.</summary>
+internal enum ClaimRank : byte
+{
+    /// <summary>A symptom of the only or leading set. It precedes the conclusion.</summary>
+    Symptom,
+
+    Conclusion,
+
+    /// <summary>A condition without which the conclusion must not be quoted.</summary>
+    Qualifier,
+
+    Detail,
+
+    /// <summary>A detail that only the full summary has, as it concerns methods or repeats the key table.</summary>
+    Minor,
+
+    /// <summary>A note that limits the conclusion, which the short answer keeps.</summary>
+    Caveat,
+
+    Drawback,
+    Note,
+}
+
+/// <summary>One or a few sentences of an answer. No topic can change those of another.</summary>
+internal sealed record AnswerClaim(Topic Topic, ClaimRank Rank, string Sentence)
+{
+    /// <summary>The sets that a conclusion speaks well of, or that have a symptom.</summary>
+    public IReadOnlyList<string> Sets { get; init; } = [];
+
+    /// <summary>The code of a symptom's finding; null for other claims.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Code { get; init; }
+}
