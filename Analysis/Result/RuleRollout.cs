@@ -13,9 +13,6 @@ public sealed record RuleRollout(
     /// <summary>Whether a later software image broadcasts QCs while the initial image does not.</summary>
     public bool AddsMessage { get; init; }
 
-    /// <summary>Whether any run had a harm, in the base case or under a condition.</summary>
-    internal bool HasHarm { get; init; }
-
     /// <summary>The runs in which a node of any role diverged.</summary>
     public int RunsWithDivergence { get; init; }
 

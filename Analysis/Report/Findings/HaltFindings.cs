@@ -19,7 +19,20 @@ internal static class HaltFindings
     /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,
     /// which has more detail.
     /// </summary>
-    public static IEnumerable<Occurrence> Halts(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> Halts(ScenarioResult result)
+    {
+        Occurrence[] listed = Listed(result);
+        // A result that was evaluated without its scenario lists no problems.
+        return result.Runs == 0 ? listed : listed.Concat(
+            from found in SymptomFindings.In(result, SymptomKind.Halt)
+            where !listed.Any(one => result.AsSampled(new(one.Scope.Set, one.Scope.Condition)) == found.Sample.Scope)
+            let kind = KindOf(found.Symptom.Worst.Run)
+            where kind is not null
+            let one = SymptomFindings.Of(found.Sample, found.Symptom)
+            select one with { Evidence = one.Evidence with { Cause = NameOf(kind.Value) } });
+    }
+
+    private static Occurrence[] Listed(ScenarioResult result) =>
     [
         .. from problem in result.Problems
            where !problem.IsInDivergence || result is { Divergence: null, RareCause: null }

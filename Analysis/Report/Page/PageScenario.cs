@@ -23,7 +23,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal PageWarnings? Warnings { get; init; }
 
-    /// <summary>The first of <see cref="Answer"/> without the symptoms, which <see cref="Warnings"/> has.</summary>
+    /// <summary>The first of <see cref="Answer"/> without its symptoms; null if it has none.</summary>
     [JsonInclude]
     internal string? Conclusion { get; init; }
 
@@ -80,7 +80,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
             Warnings = PageWarnings.Of(statement),
-            Conclusion = statement.Conclusion,
+            Conclusion = statement.Symptoms.Count > 0 ? statement.Conclusion : null,
             Triage = Triage.Of(result, statement.Diagnostics, leading),
             Remarks = ShortAnswer.Remarks(result, statement),
             Answer = [statement.Answer, .. statement.Details],

@@ -13,7 +13,7 @@
  * @property {string} question
  * @property {string[]} answer The answer, then its details.
  * @property {string | null} against
- * @property {string} [conclusion] The answer without its symptoms.
+ * @property {string | null} [conclusion] The answer without its symptoms.
  * @property {string[]} failures
  * @property {Warnings | null} [warnings] Absent in a scenario that an earlier release left in the report.
  * @property {string[]} sets

@@ -25,7 +25,7 @@ internal static class RuleRolloutText
         RuleRollout first = rolling.FirstOrDefault(all[0]);
         claims = claims with
         {
-            Conclusion = Verdict(first),
+            Conclusion = Verdict(result, first),
             Favoured = [first.Set],
             Details = all.Where(one => one != first).Select(Told),
         };
@@ -33,7 +33,7 @@ internal static class RuleRolloutText
         SummaryTable table = Table(all) with { Samples = RowSamples.BySet(result, all.Select(one => one.Set)) };
         return claims with { Tables = [table], Key = table, Caveats = [ContrastText.Evidence(null, first.Runs)] };
 
-        string Told(RuleRollout one) => $"{one.Set}{SymptomText.Beside(result, one.Set)}: {Verdict(one)}";
+        string Told(RuleRollout one) => $"{one.Set}{SymptomText.Beside(result, one.Set)}: {Verdict(result, one)}";
     }
 
     /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
@@ -53,14 +53,14 @@ internal static class RuleRolloutText
             ]),
         ], []);
 
-    private static string Verdict(RuleRollout one) => one switch
+    private static string Verdict(ScenarioResult result, RuleRollout one) => one switch
     {
         { IsNodeByNode: false } => $"With a protocol version, the new rules (not in flow-go) had {Evidence(one)}.",
         { RunsWithDispute: > 0 } =>
             $"The new rules (not in flow-go) need a protocol version: node by node, they had {Evidence(one)}.",
         { ChangesLeaders: true } => "The new rules (not in flow-go) need a protocol version, as they change the "
             + $"leaders, although node by node they had {Evidence(one)}.",
-        { RunsWithHalt: > 0 } or { HasHarm: true } =>
+        _ when one.RunsWithHalt > 0 || result.SymptomsOf(one.Set).Any() =>
             $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(one)}.",
         { AddsMessage: true } =>
             "The new rules (not in flow-go) can ship node by node if old nodes relay QC messages: "

@@ -8,7 +8,7 @@ internal static class SymptomClaims
 {
     /// <summary>The codes of the findings that report symptoms, the gravest first.</summary>
     private static readonly string[] Codes =
-        ["incorrect-seal", "halt", "outage", "collection-outage", "epoch-fallback", "unapproved-seals", "called-off", "stuck-nodes", "off-schedule"];
+        [.. Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct(StringComparer.Ordinal)];
 
     /// <summary>Separates the symptoms of the favoured sets, and those that all sets have, from other findings.
     /// </summary>
@@ -40,7 +40,7 @@ internal static class SymptomClaims
     public static AnswerClaim ClaimOf(Diagnostic symptom) => new(Topic.Symptoms, ClaimRank.Symptom, symptom.Text)
     { Code = symptom.Code, Sets = SetsOf(symptom.Occurrences) };
 
-    /// <summary>A planned pause of over a minute, and a table of every sample that has symptoms.</summary>
+    /// <summary>Planned pauses, the limits of compression, and a table of every sample that has symptoms.</summary>
     public static Claims Of(ScenarioResult result)
     {
         string[][] rows =
@@ -52,7 +52,14 @@ internal static class SymptomClaims
         return new Claims(Topic.Symptoms)
         {
             MayLead = false,
-            Details = [Planned(result)],
+            Details =
+            [
+                Planned(result),
+                result.Samples.SelectMany(one => one.Symptoms).Any(one => one.Each.Any(run => run.IsUnderstated))
+                    ? "Compression understates timeout back-off and overlapping downtimes, so real stalls may be much "
+                        + "longer. Confirm with 'time-compression: 1'."
+                    : null,
+            ],
             Tables = rows.Length == 0 ? [] : [new("Runs with each symptom", ["", SymptomText.Heading], rows, [])],
         };
     }

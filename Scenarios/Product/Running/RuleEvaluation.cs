@@ -70,8 +70,6 @@ internal static class RuleEvaluation
                    spec.MayDisputeLeaders, runs.Length, runs.Count(run => run[LeaderDispute.Kind.Name] > 0),
                    runs.Count(Harm.Halt.IsIn))
                {
-                   HasHarm = records.Samples.Any(sample =>
-                       set.Key.Equals(sample.Scope.Set, StringComparison.Ordinal) && Harm.Of(sample.Runs).Any()),
                    AddsMessage = spec.ImageParameters[0].Rules is not { BroadcastsQc: true }
                        && spec.AllRules.Any(rules => rules.BroadcastsQc),
                    RunsWithDivergence = runs.Count(run => run[DivergenceMetrics.DivergedNodes.Name] > 0),

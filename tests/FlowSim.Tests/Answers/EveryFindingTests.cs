@@ -99,19 +99,20 @@ public sealed partial class EveryFindingTests
             Does.Contain(line));
         JsonElement page = Page(result);
         Assert.That(page.GetProperty("details").Texts("failures").Single(), Does.EndWith(line));
-        if (finding.Text("severity") is "note")
-        {
-            Assert.That(Short(result), Does.Contain($"1 more finding: {code}."));
-            return;
-        }
-
         Assert.That(Flat(Short(result)), Does.Contain(line));
-        Assert.That(page.GetProperty("warnings").Texts(finding.Text("severity") is "error" ? "errors" : "first"),
-            Is.EqualTo([sentence]));
+        string? place = finding.Text("severity") switch
+        {
+            "note" => null,
+            "error" => "errors",
+            _ => Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Contains(code, StringComparer.Ordinal)
+                ? "symptoms"
+                : "first",
+        };
+        if (place is not null) Assert.That(page.GetProperty("warnings").Texts(place), Is.EqualTo([sentence]));
     }
 
     [Test]
-    public void The_first_screen_has_the_answer_and_the_three_gravest_warnings()
+    public void Symptoms_precede_the_conclusion_by_gravity_and_other_warnings_follow_it()
     {
         Measurement run = Run([Case(CaseKind.Restart, 150) with { IsStuck = true }], haltedAt: 300);
         ScenarioResult result = Upgrade(run with
@@ -123,13 +124,14 @@ public sealed partial class EveryFindingTests
             Problems = [new ResultProblem(ProblemKind.EpochsUsedUp, 1, 1) { Status = ResultStatus.CheckFailed }],
             Samples = Triggers["outage"]().Samples,
         };
-        string answer = ResultText.Of(result).Answer, full = Flat(Terminal(ResultText.Of(result)));
-        Assert.That(CodesIn(Short(result)), Is.EqualTo(["halt", "incorrect-seal", "outage"]));
-        Assert.That(Flat(Short(result)), Does.Contain($"{answer} Warning: ")
-            .And.Contain("--details shows 4 more findings: early-end, epoch-fallback, stuck-nodes, plan-deviation."));
-        Assert.That(full, Does.Contain($"{answer} Warning: ")
-            .And.Contain("[outage] See below the tables for 4 more warnings."));
-        Assert.That(CodesIn(full), Has.Length.EqualTo(7));
+        Statement statement = ResultText.Of(result);
+        foreach (string text in (string[])[Short(result), Terminal(statement)])
+        {
+            Assert.That(Flat(text).Split(statement.Conclusion).Select(CodesIn), Is.EqualTo((string[][])
+            [
+                ["incorrect-seal", "halt", "outage", "epoch-fallback", "stuck-nodes"], ["early-end", "plan-deviation"],
+            ]));
+        }
     }
 
     [Test]

@@ -172,8 +172,8 @@ public sealed class FirstSentenceTests
     public void The_best_arm_does_not_hide_its_halts_under_any_condition([Values] bool isInBaseCase)
     {
         JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
-        Assert.That(OfArms(judged).Answer, Does.StartWith("safe is best").And.EndWith(
-            $"but halts in 2 of 20 runs {(isInBaseCase ? "in the base case" : "under condition 'slow'")}."));
+        string where = isInBaseCase ? "in the base case" : "under condition 'slow'";
+        Assert.That(OfArms(judged).Answer, Does.Match($"^[^.]* in 2 of 20 runs of safe {where}[.] safe leads"));
 
         static JudgedStudy Study(bool halts) => JudgedStudy.Of(
         [

@@ -60,11 +60,11 @@ public sealed class HarmTableTests
 
     private static readonly Dictionary<string, string> Words = new(StringComparer.Ordinal)
     {
-        ["halt"] = "halts|a halt in",
+        ["halt"] = "halt|stalled|stopped",
         ["incorrect-seal"] = "incorrect",
-        ["called-off"] = "calls the upgrade off|called-off",
-        ["collection-outage"] = "collection outage",
-        ["off-schedule"] = "off schedule",
+        ["called-off"] = "called off",
+        ["collection-outage"] = "reached no block|collection stall",
+        ["off-schedule"] = "off schedule|not held",
     };
 
     private static IEnumerable<string> KindNames => Kinds.Keys;
@@ -75,13 +75,14 @@ public sealed class HarmTableTests
     public void No_first_sentence_favours_a_set_without_naming_its_harm(
         [ValueSource(nameof(KindNames))] string kind, [ValueSource(nameof(Codes))] string harm)
     {
-        string sentence = Kinds[kind](new Planted(harm)).Split(". ")[0];
-        Assert.That(sentence, Does.Match(Words[harm]).And.Not.Contain("can ship"));
+        string answer = Kinds[kind](new Planted(harm));
+        Assert.That(answer.Split(". ")[0], Does.Match(Words[harm]));
+        Assert.That(answer, Does.Not.Match("can ship|is best|Recommended"));
     }
 
     [Test, Long]
     public void Without_a_harm_none_is_named([ValueSource(nameof(KindNames))] string kind) =>
-        Assert.That(Kinds[kind](new Planted(null)), Does.Not.Match(string.Join('|', Words.Values)));
+        Assert.That(Kinds[kind](new Planted(null)), Does.Not.Match($"(?<!no )({string.Join('|', Words.Values)})"));
 
     [Test]
     public void Sets_that_share_a_harm_are_still_ranked([ValueSource(nameof(Codes))] string harm)
@@ -89,7 +90,7 @@ public sealed class HarmTableTests
         ScenarioOutcome outcome = Evaluation.Of(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
-        Assert.That(Answer(outcome), Does.Match($"but every set .*({Words[harm]})"));
+        Assert.That(Answer(outcome), Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is better"));
     }
 
     /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a

@@ -29,23 +29,26 @@ public sealed class ShortAnswerTests
     {
         Statement statement = ResultText.Of(result);
         string said = Flat(Printed(result));
-        Assert.That(said, Does.Contain(Flat(statement.Answer)));
+        Assert.That(Regex.Replace(said, @" \[[a-z-]+\]", ""), Does.Contain(Flat(statement.Answer)));
         foreach (string bound in statement.Notes.Where(note => Regex.IsMatch(note, "can miss|upper bound")))
             Assert.That(said, Does.Contain(bound));
-        foreach (Diagnostic warning in statement.Diagnostics.Where(one => !one.IsInAnswer))
+        Diagnostic[] warnings = [.. statement.Symptoms, .. statement.Untold.Where(one => !one.IsInAnswer)];
+        Assert.That(warnings.SelectMany(one => one.Occurrences), Is.EquivalentTo(
+            statement.Diagnostics.Where(one => !one.IsInAnswer).SelectMany(one => one.Occurrences)));
+        foreach (Diagnostic warning in warnings)
         {
-            Assert.That(said, Does.Match($@"\[{warning.Code}\]|more findings?:( \S+,)* {warning.Code}[,.]"));
-            if (warning.Severity is FindingSeverity.Critical)
-                Assert.That(said, Does.Contain(AffectedRuns.CauseSentence(warning.Code, warning.Occurrences)));
+            Assert.That(said, Does.Contain(Flat($"{warning.Text} [{warning.Code}]")));
             if (warning.Occurrences.SelectMany(one => one.Keys).Select(Command).ToArray() is [_, ..] commands)
                 Assert.That(commands.Any(one => said.Contains(one, StringComparison.Ordinal)), said);
         }
     }
 
-    /// <summary>Asserts that each scenario's answer in a command's output has at most 25 lines.</summary>
-    internal static void AssertFits(string output) =>
-        Assert.That(Wording.WithoutProgress(output).Split("\n\n").Select(answer => answer.Split('\n').Length),
-            Has.All.AtMost(25), output);
+    /// <summary>Asserts that each answer in a command's output has at most 25 lines, unless it has symptoms.</summary>
+    internal static void AssertFits(string output) => Assert.That(Wording.WithoutProgress(output).Split("\n\n")
+            .Where(answer => !Enum.GetValues<SymptomKind>()
+                .Any(kind => answer.Contains($"[{Symptoms.CodeOf(kind)}]", StringComparison.Ordinal)))
+            .Select(answer => answer.Split('\n').Length),
+        Has.All.AtMost(25), output);
 
     [Test]
     public void Every_table_repeats_the_paired_change_of_the_sentence_and_no_other_difference()
@@ -101,9 +104,9 @@ public sealed class ShortAnswerTests
         Assert.That(calm.AsTyped("run", "--workers", "1", "--set", "protocol-version", "--seed", "1").Output,
             Does.Contain("?\nNo node diverged in 1 run"));
         (_, string table, string notes) = tiny.AsTyped("run", "--workers", "1");
-        Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0† .* 0/3")
+        Assert.That(table, Does.Match(@"protocol-version \(not in flow-go\) +0† .* none")
             .And.Match(@"rolling \(node by node\) +≥?\d+% \(\d+-\d+\).* [1-3]/3")
-            .And.Contain("Assumed: 100% of chunks change.").And.Match(@"Warning: [A-Za-z ]+\. Causes?: "));
+            .And.Contain("Assumed: 100% of chunks change.").And.Match(@"\.\s+Causes?:\s"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
 

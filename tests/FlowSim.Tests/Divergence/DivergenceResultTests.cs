@@ -164,8 +164,7 @@ public sealed class DivergenceResultTests
             string[] lines = terminal.ToString().Split('\n');
             Assert.That(DivergenceText.Answer(result).Split(' '), Has.Length.AtMost(25));
             Assert.That(lines, Has.All.Length.AtMost(100));
-            Assert.That(lines.FirstOrDefault(line => line.StartsWith("Warning: ", StringComparison.Ordinal), "")
-                    .StartsWith("Warning: Finalization stopped", StringComparison.Ordinal),
+            Assert.That(lines[2].StartsWith("Finalization stopped", StringComparison.Ordinal),
                 Is.EqualTo(result.Arms.Any(arm => arm.Halts.Count > 0)));
             if (trial > 0) continue;
             using MemoryStream figure = new();

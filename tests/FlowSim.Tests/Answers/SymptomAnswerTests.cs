@@ -1,0 +1,79 @@
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>An answer over a broken network opens with its symptoms, and calls no affected set best.</summary>
+[Long]
+public sealed class SymptomAnswerTests
+{
+    [TestCase("no-access-nodes", "collection-outage", @"9\d%")]
+    [TestCase("slow-executors", "unsealed-transactions", @"[6-9]\d%")]
+    [TestCase("fallback-unreported", "epoch-fallback", "2 of 2 runs")]
+    [TestCase("fallback-unnamed", "epoch-fallback", "six-in-dkg")]
+    [TestCase("never-catches-up", "nodes-behind", @"6\d\d blocks")]
+    [TestCase("clock-jump-unrecovered", "off-schedule", "early")]
+    [TestCase("halt-not-in-answer", "halt", "2 of 2 runs")]
+    [TestCase("emergency-seals-as-code", "unapproved-seals", "without the approvals")]
+    [TestCase("day-late", "outage", @"stalled for (at least )?24 h")]
+    [TestCase("compressed-outage", "collection-outage", @"\b(9|10|11)(\.\d)? min")]
+    [TestCase("compressed-back-off", "collection-outage", @"\b(19|20|21) min")]
+    [TestCase("size-sweep", "off-schedule", "not held in [^.]* with hotstuff-min-timeout=4s")]
+    public void Symptoms_precede_the_conclusion(string file, string code, string words)
+    {
+        ScenarioResult result = Case(file);
+        Statement statement = ResultText.Of(result);
+        Assert.That(statement.Of(ClaimRank.Symptom).Select(one => one.Code), Does.Contain(code));
+        string said = Printed(result), flat = Regex.Replace(said, @"\s+", " ");
+        Assert.That(flat[..flat.IndexOf(statement.Conclusion, StringComparison.Ordinal)], Does.Match(words));
+        Assert.That(said, Does.Match(@" symptoms\b").And.Not.Match(@"(^|Warning: |, )\[[a-z-]+\]"));
+    }
+
+    [TestCase("winner-loses-a-node", "nodes behind")]
+    [TestCase("winner-overloads", "unsealed transactions")]
+    [TestCase("winner-skips-approvals", "unverified seals")]
+    [TestCase("fallback-wins", "EFM")]
+    [TestCase("fallback-set-is-best", "EFM")]
+    public void A_winner_with_a_symptom_that_its_rival_lacks_only_leads(string file, string symptom)
+    {
+        ScenarioResult result = Case(file);
+        Assert.That(result.Decision!.Best, Is.EqualTo(["fast"]));
+        Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
+        Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
+        Assert.That(Printed(result), Does.Match(@"\nfast leads\b").And.Match(@"\n  fast .* leads\n")
+            .And.Match($@"{symptom} \d/8").And.Not.Match(@"\b(best|better)\b(?!.*\?)"));
+    }
+
+    [Test]
+    public void Compression_that_may_understate_a_stall_is_named() => Assert.That(
+        ResultText.Of(Case("compressed-back-off")).At(ClaimRank.Detail), Has.One.Contain("'time-compression: 1'"));
+
+    [Test]
+    public void A_table_keeps_every_row_with_a_symptom()
+    {
+        string levels = string.Join(", ", Enumerable.Range(0, 16).Select(i => $"{60 + i}ms").Append("800ms"));
+        ScenarioResult result = Simulate.Yaml($$"""
+            format: 2
+            scenarios:
+              - name: s
+                question: Which view time?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
+                epoch: { views: 10000 }
+                seeds: [1]
+                duration: 100s
+                sweep: { target-view-time: [{{levels}}] }
+            """).Scenarios[0];
+        Assert.That(Regex.Count(Printed(result), @"\n  \S*\d+ms .* off schedule 1/1"), Is.EqualTo(16));
+    }
+
+    private static ScenarioResult Case(string name) =>
+        Simulate.Yaml(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml")).Scenarios[0];
+
+    private static string Printed(ScenarioResult result)
+    {
+        using StringWriter text = new();
+        ShortAnswer.Write(text, result, ResultText.Of(result), null, null);
+        return text.ToString();
+    }
+}

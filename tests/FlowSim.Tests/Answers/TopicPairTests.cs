@@ -1,0 +1,165 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>No topic of an answer erases another, in any format.</summary>
+public sealed class TopicPairTests
+{
+    private const string Study = """
+        format: 2
+        scenarios:
+          - name: s
+            question: What does the release do?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+            seeds: 1..2
+
+        """;
+
+    private const string Release = "rollout: { waves: 1, over: 90s }, change: { chunks-affected: 0%, "
+        + "processing: { validate: 300ms } }";
+
+    /// <summary>Simulated studies of one and of two arms. Both measure the impact of their release.</summary>
+    private static readonly Lazy<ScenarioResult>[] Studies =
+    [
+        new(() => Simulated($"upgrade-study: {{ strategies: [rolling], {Release} }}")),
+        new(() => Simulated($"upgrade-study: {{ strategies: [rolling, protocol-version], {Release} }}")),
+    ];
+
+    /// <summary>How a result comes to have each optional topic, and words that only this topic says.</summary>
+    private static readonly Dictionary<Topic, (Func<ScenarioResult, ScenarioResult> Add, string Words)> Topics = new()
+    {
+        [Topic.Symptoms] = (result => result with
+        {
+            Samples = [.. result.Samples.Select(sample => sample with
+            {
+                Runs = [.. sample.Runs.Select(run => run with { Health = run.Health! with { UnsealedShare = 0.5 } })],
+            })],
+        }, "were not sealed"),
+        [Topic.Overrides] = (
+            result => result with { Cancelled = [new("slow", result.Sets[^1], "build") { IsRanked = true }] },
+            "'slow' does not reach"),
+        [Topic.Rules] = (result => result with { RuleRollouts = [new(result.Sets[0], true, false, 2, 0, 0)] },
+            "The new rules"),
+        [Topic.HaltRisk] = (WithHaltRisk, "estimated halt risk is|has fewer critical chunks"),
+        [Topic.Impact] = (result => result, "After the rollout"),
+        [Topic.Estimates] = (result => result with
+        {
+            ScheduleEstimates =
+                [new(result.Sets[0], 0.1, 0.001, 100, []) { Inputs = [new("x", "x", [new("y", "at half", 0.01)])] }],
+        }, "The estimated divergence"),
+        [Topic.Divergence] = (result => result, "No node diverged"),
+        [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
+            "As expected"),
+        [Topic.Outages] = (result => result with { SeedsWithOutage = 1 }, "had node outages"),
+        [Topic.Model] = (result => result with { TimeCompression = new(900) { ExceedsRule = true } },
+            "Compression may bias this"),
+    };
+
+    private static IEnumerable<TestCaseData> Pairs =>
+        from arms in Enumerable.Range(1, Studies.Length)
+        from first in Topics.Keys
+        from second in Topics.Keys
+        where first < second && IsValid(arms, first, second) && IsValid(arms, second, first)
+        select new TestCaseData(arms, first.ToString(), second.ToString());
+
+    [Test]
+    public void Every_topic_is_tried() =>
+        Assert.That(Topics.Keys.Append(Topic.Study), Is.EquivalentTo(Enum.GetValues<Topic>()));
+
+    [TestCaseSource(nameof(Pairs)), Long]
+    public void Both_topics_are_in_every_format(int arms, string first, string second)
+    {
+        Topic[] pair = [Enum.Parse<Topic>(first), Enum.Parse<Topic>(second)];
+        ScenarioResult result = pair.Aggregate(Studies[arms - 1].Value, (one, topic) => Topics[topic].Add(one));
+        Statement statement = ResultText.Of(result);
+        foreach ((string format, string text) in Formats(result))
+        {
+            // The short answer leaves the details of methods to the full summary.
+            foreach (Topic topic in pair.Where(topic => (format, topic) is not ("short", Topic.Estimates)))
+                Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
+            foreach (string sentence in statement.At(ClaimRank.Symptom, ClaimRank.Conclusion, ClaimRank.Qualifier,
+                ClaimRank.Detail, ClaimRank.Caveat)) Assert.That(text, Does.Contain(sentence), format);
+        }
+    }
+
+    [Test, Long]
+    public void Symptoms_come_first_and_the_topic_of_highest_precedence_concludes()
+    {
+        ScenarioResult result = Studies[1].Value;
+        foreach (Topic topic in (Topic[])[Topic.Impact, Topic.Rules, Topic.Overrides])
+        {
+            result = Topics[topic].Add(result);
+            Assert.That(ResultText.Of(result).Of(ClaimRank.Conclusion).Single().Topic, Is.EqualTo(topic));
+        }
+
+        result = Topics.Values.Aggregate(result, (one, topic) => topic.Add(one));
+        Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No winner: [^.]*[.] "
+            + "1 of 2 runs per set had node outages[.] Compression may bias this[.]$"));
+    }
+
+    [Test, Long]
+    public void A_rule_does_not_hide_a_slower_release()
+    {
+        foreach (ScenarioResult result in Simulate.Yaml(
+            Repository.Text("tests/FlowSim.Tests/Answers/cases/rule-hides-slowdown.yaml")).Scenarios)
+        {
+            Assert.That(Formats(result).Values, Has.All.Match(@"block finalization time is 2\.0\d+ s vs 1\.6"));
+            Assert.That(ResultText.Of(result).Tables.Select(one => one.Title), Has.One.StartsWith("Impact of"));
+        }
+    }
+
+    /// <summary>A set's name, such as <c>rolling+all+0</c>, is for files and commands.</summary>
+    [Test, Long]
+    public void Every_topic_calls_an_arm_by_its_label()
+    {
+        ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (one, topic) => topic.Add(one));
+        Statement statement = ResultText.Of(result, isShort: false);
+        Assert.That(result.Sets, Has.All.Contain("+all+"));
+        Assert.That(statement.Claims.Select(one => one.Sentence).Concat(statement.Failures)
+            .Concat(statement.Tables.SelectMany(table => table.Rows.Append(table.Header).SelectMany(row => row))),
+            Has.None.Contain("+all+"));
+    }
+
+    /// <summary>One set has no rival to override, and sets that cannot be ranked have no verdict on divergence.
+    /// </summary>
+    private static bool IsValid(int arms, Topic topic, Topic other) =>
+        topic is not Topic.Overrides || (arms > 1 && other is not Topic.Divergence);
+
+    private static ScenarioResult Simulated(string study) => Simulate.Yaml($"{Study}    {study}\n").Scenarios[0];
+
+    private static ScenarioResult WithHaltRisk(ScenarioResult result)
+    {
+        ShareRisk[] risks = [.. HaltRiskResult.Shares.Select(share =>
+            new ShareRisk(share, new(share, Statistic.Share, 2) { Low = 0, High = 1 }, null))];
+        return result with
+        {
+            HaltRisk = new([.. result.Sets.Select(set => new ArmHaltRisk(set, "calm", new(0, 2, null))
+            {
+                AsWritten = risks[0],
+                ByShare = risks,
+                SaferThan = [.. result.Sets.Except([set], StringComparer.Ordinal)],
+            })], []),
+        };
+    }
+
+    private static Dictionary<string, string> Formats(ScenarioResult result)
+    {
+        using StringWriter brief = new(), details = new();
+        ShortAnswer.Write(brief, result, ResultText.Of(result), null, null);
+        StatementWriter.WriteTerminal(details, ResultText.Of(result), null);
+        JsonElement page = Reported.Unpacked(PageBlock.Of(
+            new PageScenario("s", "", [], null, [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+        JsonElement json = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result]))).RootElement;
+        return new (string Name, string Text)[]
+        {
+            ("short", brief.ToString()),
+            ("details", details.ToString()),
+            ("Markdown", StatementWriter.Markdown(ResultText.Of(result)).Replace("\\", "", StringComparison.Ordinal)),
+            ("HTML", string.Join(' ', [.. page.Texts("answer"), .. page.GetProperty("details").Texts("notes")])),
+            ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(one => one.Text("sentence")))),
+        }.ToDictionary(one => one.Name, one => Regex.Replace(one.Text, @"\s+", " "), StringComparer.Ordinal);
+    }
+}
