@@ -109,7 +109,7 @@ public static class FindingCatalogue
             "Blocks were sealed without approvals, by emergency sealing or because none are required. `value` is their "
             + "mean number in the affected runs."),
         new("unsealed-transactions", Warning, SymptomFindings.Of(SymptomKind.UnsealedTransactions),
-            text => text.InRuns("Transactions were not sealed"),
+            SymptomFindings.SayUnsealed,
             "Over 10% of a set's transactions, or 20% of a run's, were refused or not sealed within 2 min. `value` is "
             + "the largest share."),
         new("overload", Warning, ProblemFindings.Overloads, text => text.Each(),

@@ -62,14 +62,17 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     /// <summary>The occurrence's set name; null if the result has only one set.</summary>
     public static string? NameOf(ScenarioResult result, Occurrence one) =>
-        result.Sets.Count > 1 ? one.Name ?? one.Scope.Set : null;
+        result.Sets.Count > 1 ? (result.Arms.Count == 0 ? one.Name : null) ?? one.Scope.Set : null;
 
     /// <summary>The phrase that names a finding's condition and stratum.</summary>
     public static string Where(ScenarioResult result, FindingScope scope) =>
-        Digits.Under(scope.Condition ?? result.Conditions[0], result) + (result.RareCause is not { } cause ? ""
-            : scope.LostNodes is not { } lost ? $" {RareCauseText.Where(cause, scope.Stratum)}"
-            : cause.Screening!.Strata.Count > 1 ? $" predicted to lose {lost} execution nodes"
-            : "");
+        Digits.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result) + result.RareCause switch
+        {
+            null => "",
+            var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
+            { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
+            _ => "",
+        };
 
     /// <summary>Joins distinct details; null if there are none.</summary>
     public static string? Details(params IEnumerable<string?> details) =>
@@ -99,6 +102,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     /// <summary>Names some sets, by the level of a swept factor if exactly they have it.</summary>
     private string Who(HashSet<string?> sets)
     {
+        if (sets.Contains(null)) return "";
         if (sets.Count == result.Sets.Count) return sets.Count > 1 ? " of all sets" : "";
         if (sets.Count > 1 && result.Levels.GroupBy(one => one.Level, one => one.Set)
             .FirstOrDefault(level => sets.SetEquals(level)) is { Key: var shared })

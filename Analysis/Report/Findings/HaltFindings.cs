@@ -25,7 +25,8 @@ internal static class HaltFindings
         // A result that was evaluated without its scenario lists no problems.
         return result.Runs == 0 ? listed : listed.Concat(
             from found in SymptomFindings.In(result, SymptomKind.Halt)
-            where !listed.Any(one => result.AsSampled(new(one.Scope.Set, one.Scope.Condition)) == found.Sample.Scope)
+            where !listed.Any(one => found.Sample.Scope
+                == result.AsSampled(new(one.Scope.Set ?? found.Sample.Scope.Set, one.Scope.Condition)))
             let kind = KindOf(found.Symptom.Worst.Run)
             where kind is not null
             let one = SymptomFindings.Of(found.Sample, found.Symptom)

@@ -19,6 +19,12 @@ internal static class SymptomFindings
             .Select(one => Of(one.Sample, one.Symptom)));
     };
 
+    /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
+    public static string SayUnsealed(FindingText text) =>
+        text.Of(text.All.Select(one => text.All.Count > 1 ? one : one with { Detail = null })).InRuns(
+            (text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
+            + $"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions were not sealed");
+
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
         from sample in result.Samples
         from symptom in sample.Symptoms
@@ -28,19 +34,22 @@ internal static class SymptomFindings
     public static Occurrence Of(ScopedRuns sample, SharedSymptom symptom)
     {
         ILookup<RunKey, Obstacle?> causes = symptom.Each.ToLookup(one => one.Run.Key, one => one.Cause);
+        bool hasCause = !symptom.IsConsequence && symptom.Each.Any(one => one.Cause is not null);
         Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns))
         {
             IsIn = run => causes.Contains(run.Key),
-            CauseIn = symptom.Each.Any(one => one.Cause is not null) ? run => causes[run.Key].First() : null,
+            CauseIn = hasCause ? run => causes[run.Key].First() : null,
+            IsConsequence = symptom.IsConsequence,
         };
         (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
+        string[] names = [.. symptom.Each.SelectMany(one => one.Nodes).Distinct(StringComparer.Ordinal)];
+        string who = names.Length is 1 or 2 ? Joined(names, "and") : Count(nodes, "node");
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions => With(null, largest, upTo + Digits.Percent(largest)),
-            SymptomKind.StuckNodes => With(nodes, null, Count(nodes, "node")),
-            SymptomKind.NodesBehind =>
-                With(nodes, largest, $"{Count(nodes, "node")}, by {upTo}{Count((int)largest, "block")}"),
+            SymptomKind.StuckNodes => With(nodes, null, who),
+            SymptomKind.NodesBehind => With(nodes, largest, $"{who}, by {upTo}{Count((int)largest, "block")}"),
             SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(one => (int)one.Size!.Value.Value)]),
             _ => found,
         };

@@ -31,6 +31,8 @@ internal static class SymptomClaims
         Occurrence[] Leading(Diagnostic one)
         {
             if (one.Severity is FindingSeverity.Error || !Codes.Contains(one.Code, StringComparer.Ordinal)) return [];
+            // With one set, there is room to say what a stall costs its clients.
+            if (one.IsImplied && result.Sets.Count > 1) return [];
             bool isOfAll = favoured.Count == 0 || SetsOf(one.Occurrences).Length == result.Sets.Count;
             return [.. one.Occurrences.Where(found =>
                 isOfAll || favoured.Contains(found.Scope.Set, StringComparer.Ordinal))];
@@ -55,7 +57,9 @@ internal static class SymptomClaims
             Details =
             [
                 Planned(result),
-                result.Samples.SelectMany(one => one.Symptoms).Any(one => one.Each.Any(run => run.IsUnderstated))
+                result.Samples.SelectMany(one => one.Symptoms).SelectMany(one => one.Each).Any(one => one.IsUnderstated
+                    || (one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall
+                        && RealLengths.MayHideBackOff(one.Run)))
                     ? "Compression understates timeout back-off and overlapping downtimes, so real stalls may be much "
                         + "longer. Confirm with 'time-compression: 1'."
                     : null,

@@ -44,10 +44,12 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         foreach (string caveat in statement.At(ClaimRank.Caveat)) Line(caveat);
         if (statement.Drawbacks.Count > 0)
             Line(DrawbackSummary.BesideTable(new ArmLabels(result).Labelled(), width) ?? "");
-        foreach (Diagnostic one in isError[false].Where(one => !one.IsInAnswer || table is { OmitsDivergence: true }))
+        foreach (Diagnostic one in isError[false]
+            .Where(one => !one.IsImplied || (one.IsInAnswer && table is { OmitsDivergence: true })))
             Line(one.Line, one.Severity is FindingSeverity.Note ? Tone.Plain : Tone.Bad);
         if (Explain is null) return;
-        foreach ((RunKey run, _) in AffectedRuns.Examples([.. statement.Symptoms, .. statement.Untold]))
+        foreach ((RunKey run, _) in AffectedRuns.Examples(
+            [.. statement.Symptoms, .. statement.Untold.Where(one => !one.IsImplied || one.IsInAnswer)]))
             text.Write($"{Indent}{Explain(run)}\n");
     }
 

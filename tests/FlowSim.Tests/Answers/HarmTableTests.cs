@@ -77,7 +77,7 @@ public sealed class HarmTableTests
     {
         string answer = Kinds[kind](new Planted(harm));
         Assert.That(answer.Split(". ")[0], Does.Match(Words[harm]));
-        Assert.That(answer, Does.Not.Match("can ship|is best|Recommended"));
+        Assert.That(answer, Does.Not.Match("can ship|(?<!no set )is best|Recommended"));
     }
 
     [Test, Long]

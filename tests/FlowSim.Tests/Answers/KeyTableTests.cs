@@ -3,7 +3,7 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>The answer's table counts harms in every kind of study, and stays readable at any width.</summary>
+/// <summary>The answer's table counts symptoms in every kind of study, and stays readable at any width.</summary>
 public sealed class KeyTableTests
 {
     private const string Consensus = """
@@ -56,8 +56,8 @@ public sealed class KeyTableTests
                 conditions: [ { name: down, faults: [ { crash: { role: consensus, count: 2 }, during: 50s.. } ] } ]
             """);
         Assert.That(Answer(tiny, "run"),
-            Does.Match(@"protocol-version +base case .* 0, 0 of 2\n +\(not in flow-go\) +down .* 2, 2 of 2")
-            .And.Match(@"rolling +base case .* 0, 2 of 2\n +down .* 2, 2 of 2").And.Not.Contain("more sets"));
+            Does.Match(@"protocol-version +.* none\n.* down .* halts 2, 2 of 2")
+            .And.Match(@"rolling +base case .* halts 0, 2 of 2\n +down .* halts 2, 2 of 2").And.Not.Contain("more sets"));
     }
 
     [Test, Long]
@@ -82,7 +82,7 @@ public sealed class KeyTableTests
                 decides: [wait-to-finality-p50]
                 sweep: { chunks-affected: [0.1%, 3%] }
             """);
-        Assert.That(Answer(tiny, "run"), Does.Contain("Nodes diverged in").And.Match("big .* not tested +-, -\n"));
+        Assert.That(Answer(tiny, "run"), Does.Contain("Nodes diverged in").And.Match("big .* not tested\n"));
     }
 
     [Test, Long]
@@ -93,7 +93,7 @@ public sealed class KeyTableTests
                                  verifier-restarts: { before: 0s, after: 20s } }
             """);
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--scenario", "tiny@chunks-affected=100%").Output,
-            Does.Match(@"Warning: [A-Za-z ]+\. Causes?: ").And.Contain("verifiers restart within 20 s"));
+            Does.Match(@"runs of hcu and [^.]*\.\s+Causes?:\s").And.Contain("verifiers restart within 20 s"));
     }
 
     [Test, Long]
@@ -138,7 +138,8 @@ public sealed class KeyTableTests
                   y: { name: set, sets: [{{string.Join(", ", Enumerable.Range(1, 13).Select(i => $"s{i}"))}}] }
                   outcome: { metric: block-rate, min: 1 }
             """);
-        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  s13 +2/2 \S+ +0/2 \S+ +0, 2 of 2"));
+        Assert.That(Answer(tiny, "run"), Does.Match(@"\n  s13 +2/2 \S+ +0/2 \S+ +halts 0, 2 of 2")
+            .And.Contain("in 26 of 52 runs"));
     }
 
     [Test, Long]
@@ -151,7 +152,7 @@ public sealed class KeyTableTests
                 sets: [ { name: a, flags: { KI: 0.1 } }, { name: b, epoch: { target-view-time: 300ms } } ]
             """);
         Assert.That(Answer(tiny, "run"), Does.Match(@"\n +slow +\d+% late .* breaks limit\n")
-            .And.Contain("b did not hold").And.Contain("under 'constants'"));
+            .And.Contain("not held in 5 of 5 runs of b").And.Contain("under 'constants'"));
         Assert.That(tiny.Run().Output, Does.Contain("b breaks |schedule-drift| ≤ 1% under"));
     }
 

@@ -35,7 +35,7 @@ public sealed class ShortAnswerTests
         Diagnostic[] warnings = [.. statement.Symptoms, .. statement.Untold.Where(one => !one.IsInAnswer)];
         Assert.That(warnings.SelectMany(one => one.Occurrences), Is.EquivalentTo(
             statement.Diagnostics.Where(one => !one.IsInAnswer).SelectMany(one => one.Occurrences)));
-        foreach (Diagnostic warning in warnings)
+        foreach (Diagnostic warning in warnings.Where(one => !one.IsImplied))
         {
             Assert.That(said, Does.Contain(Flat($"{warning.Text} [{warning.Code}]")));
             if (warning.Occurrences.SelectMany(one => one.Keys).Select(Command).ToArray() is [_, ..] commands)

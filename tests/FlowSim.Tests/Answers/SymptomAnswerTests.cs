@@ -41,7 +41,7 @@ public sealed class SymptomAnswerTests
         Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         Assert.That(Printed(result), Does.Match(@"\nfast leads\b").And.Match(@"\n  fast .* leads\n")
-            .And.Match($@"{symptom} \d/8").And.Not.Match(@"\b(best|better)\b(?!.*\?)"));
+            .And.Match($@"{symptom} \d/8").And.Not.Match(@" (best|better)\b(?!.*\?)"));
     }
 
     [Test]
