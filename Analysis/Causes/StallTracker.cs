@@ -92,7 +92,8 @@ internal sealed class StallTracker(Progression of, Func<SimTime, Obstacle?> exam
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
         Obstacle obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle
             : own.MaxBy(one => one.Obstacle.Nodes.Count(node => node.How is Involvement.RefusedChunk)).Obstacle;
-        if (obstacle.Timeout > SimDuration.Zero) obstacle = obstacle with { Cause = StallCause.TimeoutBackOff };
+        // Each disruption gets its own obstacle, by which a symptom's cause leads back to it.
+        obstacle = obstacle with { Cause = obstacle.Timeout > SimDuration.Zero ? StallCause.TimeoutBackOff : cause };
         found.Add(new Disruption(of, new Outage(Since, until), view.Value, obstacle, held)
         {
             SeenAt = own[0].At,

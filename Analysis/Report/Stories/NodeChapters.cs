@@ -79,7 +79,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         if (first.Kind is LandmarkKind.ExecutionFork)
         {
             return new Chapter(first.At, ChapterKind.Cause, "From now on, each leader exits when it builds a block, on "
-                + $"conflicting seals{where}: {words.Nodes(nodes, hasExamples: false)} by {words.Time(last)}.")
+                + $"conflicting seals{where}: {words.Nodes(nodes, Naming.Short)} by {words.Time(last)}.")
             { Nodes = nodes, Block = step.Block };
         }
 
@@ -88,15 +88,15 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RunCourse log,
         bool isAside = step.Kind is ChapterKind.Plan && spec.Pipeline is not null
             && !same.Any(one => spec.Nodes[one.Entry.Node].Role is Role.Execution or Role.Verification);
         ChapterKind kind = step is { Kind: ChapterKind.Response, Lead: Repair } ? ChapterKind.Outcome : step.Kind;
-        return new Chapter(first.At, isAside ? ChapterKind.Progress : kind, Text(hasExamples: true, until))
+        return new Chapter(first.At, isAside ? ChapterKind.Progress : kind, Text(Naming.Examples, until))
         {
-            Gist = Text(hasExamples: false, step.Kind is ChapterKind.Plan ? "" : until),
+            Gist = Text(Naming.Short, step.Kind is ChapterKind.Plan ? "" : until),
             Nodes = nodes,
             Block = step.Block,
         };
 
-        string Text(bool hasExamples, string end) =>
-            StoryWords.Sentence(step.Lead + words.Clause(nodes, step.Predicate, hasExamples) + where + end);
+        string Text(Naming naming, string end) =>
+            StoryWords.Sentence(step.Lead + words.Clause(nodes, step.Predicate, naming) + where + end);
     }
 
     private IEnumerable<(Landmark Entry, Step Step)> Steps()

@@ -86,13 +86,14 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
     private Chapter OfLinks(LinkFault[] same, string effect)
     {
         var ends = same.Select(one => (From: one.Senders, To: one.Receivers)).Distinct().ToList();
-        string[] links = [.. ends.Select((link, i) => (ends.IndexOf((link.To, link.From)) - i) switch
-        {
-            _ when !ends.Contains((link.To, link.From)) => $"from {Side(link.From)} to {Side(link.To, link.From)}",
-            0 => $"among {Side(link.From)}",
-            > 0 => $"between {Side(link.From)} and {Side(link.To, link.From)}",
-            _ => null,
-        }).OfType<string>()];
+        string[] links =
+        [
+            .. from link in ends
+               let reverse = ends.IndexOf((link.To, link.From))
+               where reverse < 0 || reverse >= ends.IndexOf(link)
+               select link.From.Equals(link.To) ? $"among {Side(link.From)}"
+                   : $"from {Side(link.From)} to {Side(link.To, link.From)}{(reverse < 0 ? "" : " and back")}",
+        ];
         string more = links.Length > MostLinks ? Invariant($", and on {links.Length - MostLinks} more routes") : "";
         return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MostLinks))}{more} {effect}",
             words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray())));
@@ -100,11 +101,11 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         string Side(NodeSet nodes, NodeSet? others = null) => nodes.Members.Length > 1 && others is not null
             && Enumerable.Range(0, spec.Nodes.Count).All(node => nodes.Contains(node) != others.Contains(node))
                 ? "all other nodes"
-                : words.Nodes(words.Names(nodes.Members.ToArray()));
+                : words.Nodes(words.Names(nodes.Members.ToArray()), Naming.Regions);
     }
 
-    private Chapter? OfNodes(Window during, int[] nodes, string predicate) =>
-        words.Names(nodes) is [_, ..] names ? Injected(during, words.Clause(names, predicate), names) : null;
+    private Chapter? OfNodes(Window during, int[] nodes, string predicate) => nodes is [] ? null
+        : Injected(during, words.Clause(words.Names(nodes), predicate, Naming.Regions), words.Names(nodes));
 
     private Chapter Injected(Window during, string what, string[] nodes) => new(during.From, ChapterKind.Plan,
         $"Injected fault{(during.Until < log.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")

@@ -120,6 +120,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
 }
 
+/// <summary>What a story adds to a count of nodes. Regions suit faults; elsewhere they match by chance.</summary>
+internal enum Naming : byte { Short, Examples, Regions }
+
 /// <summary>Formats the nodes and times of a story.</summary>
 internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 {
@@ -143,10 +146,10 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 
     /// <summary>A subject and its verb: <c>execution-001 and -004 stop</c>.</summary>
     /// <param name="predicate">What they do, beginning with a verb in the plural.</param>
-    public string Clause(IReadOnlyList<string> nodes, string predicate, bool hasExamples = true)
+    public string Clause(IReadOnlyList<string> nodes, string predicate, Naming naming = Naming.Examples)
     {
         string verb = predicate.Split(' ')[0];
-        return $"{Nodes(nodes, hasExamples)} " + verb switch
+        return $"{Nodes(nodes, naming)} " + verb switch
         {
             _ when nodes.Count > 1 || verb is "cannot" => verb,
             "are" => "is",
@@ -157,7 +160,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
     }
 
     /// <summary>A few nodes by name; more by their number and role, with their regions or the first names.</summary>
-    public string Nodes(IEnumerable<string> names, bool hasExamples = true)
+    public string Nodes(IEnumerable<string> names, Naming naming = Naming.Examples)
     {
         NodeSpec[] nodes = [.. names.Select(name => indexes[name]).Distinct().Order().Select(node => spec.Nodes[node])];
         bool isOneRole = nodes.All(node => node.Role == nodes[0].Role);
@@ -167,13 +170,13 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
         int[] regions = [.. nodes.Select(node => node.Region).Distinct().Order()];
         string place = DivergenceText.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
-        bool fillsRegions = nodes.Length > regions.Length && nodes.Length < all.Length && regions.Length <= MostRegions
-            && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
+        bool fillsRegions = naming is Naming.Regions && regions.Length <= Math.Min(MostRegions, nodes.Length - 1)
+            && nodes.Length < all.Length && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
         if (nodes.Length <= MostNamed)
             return DivergenceText.Joined(listed, "and") + (fillsRegions && regions is [_] ? $" (in {place})" : "");
         if (fillsRegions) return Invariant($"all {nodes.Length} {kind} in {place}");
         return Invariant($"{nodes.Length} of {all.Length} {kind}")
-            + (isOneRole && hasExamples ? $" ({listed[0]}, {listed[1]}, …)" : "");
+            + (isOneRole && naming is not Naming.Short ? $" ({listed[0]}, {listed[1]}, …)" : "");
     }
 
     /// <summary>Completes a sentence. A node's name keeps its case.</summary>

@@ -36,12 +36,12 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private Disruption? Main => field ??= symptoms.Select(Behind).FirstOrDefault(one => one is not null)
         ?? Disruptions.MaxBy(one => (one.HasLength, Seconds(one).Value));
 
-    /// <summary>The stalls from the execution fork that halts the run, between which a few blocks are finalized.
-    /// </summary>
-    private Disruption[] Onset => Main is { During.Until: null, Obstacle.Cause: StallCause.ExecutionFork } main
-        ? Array.FindAll(Disruptions, one => one is { During.Until: not null, Obstacle.Cause: StallCause.ExecutionFork }
-            && (one.Of, one.Obstacle.Height) == (main.Of, main.Obstacle.Height))
-        : [];
+    /// <summary>The stalls from the execution fork that halts finalization, each followed by a few blocks.</summary>
+    private Disruption[] Onset =>
+        Main is { Of: Progression.Finalization, During.Until: null, Obstacle: { Cause: StallCause.ExecutionFork } fork }
+            ? Array.FindAll(Disruptions, one => one is { During.Until: not null, WasDiagnosed: false }
+                && (one.Of, one.Obstacle.Cause, one.Obstacle.Height) == (Main.Of, fork.Cause, fork.Height))
+            : [];
 
     private (SimTime At, ulong Block)? FirstIncorrectSeal =>
         log.Events.FindAll(one => one.Kind is LandmarkKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
@@ -56,7 +56,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private Disruption? Behind(Symptom symptom) =>
         run.Disruptions?.FirstOrDefault(one => ReferenceEquals(one.Obstacle, symptom.Cause));
 
-    private bool IsGrave(Disruption one) => symptoms.Any(symptom => Behind(symptom) == one);
+    private bool IsGrave(Disruption one) => symptoms.Concat(StallSymptoms.Of(run).Select(stall => stall.Symptom))
+        .Any(symptom => Behind(symptom) == one);
 
     private Bounded Seconds(Disruption one) => RealLengths.Of(run, one).Seconds;
 
@@ -87,7 +88,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private IEnumerable<string> Outcomes()
     {
         HashSet<StallCause> told = [];
-        foreach (Symptom one in symptoms.Where(one => !one.IsConsequence))
+        foreach (Symptom one in symptoms.Where(one => !one.IsConsequence && !Onset.Contains(Behind(one))))
         {
             if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
                 yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
@@ -95,8 +96,10 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
                 + (one.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
-        if (symptoms.Where(one => one.IsConsequence).Select(Plain).ToArray() is [_, ..] consequences)
-            yield return $"As a result, {Joined(consequences, "and")}.";
+        string[] consequences = [.. symptoms.Where(one => one.IsConsequence)
+            .GroupBy(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+            .SelectMany(same => same.Key ? [Joined(same.Select(Stage), "and") + " stalled"] : same.Select(Plain))];
+        if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (IsHalted) yield break;
         if (diverged.Length > 0) yield return Sentence($"{words.Nodes(diverged.Select(one => one.Node))} diverged");
         else if (run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
@@ -104,6 +107,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         if (Main is { HasLength: true } longest && !IsGrave(longest) && !IsPlanned(longest))
             yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
     }
+
+    private static string Stage(Symptom stall) => NameOf(stall.Kind).Split('-')[0];
 
     private static string Plain(Symptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1));
 
@@ -120,7 +125,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) => $"{clause}: {CauseText.Name(default)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
                 Invariant($"{clause} for block {block}"),
-            (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) => $"{clause}: {words.Nodes(one.Nodes)}",
+            (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
+                $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
                 $"{clause}: views were {Digits.Percent(Math.Abs(drift))} too {(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {(spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled")}",
@@ -150,7 +156,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
         {
             yield return new Chapter(one.During.From, ChapterKind.Trouble, "Leaders that still run finalize "
                 + Invariant($"up to block {log.Finalized.At(one.During.From)}, as two consecutive views suffice. ")
-                + $"Then {NameOf(one.Of)} halts.");
+                + "Then finalization halts.");
             yield break;
         }
 
@@ -158,7 +164,8 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             && one == Disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
         ChapterKind kind = isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
         if (isMain || Precedes(one)) kind = ChapterKind.Cause;
-        (string begins, string ends) = Effect(one, hasLength: !isMain && one.During.Until is not null);
+        bool hasEnd = one == Main || IsGrave(one) || !one.HasLength;
+        (string begins, string ends) = Effect(one, hasLength: !isMain && !hasEnd && one.During.Until is not null);
         // An obstacle that arose later did not begin the stall.
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
         string planned = one.Obstacle.Cause is StallCause.LateVerifiers ? ", as planned, for the drain's window" : "";
@@ -175,7 +182,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             ShownAt = one.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
         };
-        if (one.During.Until is { } until && (one == Main || !one.HasLength))
+        if (one.During.Until is { } until && hasEnd)
             yield return new Chapter(until, kind is ChapterKind.Detail ? kind : ChapterKind.Outcome, $"{ends}.");
     }
 

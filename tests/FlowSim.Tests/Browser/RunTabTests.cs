@@ -142,6 +142,34 @@ public sealed class RunTabTests
     }
 
     [Test]
+    public async Task The_clock_of_a_compressed_run_shows_the_times_of_its_story()
+    {
+        using Tiny tiny = new("""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: When does sealing resume?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }
+                seeds: [1]
+                upgrade-study:
+                  strategies: [hcu]
+                  change: { chunks-affected: 0.01% }
+                  rollout: { over: 48h }
+                  real-time: around-height
+                  verifiers: by-operator
+                  drain: { window: 1m }
+            """);
+        await using OpenReport report = await Open(tiny);
+        foreach (string text in (string[])["Wave 3", "Sealing resumes", "The run ends"])
+        {
+            string chapter = await report.Value<string>("(one => (one.click(), one.textContent))([...document"
+                + $".querySelectorAll('.chapter')].find(one => one.textContent.includes('{text}')))");
+            Assert.That(chapter, Does.StartWith(await report.Text("#clock")).And.Match(@"^\d\d:\d\d:\d\d h"));
+        }
+    }
+
+    [Test]
     public async Task The_keyboard_reaches_a_nodes_history_and_the_address_restores_it()
     {
         await using OpenReport report = await Open(eventful);

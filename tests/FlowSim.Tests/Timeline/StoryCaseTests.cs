@@ -58,7 +58,7 @@ public sealed class StoryCaseTests
     [TestCase("loss: 10%, from: ONE, to: TWO", "from consensus-001 to consensus-002 lose 10% of their packets")]
     [TestCase("slow-link: { factor: 3 }, from: TWO, to: ONE",
         "from consensus-002 to consensus-001 take 3 times as long")]
-    [TestCase("partition: [ONE, rest]", "between consensus-001 and all other nodes are lost")]
+    [TestCase("partition: [ONE, rest]", "from consensus-001 to all other nodes and back are lost")]
     public void A_link_fault_has_its_nodes_and_direction(string fault, string text)
     {
         fault = fault.Replace("ONE", "{ nodes: [consensus-001] }", StringComparison.Ordinal)
@@ -149,6 +149,20 @@ public sealed class StoryCaseTests
     }
 
     [Test]
+    public void A_few_blocks_between_a_fork_and_its_halt_are_explained_once()
+    {
+        Told told = new("40 1 7 6 1", "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
+            + "rollout: { waves: [40%, rest], over: 2m } }");
+        string[] at = [.. told.Course.Finalized.Stalls(told.Course.EndedAt).TakeLast(2)
+            .Select(stall => StoryWords.Time(stall.From, clock: null))];
+
+        Assert.That(told.Story.Headline, Does.StartWith($"Finalization stalled at {at[0]} and halted at {at[1]}"));
+        Assert.That(told.Chapter("Leaders that still run").Text,
+            Does.Contain(FormattableString.Invariant($"up to block {told.Course.Finalized.Last}, ")));
+        Assert.That(told.Text, Does.Not.Contain("resumes"));
+    }
+
+    [Test]
     public void A_role_that_skips_a_wave_keeps_the_numbers_of_the_study()
     {
         Told told = new("4 2 2 3 2",
@@ -169,7 +183,7 @@ public sealed class StoryCaseTests
 
     [TestCase("4 4 3 3 1", "duration: 900s; faults: [ { crash: ONE, during: 60s..360s }, "
         + "{ slow-node: { factor: 10 }, of: ONE, during: 0s.. } ]",
-        @"^Nodes fell \d{3} blocks behind: execution-001\.")]
+        @"^Nodes fell \d{3} blocks behind \(execution-001\)\.")]
     [TestCase("7 0 0 0 0",
         "duration: 600s; faults: [ { clock-skew: 10m, of: { role: consensus }, during: 100s..200s } ]",
         @"^The epoch ran off schedule: it was still [56]\.\d min early at the end\.")]
