@@ -138,7 +138,7 @@ public sealed class SymptomCaseTests
             .Seconds.Value, Is.InRange(86_400, 86_500));
     }
 
-    [TestCase("over: 1m", "4m", 240)]
+    [TestCase("over: 1m", "150s", 150)]
     [TestCase("over: 4h", "1h", 3_600)]
     public void The_swap_of_an_hcu_is_a_planned_pause(string rollout, string delay, double seconds)
     {

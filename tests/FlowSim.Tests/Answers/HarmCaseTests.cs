@@ -34,7 +34,8 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Text(Committee, epoch, Whole, faults));
         Assert.That(Math.Abs(result.Samples[0].Runs[0]["epoch-end-error"]!.Value), Is.GreaterThan(5));
-        Assert.That(Finding(result, "off-schedule"), Is.Null);
+        Assert.That(Harm.Of(result.Samples[0].Runs), Is.Empty);
+        Assert.That(Finding(result, "off-schedule")?.Metric, Is.Null, "only an error against true time may be found");
     }
 
     [TestCase("{ crash: { role: consensus, count: 3 }, during: 60s..150s }")]

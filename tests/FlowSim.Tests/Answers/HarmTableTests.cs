@@ -144,8 +144,12 @@ public sealed class HarmTableTests
             RunRecord healthy = Healthy.GetOrAdd(plan[0].Id, _ => new Lazy<RunRecord>(
                 () => RunWork.Simulate(plan[0], [], Seams.Default, CancellationToken.None))).Value;
             return OnRecord.Of(plan[0].Scenario, plan.Select(run => run.Scenario).Distinct().Skip(1), plan,
-                run => healthy with { Measurement = Changed(healthy.Measurement, run) }, [], null);
+                run => healthy with { Measurement = WithHealth(Changed(healthy.Measurement, run)) }, [], null);
         }
+
+        /// <summary>Gives a run the health that its planted values imply.</summary>
+        private static Measurement WithHealth(Measurement run) =>
+            run with { Health = RecordedHealth.Of(run with { Health = null }) with { IsPartial = false } };
 
         private Measurement Changed(Measurement run, PlannedRun planned)
         {
