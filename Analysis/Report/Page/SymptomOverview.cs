@@ -11,7 +11,7 @@ internal sealed class SymptomOverview(ScenarioResult result, IReadOnlyList<strin
     private const int MostCards = 4;
 
     /// <summary>Puts first the symptoms of the set that the key numbers describe, and of the leading sets. If those
-    /// have none, the gravest symptom of a rival comes last.</summary>
+    /// have none, the gravest other symptom comes last.</summary>
     public Overview AddedTo(Overview overview, IEnumerable<string> rivals)
     {
         string[] described = [.. overview.Numbers.Select(one => one.Set).OfType<string>()
@@ -19,7 +19,7 @@ internal sealed class SymptomOverview(ScenarioResult result, IReadOnlyList<strin
         string? subject = described is [var only] ? only : null;
         // One set's third metric gives way to a second symptom.
         int kept = subject is null || result.IsOfCruiseControl ? overview.Numbers.Count : MostCards / 2;
-        ScopedSymptom[] own = Of(described.Where(IsSubject).Union(leading, StringComparer.Ordinal));
+        ScopedSymptom[] own = [.. Of(described.Where(IsSubject).Union(leading, StringComparer.Ordinal)).Where(Counts)];
         KeyNumber[] first = Cards([.. own.Where(one => !HasCard(one))], Math.Max(1, MostCards - kept));
         return overview with
         {
@@ -39,7 +39,7 @@ internal sealed class SymptomOverview(ScenarioResult result, IReadOnlyList<strin
 
         KeyNumber Marked(KeyNumber number)
         {
-            string label = subject is null && number.Set is { } set ? SymptomLabel.Of(result.SymptomsOf(set)) : "";
+            string label = subject is null && number.Set is { } set ? SymptomLabel.Of(Of([set]).Where(Counts)) : "";
             return number with
             {
                 Note = $"{label}\n{number.Note}".Trim(),
@@ -55,6 +55,10 @@ internal sealed class SymptomOverview(ScenarioResult result, IReadOnlyList<strin
             return [.. kinds.Take(most).Select((same, i) => Card(same, i == most - 1 ? [.. kinds.Skip(most)] : []))];
         }
     }
+
+    /// <summary>What a condition does to every compared set counts against none.</summary>
+    private bool Counts(ScopedSymptom one) =>
+        one.Scope.Condition is null || result.Sets.Count == 1 || !result.AllSetsHave(one);
 
     /// <summary>In a table of orderings, failing cells are the result. Only what all have needs telling.</summary>
     private ScopedSymptom[] Of(IEnumerable<string> sets) =>

@@ -20,7 +20,7 @@ public sealed class CruiseSessionTests
         using LiveSession session = Open(Text);
         session.Set("target-view-time", "350ms");
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        JsonNode?[] cards = [.. KeyNumbers(screen).TakeLast(4)];
+        JsonArray cards = KeyNumbers(screen);
         Assert.That(screen.Result.KeyMetrics, Is.EqualTo(CruiseMetrics.All));
         Assert.That(cards.Select(card => (string?)card!["label"]), Is.EqualTo((string[])
             ["Schedule: candidate", "Median finality: candidate", "p99 finality: candidate", "Recovery: candidate"]));
@@ -36,6 +36,10 @@ public sealed class CruiseSessionTests
         ]).Within(0.5).Percent);
         Assert.That(Number(((string)cards[3]!["note"]!).Split("overshoot ")[1]),
             Is.EqualTo(Value("overshoot", "outage")).Within(0.051));
+
+        LiveState shown = session.State with { Screen = screen, ScreenGeneration = session.State.Generation };
+        Assert.That((string?)JsonNode.Parse(LiveJson.Of(shown, 0))!["panel"]!["flags"],
+            Does.Match("(?m)^# Warning: .*schedule.*tenth-offline"));
 
         double Value(string metric, string condition) =>
             screen.Result.Find(metric, "candidate", condition)!.Estimate!.Value;
