@@ -141,7 +141,8 @@ internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<
             screen.MoreWarnings)
         {
             Symptoms = statement.At(ClaimRank.Symptom),
-            Runs = [.. all.Select(one => one.Occurrences.SelectMany(found => found.Runs).MaxBy(Comparison.Symptoms.Gravity)?.Key)],
+            Runs = [.. all.Select(one => one.Occurrences.SelectMany(found => found.Runs)
+                .MaxBy(Comparison.Symptoms.Gravity)?.Key)],
         };
     }
 }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report.Page;
@@ -189,7 +190,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         : new LongAnswer(order, Planned, checks).Text);
 
     private SheetPart Halt() => new(MayHalt,
-        $"{SymptomSentences.Under("As planned", Planned.OtherSymptoms, order)} {HaltAnswer}".TrimStart())
+        $"{HaltAnswer} {SymptomSentences.Under("With this plan", Planned.OtherSymptoms, order)}".TrimEnd())
     {
         IsSimulated = order.IsShort || order.Playbook is BySpork or ByHeight || Planned.Stuck > 0,
     };
@@ -323,7 +324,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 .. outcomes.Select(IReadOnlyList<string> (outcome) =>
                 [
                     outcome == Planned ? "As planned" : outcome.Rehearsal.If,
-                    FormattableString.Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
+                    FormattableString.Invariant($"{outcome.Runs.Count(HasHalted)} of {outcome.Runs.Count}"),
                     outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter, order.Skipped), BackAfter(outcome),
                     FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
                         .Distinct(StringComparer.Ordinal).Count()}"),
@@ -340,6 +341,8 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms, order));
 
     private string BackAfter(Outcome outcome) => outcome.HalfText(DivergenceMetrics.NormalAfter, order.Skipped);
+
+    private static bool HasHalted(Measurement run) => Outcome.IsStuck(run) || Harm.Halt.IsIn(run);
 
     private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 

@@ -100,6 +100,9 @@ public sealed class SymptomPageTests
         Assert.That(SymptomSentences.Under("If", [stall], order), Does.Contain("4 min"));
         Assert.That(SymptomSentences.Under("If", [stall], order with { Window = SimDuration.FromSeconds(86_400) }),
             Does.Contain("compressed").And.Not.Contain("4 min"));
+        SharedSymptom spanning = stall with { Each = [stall.Worst with { Size = 1800 }] };
+        BriefOrder spork = order with { Playbook = new BySpork(), Window = SimDuration.FromSeconds(12 * 3600) };
+        Assert.That(SymptomSentences.Under("If", [stall, spanning], spork), Does.Match("4 min.* 12 h"));
     }
 
     [Test]
