@@ -32,6 +32,10 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         }
     }
 
+    /// <summary>Whether the limit allows no symptom. One run with a symptom breaks it, so it needs no interval.
+    /// </summary>
+    internal bool ForbidsSymptoms => Limit.IsOnSymptoms() && Limit.Max is 0 && Than is null;
+
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
     public Breach? Of(string set, RunsThere there)
@@ -39,6 +43,9 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         if (string.Equals(set, Than, StringComparison.Ordinal)) return null;
         Estimate? figure = IsUntested(set, there) ? null : EstimateOf(set, there);
         if (figure is null) return new Breach(this, there.Condition, null, IsShown: false);
+        if (ForbidsSymptoms && figure.Value > 0) return new Breach(this, there.Condition, figure, IsShown: true);
+        if (LacksSymptoms(set, there)) return new Breach(this, there.Condition, null, IsShown: false);
+        if (ForbidsSymptoms) return null;
         // With too few seeds there is no interval, so the limit is neither confirmed nor broken.
         if (!figure.HasInterval) return new Breach(this, there.Condition, figure, IsShown: false);
         return (!(figure.Low < Limit.Min) && !(figure.High > Limit.Max)) || IsUnbrokenZero(set, there) ? null
@@ -62,7 +69,10 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         Bounded[] all = [.. FiguresOf(set, there)];
         Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Math.Max(
             one.Value - (Limit.Max ?? double.PositiveInfinity), (Limit.Min ?? double.NegativeInfinity) - one.Value))];
-        return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0]);
+        return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0])
+        {
+            Symptoms = Limit.SymptomsIn(Find(set, there)!.Runs),
+        };
     }
 
     /// <summary>
@@ -94,6 +104,10 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         && (!Limit.Metric.IsOfWindow ? Limit.Metric.CountsCases
             : FiguresOf(set, there).Count() >= Median.Fewest
                 && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
+
+    /// <summary>Whether the limit is on symptoms, and they are not stored for some run that it depends on.</summary>
+    private bool LacksSymptoms(string set, RunsThere there) => Limit.IsOnSymptoms()
+        && ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Runs.All(Symptoms.AreStored) is false);
 
     private bool IsUntested(string set, RunsThere there) =>
         ((string[])[set, Than ?? set]).Any(one => Find(one, there)?.Escapes(Limit.Metric) is true);
@@ -130,6 +144,9 @@ public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, 
 /// <param name="Worst">The value furthest beyond the limit.</param>
 public sealed record RareBreach(SetLimit Limit, string Condition, int Runs, int Of, Bounded Worst)
 {
+    /// <summary>For a limit on symptoms, those of the set.</summary>
+    internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
+
     /// <summary>For instance <c>|epoch-end-error| ≤ 5 s is broken in 10 of 40 runs, worst 15.6 s</c>.</summary>
     public string Text => Limit.Text + FormattableString.Invariant($" is broken in {Runs} of {Of} runs")
         + (Condition is JudgedThere.Calm ? "" : $" under {Condition}") + $", worst {Bounded.Sign(Worst.Bound)}"
@@ -201,15 +218,8 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
     /// <remarks>A censored value must meet it over its whole possible range.</remarks>
     public bool IsMet(Bounded? value) => value is { } measured && measured.IsWithin(Min, Max);
 
-    /// <summary>Whether the limit caps a harm, so that it also counts what happened after the divergence window.
-    /// </summary>
-    internal bool CoversWholeRun => Max is not null && !(Min > 0) && WindowValues.CountsSymptom(Metric);
-
-    /// <summary>A run with the value that this limit judges.</summary>
-    internal Measurement Judged(Measurement run) => CoversWholeRun ? WindowValues.OverWholeRun(run, Metric) : run;
-
     /// <summary>The value that this limit judges; null if the run lacks the metric.</summary>
-    internal Bounded? ValueOf(Measurement run) => WindowValues.Find(Judged(run), Metric.Name);
+    internal Bounded? ValueOf(Measurement run) => WindowValues.Find(this.Judged(run), Metric.Name);
 
     /// <summary>Whether the limit is on the metric's absolute value.</summary>
     public bool IsDistance => Min is { } min && min == -Max;
@@ -220,6 +230,7 @@ public sealed record Limit(MetricDefinition Metric, double? Min, double? Max)
     /// <summary>For instance <c>|epoch-end-error| ≤ 1 s</c>.</summary>
     public string Text => (Min, Max) switch
     {
+        (null, { } max) when this.IsOnSymptoms() => FormattableString.Invariant($"{Metric.Name} ≤ {max}"),
         (_, { } max) when IsDistance => FormattableString.Invariant($"{MeasuredText} ≤ {max} {Metric.Unit}"),
         ({ } min, { } max) => FormattableString.Invariant($"{min} ≤ {Metric.Name} ≤ {max} {Metric.Unit}"),
         ({ } min, null) => FormattableString.Invariant($"{Metric.Name} ≥ {min} {Metric.Unit}"),

@@ -25,17 +25,22 @@ internal static class Symptoms
     /// </remarks>
     public static IReadOnlyList<SharedSymptom> Of(IReadOnlyList<Measurement> sample)
     {
-        bool losesMany = sample.Average(run => RecordedHealth.Of(run).UnsealedShare) > UnsealedOfSet;
-        bool drifts = Harm.OffSchedule.In(sample).Any();
-        return
-        [
-            .. from run in sample
-               from symptom in Found(run, losesMany ? UnsealedOfSet : UnsealedOfRun, drifts)
-               group symptom by symptom.Kind into same
-               orderby same.Key
-               select new SharedSymptom(same.Key, [.. same], sample.Count),
-        ];
+        (bool, bool) trend = TrendOf(sample);
+        return Shared(sample.SelectMany(run => Found(run, trend)), sample.Count);
     }
+
+    /// <summary>A run's part of its set's symptoms. Expectations and limits judge these, so that they agree with the
+    /// tables. A run that was not judged with others is a set of one.</summary>
+    public static IReadOnlyList<Symptom> InSet(Measurement run) => Found(run, run.SetTrend ?? TrendOf([run]));
+
+    /// <summary>Groups the symptoms of some runs by kind, the gravest first.</summary>
+    public static IReadOnlyList<SharedSymptom> Shared(IEnumerable<Symptom> found, int ofRuns) =>
+        [.. found.GroupBy(one => one.Kind).OrderBy(same => same.Key)
+            .Select(same => new SharedSymptom(same.Key, [.. same], ofRuns))];
+
+    /// <summary>What the runs of one set show only together.</summary>
+    public static (bool LosesMany, bool Drifts) TrendOf(IReadOnlyList<Measurement> sample) => (
+        sample.Average(run => RecordedHealth.Of(run).UnsealedShare) > UnsealedOfSet, Harm.OffSchedule.In(sample).Any());
 
     /// <summary>Whether a run's record has every indicator. If not, having no symptom means "not stored".</summary>
     public static bool AreStored(Measurement run) => run.Health is { IsPartial: false };
@@ -103,6 +108,9 @@ internal static class Symptoms
         SymptomKind.NodesBehind => "leaves nodes behind",
         { } kind => Harm.All.Single(harm => harm.Code.Equals(CodeOf(kind), StringComparison.Ordinal)).Verb,
     };
+
+    private static List<Symptom> Found(Measurement run, (bool LosesMany, bool Drifts) trend) =>
+        Found(run, trend.LosesMany ? UnsealedOfSet : UnsealedOfRun, trend.Drifts);
 
     private static List<Symptom> Found(Measurement run, double mostUnsealed, bool countsDrift)
     {

@@ -9,15 +9,6 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>Computes the <see cref="WindowMetrics"/> of a finished run.</summary>
 public static class WindowValues
 {
-    /// <summary>The window metrics that count a symptom.</summary>
-    private static readonly Dictionary<string, SymptomKind> Counted = new(StringComparer.Ordinal)
-    {
-        [WindowMetrics.Halted.Name] = SymptomKind.Halt,
-        [WindowMetrics.HaltRisk.Name] = SymptomKind.Halt,
-        [WindowMetrics.IncorrectSeal.Name] = SymptomKind.IncorrectSeal,
-        [WindowMetrics.Stuck.Name] = SymptomKind.StuckNodes,
-    };
-
     /// <summary>Adds the window metrics to a run. A forked run gets none, as no rate counts it.</summary>
     /// <param name="window">The period to count, in simulated time.</param>
     /// <param name="compression">Null if the run was not compressed.</param>
@@ -105,22 +96,6 @@ public static class WindowValues
             && run[metric] is { } pause
             ? new Bounded(pause, Bound.AtLeast)
             : run.Find(metric);
-
-    internal static bool CountsSymptom(MetricDefinition metric) => Counted.ContainsKey(metric.Name);
-
-    /// <summary>A run in which a metric that counts a symptom also counts it after the window. An estimated halt risk
-    /// stays, as it already weighs the halts that chance brought about.</summary>
-    internal static Measurement OverWholeRun(Measurement run, MetricDefinition metric)
-    {
-        if (run[metric.Name] is not { } inWindow || run.Risk.Of(metric) is not null) return run;
-        if (Symptoms.Of(run).FirstOrDefault(one => one.Kind == Counted[metric.Name]) is not { } symptom) return run;
-        double all = Math.Max(inWindow, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1);
-        return run with
-        {
-            Values = [.. run.Values.Select(value =>
-                value.Name.Equals(metric.Name, StringComparison.Ordinal) ? value with { Value = all } : value)],
-        };
-    }
 
     /// <summary>Whether a plan rules out that an execution node diverges, provided that its upgrade takes effect.
     /// </summary>

@@ -46,6 +46,9 @@ public sealed record Measurement(
     /// <summary>What converts its stalls to real time; null unless the plan has set it for a compressed run.</summary>
     internal RealClock? Clock { get; init; }
 
+    /// <summary>What the runs of its set show together; null until they have been judged together.</summary>
+    internal (bool LosesMany, bool Drifts)? SetTrend { get; init; }
+
     /// <summary>The packed <see cref="RunCourse"/>; null in shard files and in records of releases before 0.5.0.
     /// </summary>
     internal byte[]? Course { get; init; }

@@ -13,11 +13,14 @@ public static class WindowMetrics
     /// <summary>The default equivalence margin of metrics that are shares.</summary>
     internal const double ShareMargin = 0.01;
 
+    private const string AfterWindow = " A `max` on it covers the whole run.";
+
     public static readonly MetricDefinition Diverged = Share("diverged-execution-share", "diverged execution nodes",
         "Share of the execution nodes that diverged. A node counts once.");
 
     public static readonly MetricDefinition Halted = Share("halted", "halted runs",
-        "1 if finalization or sealing was halted when the window closed, or until a recovery, and otherwise 0.");
+        "1 if finalization or sealing was halted when the window closed, or until a recovery, and otherwise 0."
+        + AfterWindow);
 
     public static readonly MetricDefinition Paused = Of("execution-paused", "s", "execution pause",
         "Longest stall of execution that lasted over 10 s and then ended; 0 without one. A stall that never ends is "
@@ -28,14 +31,14 @@ public static class WindowMetrics
         + "that was too old or too new.", Absolute(Good.Lower, 0.5, Chosen));
 
     public static readonly MetricDefinition Stuck = Of("stuck-nodes", "nodes", "stuck nodes",
-        "Distinct nodes of any role that never worked again, although the network did.",
+        "Distinct nodes of any role that never worked again, although the network did." + AfterWindow,
         Absolute(Good.Lower, 0.1, Chosen));
 
     public static readonly MetricDefinition Verifiers = Share("diverged-verification-share",
         "diverged verification nodes", "Share of the verification nodes that judged a chunk by the wrong rules.");
 
     public static readonly MetricDefinition IncorrectSeal = Share("incorrect-seal", "runs with an incorrect seal",
-        "1 if an incorrect execution result was sealed, and otherwise 0.");
+        "1 if an incorrect execution result was sealed, and otherwise 0." + AfterWindow);
 
     public static readonly MetricDefinition Downtime = Of("expected-downtime", "s", "expected downtime",
         "The mean of `sealing-lost`, whose median would hide outages. If conditions have a `chance`, it is their "

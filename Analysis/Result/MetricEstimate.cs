@@ -184,6 +184,9 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>Whether <see cref="Worst"/> is only a bound, because its run halted or ended first.</summary>
     public Bound WorstCensoring { get; init; }
 
+    /// <inheritdoc cref="RareBreach.Symptoms"/>
+    internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
+
     internal static IEnumerable<LimitResult> Of(SetStanding set) =>
         from at in set.Breaches.Select(one => (one.Limit, one.Condition))
             .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
@@ -199,5 +202,6 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
             OfRuns = rare?.Of ?? 0,
             Worst = rare?.Worst.Value,
             WorstCensoring = rare?.Worst.Bound ?? Bound.None,
+            Symptoms = rare?.Symptoms ?? [],
         };
 }

@@ -118,6 +118,9 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>A run that has the problem, if its measurement alone does not show that.</summary>
     internal Measures.RunKey? Example { get; init; }
 
+    /// <summary>For an expectation on symptoms, those of the runs that miss it.</summary>
+    internal IReadOnlyList<Comparison.SharedSymptom> Symptoms { get; init; } = [];
+
     /// <summary>Whether the chain did not stay live.</summary>
     internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
 }

@@ -10,6 +10,7 @@ scenarios:
       - { crash: { role: consensus, share: 10% }, during: 0s.. }
     seeds: 1..10                                       # 10 compare typical runs; 40 also compare means
     duration: { epochs: 1 }
+    limits: [ { metric: symptoms, max: 0, in: [calm] } ]   # rules out a set that breaks the network in the base case
     decides: [wait-to-finality-p50]                    # the primary metric: median finality latency
     sets:                                              # the first is the baseline
       - name: shipped                                  # flow-go's defaults

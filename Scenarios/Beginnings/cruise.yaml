@@ -15,6 +15,7 @@ scenarios:
         faults: [ { crash: { role: consensus, share: 40% }, during: 20s..80s } ]
     limits:                                            # rules out a set that cannot hold its target view time
       - { metric: schedule-drift, within: 0.1% }       # 10 minutes of a one-week epoch
+      - { metric: symptoms, max: 0, in: [calm] }       # or that breaks the network in the base case
       # - { metric: overshoot, max: 1.25s, in: [outage] }
     decides: [wait-to-finality-p50]                    # ranks the remaining sets
     sets:                                              # the first is the baseline

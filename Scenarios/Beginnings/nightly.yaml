@@ -12,6 +12,8 @@ scenarios:
     sets:
       - name: shipped                                  # flow-go's defaults; write your own flags here
         flags: --hotstuff-min-timeout=1045ms
+    expect:                                            # must hold in every run
+      - { metric: symptoms, max: 0 }                   # no halt, long stall, lagging node or the like
   - name: tenth-off                                    # faults reveal regressions that a healthy network hides
     question: Does an epoch end on time with 10% of nodes offline?
     profile: mainnet-2026
@@ -21,7 +23,8 @@ scenarios:
     seeds: 1..10
     duration: { epochs: 1 }
     sets: [ { name: shipped } ]
-    expect:                                            # must hold in every run
+    expect:
+      - { metric: symptoms, max: 0 }
       - { metric: epoch-end-error, min: -2.5, max: 2.5 }   # seconds
   - name: upgrade                                      # a height-coordinated upgrade
     question: Does an upgrade end without a halt or a diverged node?
@@ -35,5 +38,6 @@ scenarios:
       verifiers: by-operator                           # as in flow-go, they do not stop at the height
       drain: { window: 10s }                           # they restart once the last old block is sealed
     expect:
+      - { metric: symptoms, max: 0 }                   # the planned pause is none
       - { metric: halted, max: 0 }
       - { metric: diverged-nodes, max: 0 }

@@ -20,4 +20,5 @@ scenarios:
         faults: [ { slow-node: { factor: 5 }, of: { role: consensus, share: 20% }, during: 0s.. } ]
     limits:                                            # a set is eligible if its median's 90% CI is within them
       - { metric: epoch-end-error, within: 2.5s }
+      - { metric: symptoms, max: 0, in: [calm] }       # calm is the base case
     decides: [wait-to-finality-p50]                    # ranks the eligible sets

@@ -20,6 +20,7 @@ scenarios:
         epoch: { behind-schedule: 5s }
     limits:                                            # a set that breaks one is ruled out; calm is the base case
       - { metric: epoch-end-error, within: 2s, in: [calm] }
+      - { metric: symptoms, max: 0, in: [calm] }
     decides: [wait-to-finality-p50, wait-to-finality-p99]   # primary metrics, all of equal weight
     seeds: 1..40                                       # confirm the proposals; the search uses other seeds
     duration: { epochs: 1 }

@@ -42,10 +42,14 @@ internal static class ProblemFindings
     public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.ExpectationMissed)
         let limit = new Limit(MetricCatalogue.Named(problem.Metric!), problem.Min, problem.Max)
-        let worst = problem.Value is not { } value ? "not measured"
-            : limit.IsMet(value) ? "censored, as the run halted or ended first"
-            : "worst: " + new Digits(problem.Metric!, [value], value - (value > limit.Max ? limit.Max : limit.Min))
-                .Text(value)
+        let worst = problem.Value switch
+        {
+            null => limit.IsOnSymptoms() ? SymptomText.NotStored : "not measured",
+            _ when problem.Symptoms.Count > 0 => SymptomText.Clauses(problem.Symptoms),
+            { } value when limit.IsMet(value) => "censored, as the run halted or ended first",
+            { } value => "worst: "
+                + new Digits(problem.Metric!, [value], value - (value > limit.Max ? limit.Max : limit.Min)).Text(value),
+        }
         let one = Of(problem)
         select one with
         {

@@ -77,6 +77,10 @@ internal static class SymptomText
             $"{stage} stalled for {(size.Bound is Bound.None ? upTo : "at least ")}{HaltFindings.Length(size.Value)}";
     }
 
+    /// <summary>The clauses of several symptoms, without mere consequences.</summary>
+    public static string Clauses(IReadOnlyList<SharedSymptom> all) =>
+        Joined(all.Where((one, i) => i == 0 || !one.IsConsequence).Select(Clause), "and");
+
     /// <summary>A clause with its runs and condition: <c>sealing halted in 3 of 4 runs under outage</c>.</summary>
     public static string InRuns(ScenarioResult result, ScopedSymptom one) => Clause(one.Symptom)
         + (one.Symptom.OfRuns > 1 ? Invariant($" in {one.Symptom.Each.Count} of {one.Symptom.OfRuns} runs") : "")

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -71,7 +72,10 @@ internal static class ExpectationText
         MetricDefinition metric = MetricCatalogue.Named(same[0].Metric);
         string subject = Digits.SubjectOf(metric);
         bool isPlural = Digits.IsPlural(metric);
-        if (isPlural && same is [{ Max: 0, Min: null or 0 } none]) return $"there are no {metric.Called}{With(none)}";
+        bool isOfWindow = metric.IsOfWindow && metric != WindowMetrics.Downtime && metric != WindowMetrics.Actions
+            && !new Limit(metric, same[0].Min, same[0].Max).CoversWholeRun();
+        if (isPlural && same is [{ Max: 0, Min: null or 0 } none])
+            return $"there are no {metric.Called}{(isOfWindow ? " in the divergence window" : "")}{With(none)}";
         bool isCount = isPlural && metric.Unit is not ("s" or "share" or "1/s" or "per 1000");
         return $"{(isCount ? $"the number of {metric.Called} is" : subject)} "
             + Joined(same.Select(one => Bounds(one) + With(one)), "and");

@@ -126,7 +126,8 @@ internal static class LimitText
         Digits amounts = new(limit.Metric, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {InPercent(limit.Limit)}"
             + $"{Digits.Under(limit.Condition, result, limit.Metric)}: "
-            + (limit.Estimate is not { } value ? "not measured"
+            + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
+                : limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
     }
@@ -151,7 +152,8 @@ internal static class LimitText
         }
 
         string[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
-            $"{one.Metric} {new Digits(one.Metric, [one.Estimate?.Value]).Cell(one.Estimate)}{Where(one)}")];
+            (one.Symptoms is [var gravest, ..] ? SymptomText.Noun(gravest.Kind)
+                : $"{one.Metric} {new Digits(one.Metric, [one.Estimate?.Value]).Cell(one.Estimate)}") + Where(one))];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
             + (isShort && told.Length > 1 ? Invariant($"{told[0]}, and {told.Length - 1} more")
                 : string.Join(", ", told));

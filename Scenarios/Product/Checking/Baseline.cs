@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
@@ -288,6 +289,9 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
     internal PlannedRun? Planned { get; private init; }
 
+    /// <summary>The symptoms for which a current run misses an expectation.</summary>
+    internal IReadOnlyList<Symptom> Unexpected { get; private init; } = [];
+
     /// <summary>Creates the baseline entry of a completed run.</summary>
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked), record.Digest,
@@ -297,6 +301,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
             value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan)
     {
         Planned = run,
+        Unexpected = WrongRun.OfSymptoms(run, record) is null ? [] : Symptoms.InSet(record.Measurement),
     };
 
     /// <summary>

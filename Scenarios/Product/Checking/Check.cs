@@ -20,9 +20,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     IReadOnlyList<MovedFigure> Moved, IReadOnlyList<RunNote> Missed)
 {
     /// <summary>
-    /// A line for each run with a new (date-derived) seed that fails the check by a halt, fork or invariant violation.
-    /// Halts that the scenario allows are left out. So are known failures, which occur with every seed of the scenario
-    /// file.
+    /// A line for each run with a new (date-derived) seed that fails the check by a halt, a fork, an invariant
+    /// violation or symptoms that <c>expect</c> forbids. Halts that the scenario allows are left out. So are known
+    /// failures, which occur with every seed of the scenario file.
     /// </summary>
     public IReadOnlyList<RunNote> Found { get; init; } = [];
 
@@ -330,6 +330,11 @@ public static class WrongRun
         : record.Measurement.ForkedSince is not null ? Forked
         : record.Measurement.Halted is not null ? ChainStopped
         : "sealing-stopped";
+
+    /// <summary>The code of a missed expectation on symptoms; null if there is none.</summary>
+    internal static string? OfSymptoms(PlannedRun run, RunRecord record) => run.Scenario.World is not null ? null
+        : Expected.MissedBy(run.Scenario, record.Measurement).Where(one => one.Limit.IsOnSymptoms())
+            .Select(one => Missed + BoundsOf(one)).FirstOrDefault();
 
     /// <summary>Whether a code denotes a missed expectation rather than a failure of the chain.</summary>
     public static bool IsMissed(string word) => word.StartsWith(Missed, StringComparison.Ordinal);

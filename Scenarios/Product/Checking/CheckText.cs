@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
@@ -15,7 +16,14 @@ public static class CheckText
     private const int MostLeading = 3;
 
     /// <summary>The verdict in one sentence.</summary>
-    public static string Answer(Check check) => OfBaseline(check) + NewSeedText.Clause(check);
+    public static string Answer(Check check) => OfBaseline(check) + Unexpected(check) + NewSeedText.Clause(check);
+
+    /// <summary>The verdict's clause on the symptoms that miss an expectation, accepted or not; empty for none.
+    /// </summary>
+    private static string Unexpected(Check check) =>
+        Symptoms.Shared(check.Runs.SelectMany(run => run.Now?.Unexpected ?? []), check.Runs.Count) is [_, ..] all
+            ? $"; unexpected symptoms: {SymptomText.Clauses(all)}"
+            : "";
 
     /// <summary>The most severe warnings about the current runs, and the number of further ones in check.md.</summary>
     internal static IEnumerable<string> Warnings(Check check)

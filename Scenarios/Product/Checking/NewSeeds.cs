@@ -31,7 +31,7 @@ internal sealed class NewSeeds(
     private readonly List<NewRun> runs = [];
     private readonly List<RunKey> unfinished = [];
 
-    /// <summary>A line for each run that fails the check: it halted, forked or violated an invariant.</summary>
+    /// <summary>A line for each run that fails the check.</summary>
     public IReadOnlyList<RunNote> Found => found;
 
     /// <summary>The runs with new seeds.</summary>
@@ -76,18 +76,23 @@ internal sealed class NewSeeds(
         foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))
         {
             DivergenceWindow? window = all.Any(one => one.Spec.Upgrade is not null) ? PlannedWindow.Of(all) : null;
-            HashSet<RunKey> drifting = [.. Harm.OffSchedule.In(batch.Plan.Where(one => one.Scenario == all[0].Scenario)
-                .Select(one => records.Find(one)?.Compact().Measurement).OfType<Measurement>()).Select(one => one.Key)];
+            var trends = batch.Plan.Where(one => one.Scenario == all[0].Scenario)
+                .Select(one => records.Find(one)?.Compact().Measurement).OfType<Measurement>()
+                .GroupBy(one => one.Key.Set, StringComparer.Ordinal)
+                .ToDictionary(set => set.Key, set => Symptoms.TrendOf([.. set]), StringComparer.Ordinal);
             foreach (PlannedRun planned in all)
             {
-                if (records.Find(planned) is { } record)
+                if (records.Find(planned) is { } stored)
                 {
-                    runs.Add(NewRun.Of(planned, CountedWindow.Measured(planned, record, window),
-                        batch.TimelineLine(planned), drifting.Contains(planned.Key)) with
+                    (bool LosesMany, bool Drifts) trend = trends[planned.Set.Name];
+                    RunRecord record = CountedWindow.Measured(
+                        planned, stored with { Measurement = stored.Measurement with { SetTrend = trend } }, window);
+                    runs.Add(NewRun.Of(planned, record, batch.TimelineLine(planned), trend.Drifts) with
                     {
                         Hint = CommandHint.OnRun("explain", run, planned.Key),
                     });
-                    if (WrongRun.OfChain(planned, record) is { } word) Find(planned, word);
+                    if (WrongRun.OfChain(planned, record) is { } word) Find(planned, word, WrongRun.Text(word));
+                    else if (WrongRun.OfSymptoms(planned, record) is { } missed) Find(planned, missed, Told(record));
                 }
                 else if (broken.Contains(planned.Key))
                 {
@@ -100,16 +105,19 @@ internal sealed class NewSeeds(
             }
         }
 
-        foreach (FinishedRun done in batch.Broken) Find(done.Run, WrongRun.Broken);
+        foreach (FinishedRun done in batch.Broken) Find(done.Run, WrongRun.Broken, WrongRun.Text(WrongRun.Broken));
         Failed = batch.Failed;
         return code;
 
-        void Find(PlannedRun planned, string word)
+        void Find(PlannedRun planned, string word, string text)
         {
-            if (!IsKnown(planned, word))
-                found.Add(new RunNote(planned.Key,
-                    $"{planned.Name}: {WrongRun.Text(word)}; to reduce it: {batch.ShrinkLine(planned)}"));
+            if (IsKnown(planned, word)) return;
+            found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
         }
+
+        static string Told(RunRecord record) => Symptoms.Shared(Symptoms.InSet(record.Measurement), 1) is [_, ..] all
+            ? SymptomText.Clauses(all)
+            : "it lacks the expected symptoms";
     }
 
     private static ulong Number(DateOnly night) => (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);

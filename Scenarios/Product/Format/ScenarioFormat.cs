@@ -132,7 +132,8 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect",
         new ListShape<Expectation>("a list of expectations", ExpectationFormat.Section, 0, 10_000),
-        "Bounds on metrics that every run must meet; they make the scenario a regression test.");
+        "Bounds on metrics that every run must meet; they make the scenario a regression test. "
+            + "[ { metric: symptoms, max: 0 } ] fails over a broken network.");
 
     private static readonly Field<WrittenMap> Map = new("map", MapFormat.Section,
         "Maps the probability of an outcome over two factors. Every combination runs with all seeds.");

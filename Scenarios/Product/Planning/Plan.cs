@@ -57,6 +57,12 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     /// <summary>Identifies the run in messages.</summary>
     public string Name => FormattableString.Invariant($"{Scenario.Name}, set {Set.Name}, seed {Spec.Seed}");
 
+    /// <summary>The run's measurements, for judging it without the others. Adds the window metrics, which records
+    /// lack, if the scenario names one.</summary>
+    internal Measurement Alone(Records.RunRecord record) => Judged(Scenario.NamedMetrics.Any(one => one.IsOfWindow)
+        ? Scenario.InWindow(record.Measurement, Spec, PlannedWindow.Of([this]))
+        : record.Measurement);
+
     /// <summary>Adds what only the plan knows of the run's symptoms: its real time, and so their number.</summary>
     internal Measurement Judged(Measurement run)
     {

@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 
@@ -54,7 +55,11 @@ public static partial class Expected
     internal static string Miss(Expectation expectation, Measurement run)
     {
         string expected = $"expected {Range(expectation)}";
-        if (expectation.Limit.ValueOf(run) is not { } value) return $"is not measured; {expected}";
+        Limit limit = expectation.Limit;
+        if (limit.ValueOf(run) is not { } value)
+            return $"is {(limit.IsOnSymptoms() ? SymptomText.NotStored : "not measured")}; {expected}";
+        if (limit.SymptomsIn([run]) is [_, ..] symptoms)
+            return FormattableString.Invariant($"is {value.Value} ({SymptomText.Clauses(symptoms)}); {expected}");
         string scope = value.Value > run[expectation.Metric] ? " over the whole run" : "";
         return $"is {TextOf(expectation, value)}{scope}; {expected}";
     }

@@ -213,6 +213,7 @@ internal static class ProblemSearch
             Metric = expectation.Metric,
             Min = expectation.Min,
             Max = expectation.Max,
+            Symptoms = expectation.Limit.SymptomsIn(missed),
             Value = missed.Select(run => expectation.Limit.ValueOf(run)?.Value).OfType<double>()
                 .OrderByDescending(value => Math.Max(expectation.Min - value ?? double.MinValue,
                     value - expectation.Max ?? double.MinValue)).Cast<double?>().FirstOrDefault(),

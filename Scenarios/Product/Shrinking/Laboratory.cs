@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text;
 using System.Threading;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Format;
@@ -151,7 +151,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// <summary>How the run fails; null if it does not.</summary>
     public Symptom? Symptom { get; } = Ending.Broken is { } broken
         ? Shrinking.Symptom.Of(broken)
-        : Shrinking.Symptom.Of(Run.Scenario, Measured(Run, Ending.Record!));
+        : Shrinking.Symptom.Of(Run.Scenario, Run.Alone(Ending.Record!));
 
     /// <summary>The text of a file with only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
@@ -160,17 +160,9 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     public string Told => Ending switch
     {
         { Broken: { } broken } => Failure.Of(broken).Line,
-        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(Measured(Run, record)),
+        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(Run.Alone(record)),
         _ => BrokenChains.Lines(Run.Scenario, [Ending.Record!.Measurement], []).First(),
     };
-
-    /// <summary>
-    /// A run's measurements. Adds observation-window metrics, which records lack, if an expectation names one.
-    /// </summary>
-    private static Measurement Measured(PlannedRun run, RunRecord record) =>
-        run.Judged(run.Scenario.Expectations.Any(one => MetricCatalogue.Named(one.Metric).IsOfWindow)
-            ? run.Scenario.InWindow(record.Measurement, run.Spec, PlannedWindow.Of([run]))
-            : record.Measurement);
 
     private string MissedLine(Measurement run)
     {
@@ -216,7 +208,12 @@ public abstract record Symptom
     /// <param name="How">Which limit is missed.</param>
     /// <param name="Bound">Whether and how the value is censored.</param>
     /// <param name="IsStill">Whether finalization had stalled, which the scenario allows.</param>
-    public sealed record Missed(string Metric, Miss How, Bound? Bound, bool IsStill) : Symptom;
+    public sealed record Missed(string Metric, Miss How, Bound? Bound, bool IsStill) : Symptom
+    {
+        /// <summary>For an expectation on symptoms, the gravest, so that shrinking does not trade it for another.
+        /// </summary>
+        internal SymptomKind? Gravest { get; init; }
+    }
 
     /// <summary>How a metric misses its expected range.</summary>
     public enum Miss
@@ -244,7 +241,10 @@ public abstract record Symptom
         if (scenario.Expectations.FirstOrDefault(one => !Expected.IsMet(scenario, one, run)) is not { } missed)
             return null;
         Bounded? figure = missed.Limit.ValueOf(run);
-        return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null);
+        return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null)
+        {
+            Gravest = missed.Limit.SymptomsIn([run]) is [var gravest, ..] ? gravest.Kind : null,
+        };
     }
 
     /// <summary>The symptom of a run that threw.</summary>

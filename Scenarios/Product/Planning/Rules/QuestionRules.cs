@@ -123,7 +123,7 @@ internal static class QuestionRules
     /// <summary>Warns if there are too few seeds to test the limits.</summary>
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
-        if (scenario.Limits.Count > 0 && scenario.Seeds.Count < Median.Fewest)
+        if (scenario.Limits.Any(limit => !limit.AsSetLimit.ForbidsSymptoms) && scenario.Seeds.Count < Median.Fewest)
             yield return new Note("few seeds", "too few seeds to test whether a set meets the limits; write "
                 + FormattableString.Invariant($"'seeds: 1..{Median.Fewest}' or more"));
     }

@@ -1,0 +1,52 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The values that expectations and limits judge for the metrics that count symptoms. They agree with the
+/// symptoms in the answer, while the metrics keep their values.</summary>
+internal static class SymptomMetrics
+{
+    private static readonly Dictionary<string, SymptomKind> OfWindow = new(StringComparer.Ordinal)
+    {
+        [WindowMetrics.Halted.Name] = SymptomKind.Halt,
+        [WindowMetrics.HaltRisk.Name] = SymptomKind.Halt,
+        [WindowMetrics.IncorrectSeal.Name] = SymptomKind.IncorrectSeal,
+        [WindowMetrics.Stuck.Name] = SymptomKind.StuckNodes,
+    };
+
+    /// <summary>Whether a limit caps a window metric that counts a symptom, and so also counts that after the window.
+    /// A limit that asks for the symptom refers to the window only.</summary>
+    public static bool CoversWholeRun(this Limit limit) =>
+        limit.Max is not null && !(limit.Min > 0) && OfWindow.ContainsKey(limit.Metric.Name);
+
+    /// <summary>Whether a limit is on the metric <c>symptoms</c>.</summary>
+    public static bool IsOnSymptoms(this Limit limit) => limit.Metric == HealthObserver.Symptoms;
+
+    /// <summary>The symptoms of some runs, if they are what a limit is about; otherwise none.</summary>
+    public static IReadOnlyList<SharedSymptom> SymptomsIn(this Limit limit, IReadOnlyList<Measurement> runs) =>
+        limit.IsOnSymptoms() ? Symptoms.Shared(runs.SelectMany(Symptoms.InSet), runs.Count) : [];
+
+    /// <summary>A run with the value that a limit judges. A run that lacks the metric still does.</summary>
+    public static Measurement Judged(this Limit limit, Measurement run)
+    {
+        string name = limit.Metric.Name;
+        if (Count(limit, run) is not { } count) return run;
+        return run with
+        {
+            Values = [.. run.Values.Select(value =>
+                value.Name.Equals(name, StringComparison.Ordinal) ? value with { Value = count } : value)],
+        };
+    }
+
+    private static double? Count(Limit limit, Measurement run)
+    {
+        MetricDefinition metric = limit.Metric;
+        if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
+        // An estimated halt risk already allows for the halts that chance brought about.
+        if (!limit.CoversWholeRun() || run.Risk.Of(metric) is not null) return null;
+        return Symptoms.Of(run).FirstOrDefault(one => one.Kind == OfWindow[metric.Name]) is { } symptom
+            ? Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1)
+            : null;
+    }
+}
