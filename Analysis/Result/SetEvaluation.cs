@@ -18,12 +18,15 @@ public static class SetEvaluation
         IReadOnlyList<JudgedThere> worlds = judged.Worlds;
         IReadOnlyList<string> sets = judged.Study.Sets;
         string[] primary = [.. Primary(judged).Select(metric => metric.Metric.Name)];
-        string[] limited = [.. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []];
+        // Symptoms have a column of their own.
+        string[] limited = [.. judged.Shortlist?.Limits.Select(limit => limit.Limit)
+            .Where(limit => !limit.IsOnSymptoms()).Select(limit => limit.Metric.Name) ?? []];
         bool isOfCruise = !judged.IsOfUpgrade && CruiseMetrics.AreAsked(primary, limited);
         IEnumerable<string> cruise = CruiseMetrics.All.Where(metric =>
             isOfCruise && worlds.Any(there => there.Judged.Runs.Any(run => run[metric] is not null)));
         string[] key = [.. cruise.Union([.. primary, .. limited], StringComparer.Ordinal)];
-        HashSet<string> wanted = new((named ?? []).Concat(key), StringComparer.Ordinal);
+        HashSet<string> wanted = new([.. named ?? [], .. key,
+            .. judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []], StringComparer.Ordinal);
         CommitteeResult[]? committees = CommitteeResult.Of(judged);
         Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
         if (isOfCruise && decision is not null)

@@ -16,7 +16,8 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
     public KeyTable Table(SetDescriptions descriptions)
     {
         string[] asked = [.. result.KeyMetrics];
-        string[] expected = [.. result.Expectations.Select(one => one.Metric).Except(asked, StringComparer.Ordinal)];
+        string[] expected = [.. result.Expectations.Select(one => one.Metric)
+            .Except([.. asked, HealthObserver.Symptoms.Name], StringComparer.Ordinal)];
         // Without a primary metric, the conclusion may name the metric that differs most.
         string[] metrics = [.. asked.Concat(expected).Concat(asked.Length > 0 ? [] : result.DifferingMetrics().Take(1))
             .Concat(asked.Select(name => name.Replace("-p50", "-p99", StringComparison.Ordinal)))
