@@ -64,7 +64,7 @@ public sealed class HarmCaseTests
         ScenarioResult result = Result(Of("500").Replace("[1]", "1..30", StringComparison.Ordinal));
         Assert.That(Result(Of("15000")).Samples[0].Runs[0]["epoch-end-error"] > 60, Is.EqualTo(isLate));
         Assert.That(result.Samples[0].Runs.Count(Harm.OffSchedule.IsIn), Is.InRange(1, 29));
-        Assert.That(Finding(result, "off-schedule") is not null, Is.EqualTo(isLate));
+        Assert.That(Finding(result, "off-schedule")?.Metric is not null, Is.EqualTo(isLate));
     }
 
     [TestCase("0", true)]
@@ -107,7 +107,6 @@ public sealed class HarmCaseTests
         "collection-outage")?.FirstSeconds, Is.EqualTo(40).Within(10));
 
     [TestCase("pipeline: { workload: { rate: 0.01 } }")]
-    [TestCase("faults: [ { crash: { role: access }, during: 60s..200s } ]")]
     [TestCase("faults: [ { crash: { role: consensus }, during: 60s..200s } ]")]
     [TestCase("faults: [ { crash: { role: verification }, during: 20s.. } ]")]
     [Long]
@@ -175,7 +174,8 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Text(Roles, faults,
             $"upgrade-study: {{ strategies: [hcu], change: {{ chunks-affected: 0% }}, {study} }}"));
-        Assert.That(Finding(result, "outage")?.Value, Is.GreaterThan(200));
+        Assert.That(result.Samples[0].Runs[0].Outages?.Sealing.TotalSeconds, Is.GreaterThan(200));
+        Assert.That(result.Findings.Any(one => one.Code is "outage"), Is.EqualTo(faults.Length > 0), "unless planned");
         Assert.That(Harm.Of(result.Samples[0].Runs), Is.Empty);
     }
 

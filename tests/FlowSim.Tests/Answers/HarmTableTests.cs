@@ -148,8 +148,12 @@ public sealed class HarmTableTests
         }
 
         /// <summary>Gives a run the health that its planted values imply.</summary>
-        private static Measurement WithHealth(Measurement run) =>
-            run with { Health = RecordedHealth.Of(run with { Health = null }) with { IsPartial = false } };
+        private static Measurement WithHealth(Measurement run) => run with
+        {
+            Health = RecordedHealth.Of(run with { Health = null })
+                with
+            { IsPartial = false, UnsealedShare = run.Health!.UnsealedShare },
+        };
 
         private Measurement Changed(Measurement run, PlannedRun planned)
         {
