@@ -11,7 +11,8 @@ public sealed class CorrectedCaseTests
     public void Sets_share_a_note_only_if_it_predicts_the_same()
     {
         string text = Case("restarts-in-dkg");
-        string first = text[text.IndexOf("      - name: one-in-dkg", StringComparison.Ordinal)..text.IndexOf("      - name: six-in-dkg", StringComparison.Ordinal)];
+        int from = text.IndexOf("      - name: one-in-dkg", StringComparison.Ordinal);
+        string first = text[from..text.IndexOf("      - name: six-in-dkg", StringComparison.Ordinal)];
         text += With(first, "one-in", "again-in") + With(With(first, "one-in", "two-in"), "count: 1", "count: 2");
         string[] notes = [.. PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", text)))
             .Where(note => note.Contains("during the DKG", StringComparison.Ordinal))];
