@@ -22,9 +22,6 @@ public sealed record MapCell(
     /// <summary>Halted runs that still satisfy the study's outcome (a limit on one metric).</summary>
     public int MetOfStopped { get; init; }
 
-    /// <summary>The harms of the runs that satisfy the outcome, once for each run.</summary>
-    internal IReadOnlyList<Harm> Harms { get; init; } = [];
-
     /// <summary>The name of the cell's set; empty without a counted run.</summary>
     internal string Set { get; init; } = "";
 
@@ -33,10 +30,8 @@ public sealed record MapCell(
     /// <param name="leftOut">The number of excluded runs.</param>
     public static MapCell Of(string x, string y, Limit outcome, IReadOnlyList<Measurement> runs, int leftOut = 0)
     {
-        (int met, int unmeasured) = (0, 0);
+        (int met, int metOfStopped, int unmeasured) = (0, 0, 0);
         List<Bounded> values = [];
-        List<Harm> harms = [];
-        Harm[] ofCell = [.. Harm.Of(runs)];
         foreach (Measurement run in runs)
         {
             Bounded? value = outcome.ValueOf(run);
@@ -44,7 +39,7 @@ public sealed record MapCell(
             else unmeasured++;
             if (!outcome.IsMet(value)) continue;
             met++;
-            harms.AddRange(ofCell.Where(harm => harm.IsIn(run)));
+            if (Harm.Halt.IsIn(run)) metOfStopped++;
         }
 
         return new MapCell(x, y, runs.Count, met, unmeasured, leftOut,
@@ -52,8 +47,7 @@ public sealed record MapCell(
             Statistics.Median.Of(values, outcome.Metric.Unit))
         {
             Stopped = runs.Count(Harm.Halt.IsIn),
-            MetOfStopped = harms.Count(harm => harm == Harm.Halt),
-            Harms = harms.ToArray(),
+            MetOfStopped = metOfStopped,
             Set = runs.Count == 0 ? "" : runs[0].Key.Set,
         };
     }

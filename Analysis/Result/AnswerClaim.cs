@@ -53,6 +53,9 @@ internal enum ClaimRank : byte
     /// <summary>A note that limits the conclusion, which the short answer keeps.</summary>
     Caveat,
 
+    /// <summary>A line that stands for the drawbacks in the short answer.</summary>
+    Outline,
+
     Drawback,
     Note,
 }

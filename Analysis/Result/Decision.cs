@@ -138,10 +138,6 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set.Equals(set, StringComparison.Ordinal));
 
-    /// <summary>Whether a set may be marked as the best without a qualification.</summary>
-    internal bool IsHarmlessBest(string set) =>
-        Best.Contains(set, StringComparer.Ordinal) && PlaceOf(set).HarmKinds.Count == 0;
-
     /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>
     public bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other, StringComparer.Ordinal);
 }

@@ -22,7 +22,7 @@ public sealed record MapResult(
         [
             .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
                 new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,
-                cell.Unmeasured, cell.LeftOut) { Harms = cell.Harms, Set = cell.Set }),
+                cell.Unmeasured, cell.LeftOut) { Set = cell.Set }),
         ]);
 }
 
@@ -35,9 +35,6 @@ public sealed record MapResult(
 /// <param name="LeftOut">Runs that are not counted: they forked, or ended before the fault.</param>
 public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut)
 {
-    /// <inheritdoc cref="MapCell.Harms"/>
-    internal IReadOnlyList<Harm> Harms { get; init; } = [];
-
     /// <inheritdoc cref="MapCell.Set"/>
     internal string Set { get; init; } = "";
 }

@@ -18,6 +18,8 @@ internal sealed record Claims(Topic Topic)
 
     public IEnumerable<string?> Caveats { init => All = With(ClaimRank.Caveat, value); }
 
+    public string? Outline { init => All = With(ClaimRank.Outline, [value]); }
+
     public IEnumerable<string?> Drawbacks { init => All = With(ClaimRank.Drawback, value); }
 
     public IEnumerable<string?> Notes { init => All = With(ClaimRank.Note, value); }
@@ -35,6 +37,8 @@ internal sealed record Claims(Topic Topic)
 
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
+
+    public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);
 
     /// <summary>The tables, drawbacks and notes, for runs that support no conclusion on this topic.</summary>
     public Claims WithoutVerdict() =>

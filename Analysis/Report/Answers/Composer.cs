@@ -31,16 +31,15 @@ internal static class Composer
         };
     }
 
-    private static bool Leads(Claims topic) => topic.MayLead && Concludes(topic);
-
-    private static bool Concludes(Claims topic) => topic.All.Any(claim => claim.Rank is ClaimRank.Conclusion);
+    private static bool Leads(Claims topic) => topic.MayLead && topic.Has(ClaimRank.Conclusion);
 
     /// <summary>A topic's claims in their final ranks. Any other conclusion than the leading one is a detail, and
     /// takes its qualifiers along.</summary>
     private static IEnumerable<AnswerClaim> Ranked(Claims topic, Claims? lead) =>
         from claim in topic.All
         orderby claim.Rank
-        let isDemoted = !ReferenceEquals(topic, lead) && Concludes(topic) && claim.Rank <= ClaimRank.Qualifier
+        let isDemoted = !ReferenceEquals(topic, lead) && topic.Has(ClaimRank.Conclusion)
+            && claim.Rank <= ClaimRank.Qualifier
         select claim with
         {
             Rank = isDemoted ? ClaimRank.Detail : claim.Rank,

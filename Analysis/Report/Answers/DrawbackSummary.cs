@@ -9,18 +9,11 @@ internal static class DrawbackSummary
 {
     private const double LargeShare = 0.5;
 
-    /// <summary>As many drawbacks as fit the width (at least one), and a count of the rest; null for none.</summary>
-    public static string? Of(ScenarioResult result, int width) => Of(result, width, _ => true);
-
-    /// <summary>The same without small, inconclusive losses. Failures and rare harms always count.</summary>
-    public static string? BesideTable(ScenarioResult result, int width) => Of(result, width, one =>
-        one.IsSerious || one.Kind is DrawbackKind.RareHarm || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
-        || one.Kind is DrawbackKind.Worse
-        || Math.Abs(one.Contrast.Difference?.Value ?? 0) > LargeShare * Math.Abs(one.Contrast.ReferenceValue ?? 0));
-
-    private static string? Of(ScenarioResult result, int width, Predicate<Drawback> isShown)
+    /// <summary>As many drawbacks as fit a line (at least one), and a count of the rest; null for none. It leaves out
+    /// small, inconclusive losses. Failures and rare harms always count.</summary>
+    public static string? Of(ScenarioResult result)
     {
-        result = result with { Drawbacks = [.. result.Drawbacks.Where(isShown.Invoke).Distinct()] };
+        result = result with { Drawbacks = [.. result.Drawbacks.Where(IsShown).Distinct()] };
         if (result.Decision is not { } decision) return null;
         string[] sets = DecisionText.Recommended(result, decision) is [_, ..] recommended ? recommended
             : [.. result.Drawbacks.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)];
@@ -33,8 +26,13 @@ internal static class DrawbackSummary
             + string.Join("; ", all.Take(count).GroupBy(one => one.Set, one => one.Text, StringComparer.Ordinal)
                 .Select(set => $"of {set.Key}: {string.Join("; ", set)}"))
             + (count < all.Length ? Invariant($"; {all.Length - count} more") : ""))];
-        return lines.LastOrDefault(line => line.Length <= width, lines[0]);
+        return lines.LastOrDefault(line => line.Length <= StatementWriter.WidthFor(null), lines[0]);
     }
+
+    private static bool IsShown(Drawback one) =>
+        one.IsSerious || one.Kind is DrawbackKind.RareHarm or DrawbackKind.Worse
+        || MetricCatalogue.Named(one.Contrast.Metric).IsTrouble
+        || Math.Abs(one.Contrast.Difference?.Value ?? 0) > LargeShare * Math.Abs(one.Contrast.ReferenceValue ?? 0);
 
     private static IEnumerable<string> Phrases(ScenarioResult result, string set) =>
         result.Drawbacks.Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one)

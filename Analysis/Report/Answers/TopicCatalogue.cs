@@ -17,6 +17,7 @@ internal static class TopicCatalogue
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
         Claims study = Study(result, marked, isShort);
+        if (study.Has(ClaimRank.Drawback)) study = study with { Outline = DrawbackSummary.Of(result) };
         return
         [
             SymptomClaims.Of(result),

@@ -51,7 +51,7 @@ public static class FindingCatalogue
             "Two blocks were finalized at one height, because more nodes were Byzantine or lost their disks than the "
             + "protocol tolerates. No divergence rate counts such a run.") { Concern = Concern.Failure },
         new(Harm.Halt.Code, Critical, HaltFindings.Halts, HaltFindings.SayHalts,
-            "Finalization or sealing was [halted](../read-results.md#harms) when the run ended, or when "
+            "Finalization or sealing was [halted](../read-results.md#symptoms) when the run ended, or when "
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
             + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
             + "outage in seconds as `value`.") { Concern = Concern.Halt },
@@ -71,7 +71,7 @@ public static class FindingCatalogue
         { Concern = Concern.Halt },
         new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
             text => text.InRuns("The target view time was not held"),
-            "Cruise control is saturated and still [loses ground](../read-results.md#harms), so epochs end `early` or "
+            "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
             + "runs end off schedule by over 10% of their length (`value`), and do not recover."),
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,

@@ -27,7 +27,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public string Places()
     {
         bool isShared = all.Select(one => one.Detail).Distinct(StringComparer.Ordinal).Count() == 1;
-        if (!isShort || all.Count <= MostNamed)
+        if (!isShort || all.Count < MostNamed)
         {
             return Joined(all.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail))), "and")
                 + When() + (isShared ? Parenthesized(all[0].Detail) : "");

@@ -94,13 +94,9 @@ internal static class HaltFindings
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
         let isSeveral = layer.DistinctBy(one => Length(one.Evidence.Value!.Value), StringComparer.Ordinal).Count() > 1
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
-        select Stalled(layer) + " " + (Everywhere(text.Result, [.. layer]) ?? text.Of(layer.Select(one =>
-            isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places())
+        select $"{layer.Key.Split('-')[0]} stalled {For(layer)} " + text.Of(layer.Select(one =>
+            isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places()
             + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
-
-    /// <summary>Describes the longest stall, as in <c>finalization stalled for up to 10 min</c>.</summary>
-    public static string Stalled(IEnumerable<Occurrence> ofOneLayer) =>
-        $"{ofOneLayer.First().Evidence.Cause!.Split('-')[0]} stalled {For(ofOneLayer)}";
 
     /// <summary>The longest of some stalls, as in <c>for up to 10 min</c>.</summary>
     public static string For(params IEnumerable<Occurrence> stalls)
@@ -114,15 +110,6 @@ internal static class HaltFindings
         : seconds < 600 ? Invariant($"{seconds / 60:0.#} min")
         : seconds < 7200 ? Invariant($"{seconds / 60:0} min")
         : Invariant($"{seconds / 3600:0.#} h");
-
-    /// <summary>The place of an outage that all runs of many sets have about equally; otherwise null.</summary>
-    private static string? Everywhere(ScenarioResult result, Occurrence[] all) =>
-        all.Length == result.Sets.Count && all.Length > 2
-        && all.All(one => one.Evidence.Runs == one.Evidence.OfRuns
-            && one.Scope with { Set = null } == all[0].Scope with { Set = null }
-            && one.Evidence.Value >= 0.8 * all.Max(other => other.Evidence.Value))
-            ? $"in all runs{FindingText.Where(result, all[0].Scope)}"
-            : null;
 
     private static Occurrence Of(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
     {

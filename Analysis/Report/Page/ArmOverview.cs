@@ -3,6 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -133,8 +134,6 @@ internal sealed class ArmOverview(ScenarioResult result)
             Arms.First(one => Same(one.Strategy, arm.Strategy) && one.Factors.SequenceEqual(arm.Factors)).Set,
             study => study.Metrics.Take(1)).FirstOrDefault();
     }
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
     private static string Name(StudyArm arm) => arm.Factors.Count == 0 ? arm.Label
         : $"{arm.Series} at {string.Join(", ", arm.Factors.Select(level => $"{level.Factor} {level.Text}"))}";

@@ -37,10 +37,6 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal Triage? Triage { get; init; }
 
-    /// <summary>Notes below the report's conclusion in the file's overview.</summary>
-    [JsonInclude]
-    internal IReadOnlyList<string> Remarks { get; init; } = [];
-
     [JsonInclude]
     internal bool IsOneRun { get; init; }
 
@@ -82,7 +78,6 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Warnings = PageWarnings.Of(statement),
             Conclusion = statement.Symptoms.Count > 0 ? statement.Conclusion : null,
             Triage = Triage.Of(result, statement.Diagnostics, leading),
-            Remarks = ShortAnswer.Remarks(result, statement),
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, [.. whole.Diagnostics.Select(one => one.Line)], whole.Details,

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -361,6 +362,4 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     internal static int IndexIn(IEnumerable<string> names, string name) =>
         names.TakeWhile(one => !Same(one, name)).Count();
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

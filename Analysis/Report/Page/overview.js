@@ -167,7 +167,7 @@ const cardOf = scenario => {
   figure.addEventListener('click', () => goTo(scenario.name));
   const tags = triageOf(scenario).labels.map(({ text, severity }) =>
     element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text));
-  const more = [...tags.slice(1), ...scenario.remarks ?? []];
+  const more = [...tags.slice(1), ...scenario.answer.slice(1), ...scenario.against ? [scenario.against] : []];
   const hidden = [tags.length > 1 && `+${tags.length - 1}`, scenario.against && 'drawbacks'].filter(Boolean).join(', ')
     || 'notes';
   const card = element('li', { class: 'card' },

@@ -22,7 +22,6 @@
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
  * @property {Triage | null} [triage]
- * @property {string[]} [remarks] What follows the answer in the overview of the file.
  * @property {boolean} [isOneRun]
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]

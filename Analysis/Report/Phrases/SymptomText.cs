@@ -86,7 +86,7 @@ internal static class SymptomText
         + (one.Symptom.OfRuns > 1 ? Invariant($" in {one.Symptom.Each.Count} of {one.Symptom.OfRuns} runs") : "")
         + FindingText.Where(result, one.Scope);
 
-    private static string Halted(SharedSymptom halts) => halts.Each.Select(one => one.Halted).Distinct().ToArray() switch
+    private static string Halted(SharedSymptom all) => all.Each.Select(one => one.Halted).Distinct().ToArray() switch
     {
         [Progression.Finalization] => "finalization",
         [Progression.Sealing] => "sealing",

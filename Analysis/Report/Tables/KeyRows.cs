@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -128,6 +129,4 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
 
         KeyCell Rank() => new(ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set));
     }
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

@@ -3,6 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -272,6 +273,4 @@ internal static class ResultTables
             && shown.Any(one => one.Metric.StartsWith("wait-to-", StringComparison.Ordinal))) yield return TwoClocks;
         if (result.Limits.Count > 0) yield return LimitText.Rule(result);
     }
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

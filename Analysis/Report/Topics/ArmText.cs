@@ -133,8 +133,6 @@ internal sealed class ArmText(ScenarioResult result)
                 : Digits.InWords(Value(metric, mean.Value), mean.Censoring)
             : "no result";
 
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
-
     /// <summary>
     /// Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the difference must
     /// lie above 0. More halts and more incorrect seals are reported whatever their CI.

@@ -395,6 +395,4 @@ internal static class DecisionText
                 : "'flowsim robustness' varies") + $" the {Count(result.Assumptions.Count, "model assumption")} "
                 + "behind this."]
         : [];
-
-    private static bool Same(string? name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

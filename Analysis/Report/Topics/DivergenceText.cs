@@ -229,6 +229,8 @@ public static class DivergenceText
     public static string NameOf<T>(T value)
         where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
+    internal static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
+
     internal static string NodesOf(Role role) => $"{NameOf(role)} nodes";
 
     internal static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");

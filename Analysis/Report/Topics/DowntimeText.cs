@@ -148,6 +148,4 @@ internal sealed class DowntimeText(ScenarioResult result)
     private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => Same(one.Set, set));
 
     private string Value(string set) => ArmText.Value(result, Metric, set);
-
-    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

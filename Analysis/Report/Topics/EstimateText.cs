@@ -22,7 +22,7 @@ public static class EstimateText
         new(Topic.Estimates) { Minor = Deciding(result), Notes = Notes(result) };
 
     /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
-    internal static IEnumerable<string> Deciding(ScenarioResult result) =>
+    private static IEnumerable<string> Deciding(ScenarioResult result) =>
         InAnswer(result).Select(Deciding).OfType<string>();
 
     /// <summary>Notes that state the estimates behind the report's conclusion.</summary>

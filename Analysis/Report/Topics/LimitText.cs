@@ -12,8 +12,6 @@ internal static class LimitText
 {
     private const int MostNamed = 3;
 
-    private const string ForSeals = "Ruled out by significantly more incorrect seals";
-
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
     public static string Rule(ScenarioResult result) =>
         "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
@@ -41,34 +39,11 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>
-    /// One line naming the sets that break a limit (unless all do) and, optionally, the sets that may still match the
-    /// leading set.
-    /// </summary>
-    public static IEnumerable<string> OthersOf(ScenarioResult result, bool namesRivals)
-    {
-        string?[] parts = result.Decision is not { } decision ? [] :
-        [
-            decision.At(SetPlace.BreaksLimit) is var sets && sets.Count < result.Sets.Count
-                ? Named("Ruled out by the limits", sets)
-                : null,
-            Named(ForSeals, decision.At(SetPlace.SealsIncorrectly)),
-            namesRivals && decision.Ranking[0].Beats.Count > 0
-                ? Named("Not yet ruled out", decision.NotRuledOut)
-                : null,
-        ];
-        return parts.Any(part => part is not null) ? [string.Join(' ', parts.OfType<string>())] : [];
-
-        static string? Named(string what, IReadOnlyList<string> sets) => sets.Count == 0 ? null : $"{what}: "
-            + (sets.Count > MostNamed ? DivergenceText.Count(sets.Count, "set") : DivergenceText.Joined(sets, "and"))
-            + ".";
-    }
-
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<string> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
     {
         if (sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set).ToArray() is [_, ..] names)
-            yield return $"{ForSeals}: {DivergenceText.Joined(names, "and")}.";
+            yield return $"Ruled out by significantly more incorrect seals: {DivergenceText.Joined(names, "and")}.";
         foreach ((SetPlace place, string label) in ((SetPlace, string)[])
             [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
         {

@@ -34,20 +34,6 @@ internal static class LimitationsText
         };
     }
 
-    /// <summary>Lists the remaining limitations and their repair, for output without the table.</summary>
-    public static IEnumerable<string> Legend(LimitationsResult result)
-    {
-        string[] left = [.. result.Current.Limitations.Where(one => one.IsMet is false)
-            .Select(one => Invariant($"({one.Number}) {Limitations[one.Number - 1].Present}"))];
-        return left.Length == 0 ? []
-            : [string.Join(' ', [$"Limitations: {string.Join("; ", left)}.", .. Repair(result)])];
-    }
-
-    private static IEnumerable<string> Repair(LimitationsResult result) => result.Repair is { } repair
-        ? [$"{repair.Name} prevents these divergences"
-            + (repair.Assumes.Count == 0 ? "." : $": {string.Join(", and ", repair.Assumes)}.")]
-        : [];
-
     private static string Answer(LimitationsResult result)
     {
         MechanismResult current = result.Current;
@@ -88,7 +74,12 @@ internal static class LimitationsText
             .OrderByDescending(cause => cause.Value).Select(cause => Invariant($"{cause.Value} diverge because ")
                 + Invariant($"{Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
         if (causes.Length > 0) yield return $"Of these orderings, {Listed(causes)}.";
-        foreach (string line in Repair(result)) yield return line;
+        if (result.Repair is { } repair)
+        {
+            yield return $"{repair.Name} prevents these divergences"
+                + (repair.Assumes.Count == 0 ? "." : $": {string.Join(", and ", repair.Assumes)}.");
+        }
+
         string[] best = [.. Complete(result).Select(one => one.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
@@ -113,6 +104,5 @@ internal static class LimitationsText
             ], []);
     }
 
-    private static string Listed(string[] words) =>
-        words.Length == 1 ? words[0] : $"{string.Join(", ", words[..^1])} and {words[^1]}";
+    private static string Listed(string[] words) => DivergenceText.Joined(words, "and");
 }

@@ -42,9 +42,6 @@ internal static class MapText
 
     public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
 
-    /// <summary>The harms of a cell that its mark for halts does not cover.</summary>
-    private static IEnumerable<Harm> OtherHarms(MapCellResult cell) => cell.Harms.Where(harm => harm != Harm.Halt);
-
     private static string Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
         : $"at least {Digits.Percent(Holds)} of the runs of every cell";
@@ -99,9 +96,6 @@ internal static class MapText
         [.. Rows(map).Select(row => (string[])[row.Key, .. row.Select(Cell)])],
         [
             .. map.Cells.Any(cell => cell.Halted > 0) ? ["* The chain halted in some runs of the cell."] : (string[])[],
-            .. Harm.All.Intersect(map.Cells.SelectMany(OtherHarms)).Select(harm => harm.Verb).ToArray() is [_, ..] verbs
-                ? [$"! In some of these runs, the network {DivergenceText.Joined(verbs, "or")}."]
-                : (string[])[],
             .. Uncounted(map),
         ]);
 
@@ -117,5 +111,5 @@ internal static class MapText
 
     private static string Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
         : Invariant($"{Runs(cell)} = {100 * share.Value:0}% ({100 * share.Low:0}-{100 * share.High:0})")
-            + (cell.Halted > 0 ? "*" : "") + (OtherHarms(cell).Any() ? "!" : "");
+            + (cell.Halted > 0 ? "*" : "");
 }

@@ -293,6 +293,4 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         tune.Chosen.SelectMany(set => set.AtRangeEnd).Distinct(StringComparer.Ordinal).ToArray() is [_, ..] names
             ? [$"Better values may lie beyond the end of the range in {Joined(names, "and")}."]
             : [];
-
-    private static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
 }

@@ -40,10 +40,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         Line(statement.Conclusion, Tone.Strong, indent: "");
         if (table is not null) KeyTableWriter.Write(text, table, width, hasBars: columns is not null);
         foreach (string line in story?.Gist(StoryLines, width) ?? []) text.Write($"{line}\n");
-        foreach (string detail in statement.At(ClaimRank.Detail)) Line(detail);
-        foreach (string caveat in statement.At(ClaimRank.Caveat)) Line(caveat);
-        if (statement.Drawbacks.Count > 0)
-            Line(DrawbackSummary.BesideTable(new ArmLabels(result).Labelled(), width) ?? "");
+        foreach (string line in statement.At(ClaimRank.Detail, ClaimRank.Caveat, ClaimRank.Outline)) Line(line);
         foreach (Diagnostic one in isError[false]
             .Where(one => !one.IsImplied || (one.IsInAnswer && table is { OmitsDivergence: true })))
             Line(one.Line, one.Severity is FindingSeverity.Note ? Tone.Plain : Tone.Bad);
