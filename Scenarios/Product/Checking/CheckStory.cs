@@ -36,7 +36,7 @@ internal static class CheckStory
         IEnumerable<PlannedRun> Changed(Func<ComparedRun, bool> isSo) =>
             tonight is null ? [] : check.Runs.Where(isSo).Select(run => tonight.Planned(run.Key));
 
-        bool IsTroubled(PlannedRun run) => records.Find(run)?.Measurement is { } measured && (Harm.Of(measured).Any()
-            || measured is { ForkedSince: not null } or { Outages: not null } or { Divergence.DivergedNodes: > 0 });
+        bool IsTroubled(PlannedRun run) => records.Find(run)?.Measurement is { } measured
+            && (Symptoms.Of(run.Judged(measured)).Count > 0 || measured.Divergence?.DivergedNodes > 0);
     }
 }

@@ -203,7 +203,7 @@ internal static class Evaluation
     private static RunKey? FirstTroubled(OnRecord on) =>
         on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.Divergence is not null)?.Run
         ?? on.Others.Prepend(on).SelectMany(there => there.Measured)
-            .FirstOrDefault(run => run.ForkedSince is not null || Harm.Of(run).Any())?.Key
+            .FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
         ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run
         ?? on.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
 

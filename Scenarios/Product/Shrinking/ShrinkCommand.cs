@@ -5,6 +5,7 @@ using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -78,8 +79,8 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         }
     }
 
-    /// <summary>The metrics of a run's harms and divergence, which fail no command. A divergence comes after the harms
-    /// that it can cause, and before the others.</summary>
+    /// <summary>The metrics of a run's symptoms and divergence, which fail no command. A divergence comes after the
+    /// harms that it can cause, and before the others.</summary>
     private static IEnumerable<MetricDefinition> Tolerated(Attempt attempt)
     {
         ILookup<bool, Harm> isGraver = Harm.Of(attempt.Ending.Record!.Measurement)
@@ -87,7 +88,9 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
             .ToLookup(harm => harm != Harm.CollectionOutage && harm != Harm.OffSchedule);
         return isGraver[true].SelectMany(harm => harm.Metrics)
             .Concat(DivergenceCause.CasesOf(attempt).Any() ? [DivergenceMetrics.DivergedNodes] : [])
-            .Concat(isGraver[false].SelectMany(harm => harm.Metrics));
+            .Concat(isGraver[false].SelectMany(harm => harm.Metrics))
+            .Concat(Symptoms.Of(attempt.Run.Judged(attempt.Ending.Record.Measurement)) is [var gravest, ..]
+                && gravest.Kind is not SymptomKind.Halt ? [HealthObserver.Symptoms] : []);
     }
 
     /// <summary>Adds the expectation that a metric is 0, so that <c>run</c> fails otherwise.</summary>

@@ -88,6 +88,25 @@ public sealed class ShrinkTests
         Assert.That(File.ReadAllText(tiny.PathOf("small.yaml")), Does.Contain("partition").And.Not.Contain("crash"));
     }
 
+    [Test, Long]
+    public void A_symptom_that_fails_no_command_is_shrunk_too()
+    {
+        using Tiny tiny = new("""
+            format: 2
+            scenarios:
+              - name: stall
+                question: Does it resume?
+                profile: mainnet-2026
+                nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+                epoch: { views: 5000, target-view-time: 800ms }
+                faults: [ { crash: { count: 3 }, during: 20s..100s } ]
+                seeds: [1]
+                duration: 400s
+            """);
+        Assert.That(Shrink(tiny, "stall", "base", "1").Code, Is.Zero);
+        Assert.That(File.ReadAllText(tiny.PathOf("small.yaml")), Does.Contain("metric: symptoms"));
+    }
+
     [Test]
     public void A_list_of_nodes_becomes_a_number()
     {
