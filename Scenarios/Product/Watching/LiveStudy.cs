@@ -130,10 +130,14 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (record is null && failure is null) return false;
         if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsCourse: true);
         if (finished.TryAdd(run.Key, (record, failure))
-            && (record?.Measurement is not { } measured || Symptoms.Of([measured]).Count > 0))
+            && (record?.Measurement is not { } measured || IsBroken(run, measured)))
             brokenSeeds.Add(run.Spec.Seed);
         return true;
     }
+
+    /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
+    private static bool IsBroken(PlannedRun run, Measurement measured) =>
+        Symptoms.Of([measured]).Any(one => run.Scenario.World is null || one.Kind <= SymptomKind.Halt);
 
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()

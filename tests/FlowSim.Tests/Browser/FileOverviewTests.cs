@@ -42,7 +42,7 @@ public sealed class FileOverviewTests
                 Is.EquivalentTo((string[])["wrong rules", "verifiers stop", "verifiers stop"]));
             await report.Page.ClickAsync(".scenarios > :last-child .to-run");
             await report.Until("document.querySelector('.player .node')");
-            Assert.That(await report.Text(".stage h2"), Does.Contain("Finalization stopped"));
+            Assert.That(await report.Text(".stage h2"), Does.Contain("Finalization halted"));
         }
     }
 

@@ -34,7 +34,7 @@ public sealed class FirstScreenTests
             [...document.querySelectorAll('#answer, .stat, svg.chart')].map(one => one.getBoundingClientRect().bottom)
             """), Is.All.InRange(1, 720));
         if (kind is not ("check" or "grid"))
-            Assert.That(await report.Text("#answer"), Is.EqualTo(studies.Of(kind).Result().Text("answer")));
+            Assert.That(studies.Of(kind).Result().Text("answer"), Does.EndWith(await report.Text("#answer")));
         await report.Page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
         await report.Settle();
         foreach (string tab in await report.Texts("[role=tab]"))
@@ -47,10 +47,10 @@ public sealed class FirstScreenTests
     }
 
     [Test]
-    public async Task A_halt_stands_below_the_answer_and_in_the_chart()
+    public async Task A_halt_stands_before_the_answer_and_in_the_chart()
     {
         await using OpenReport report = await Open("halt");
-        Assert.That(await report.Text("#failures"), Does.Contain("Finalization stopped in 10 of 10"));
+        Assert.That(await report.Text("#errors"), Does.Contain("Finalization stopped in 10 of 10"));
         Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
     }
 

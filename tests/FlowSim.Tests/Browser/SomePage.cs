@@ -12,6 +12,10 @@ internal static class SomePage
 
     private static readonly PageCommand Repeat = new("some.yaml", "");
 
+    /// <summary>The metrics that are 0 in a run without symptoms.</summary>
+    private static readonly MetricDefinition[] Harmful =
+        [WindowMetrics.Halted, .. Harm.All.SelectMany(harm => harm.Metrics)];
+
     /// <summary>Three sets under ten seeds: 202,500 values.</summary>
     public static PageScenario Comparison => field ??= Compared(["base", "steady", "late"], []);
 
@@ -66,9 +70,11 @@ internal static class SomePage
         ViewRow[] rows = [.. Enumerable.Range(0, Views).Select(i => Row(i, length, (i * 7 + (int)seed * 13) % 31))];
         MetricValue[] values =
         [
-            .. MetricCatalogue.All.Select((metric, i) => new MetricValue(metric.Name, length * (1 + i) + 0.001 * seed)),
+            .. MetricCatalogue.All.Select((metric, i) => new MetricValue(metric.Name,
+                Harmful.Contains(metric) ? 0 : length * (1 + i) + 0.001 * seed)),
         ];
-        return new Measurement(new RunKey("some", set, seed), values, new DurationHistogram(), new ViewSeries(1, rows));
+        return new Measurement(new RunKey("some", set, seed), values, new DurationHistogram(), new ViewSeries(1, rows))
+        { Health = new Health() };
     }
 
     private static ViewRow Row(int view, double length, int noise)
