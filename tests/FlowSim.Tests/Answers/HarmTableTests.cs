@@ -147,7 +147,8 @@ public sealed class HarmTableTests
                 run => healthy with { Measurement = WithHealth(Changed(healthy.Measurement, run)) }, [], null);
         }
 
-        /// <summary>Gives a run the health that its planted values imply.</summary>
+        /// <summary>Gives a run the health that its planted values imply. It leaves out the transactions that the
+        /// only collection node loses when it restarts.</summary>
         private static Measurement WithHealth(Measurement run) => run with
         {
             Health = RecordedHealth.Of(run with { Health = null })
