@@ -12,10 +12,7 @@ public sealed class GeneratedScenarioTests
     private static IEnumerable<int> Few => Enumerable.Range(0, Short);
 
     private static IEnumerable<int> More =>
-        Environment.GetEnvironmentVariable("FLOWSIM_SCENARIOS") is { Length: > 0 } range
-            && range.Split("..").Select(end => int.Parse(end, CultureInfo.InvariantCulture)).ToArray() is var ends
-            ? Enumerable.Range(ends[0], ends[^1] - ends[0] + 1)
-            : Enumerable.Range(Short, All - Short);
+        Choices.Numbers("FLOWSIM_SCENARIOS") ?? Enumerable.Range(Short, All - Short);
 
     [TestCaseSource(nameof(Few))]
     public void All_formats_agree(int number) => Check(number);

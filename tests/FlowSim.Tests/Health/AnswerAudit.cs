@@ -1,0 +1,141 @@
+using System.Text.Json;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>The judged runs of one set under one condition.</summary>
+/// <param name="Set">The set's name in result.json.</param>
+/// <param name="Row">The label of its row in the table.</param>
+/// <param name="Condition">Null for the base case.</param>
+internal sealed record JudgedSample(string Set, string Row, string? Condition, IReadOnlyList<TraceJudge> Runs)
+{
+    public IEnumerable<ClearSymptom> Clear => Runs.SelectMany(run => run.Clear)
+        .Where(one => !one.NeedsAllRuns || Runs.All(run => run.Clear.Any(same => same.Kind == one.Kind)));
+
+    /// <summary>Whether any symptom would be a false alarm.</summary>
+    public bool IsHealthy => Runs.All(run => run.Possible.Count == 0);
+
+    public bool MayHave(SymptomKind kind) => Runs.Any(run => run.Possible.Contains(kind));
+
+    public override string ToString() => Condition is null ? Set : $"{Set} under {Condition}";
+}
+
+/// <summary>Runs a scenario as a user does, and compares the answer with the traces of its runs.</summary>
+internal sealed class AnswerAudit
+{
+    private readonly JsonElement result;
+    private readonly SeenAnswer answer;
+
+    public AnswerAudit(TroubledScenario scenario)
+    {
+        using Tiny tiny = new(scenario.Yaml);
+        (int code, Output, string error) = tiny.AsTyped("run", "--workers", "1");
+        if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
+            throw new InvalidOperationException(Output + error);
+        using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(tiny.Derived, "result.json")));
+        result = json.RootElement.Items("scenarios")[0].Clone();
+        answer = new SeenAnswer(Output, result);
+
+        // A search answers with the runs that confirm its proposals.
+        string file = scenario.Kind is StudyKind.Tune ? Path.Combine(tiny.Results, "s", "tiny-proposals.yaml")
+            : tiny.Scenario;
+        Samples =
+        [
+            .. from run in Plan.Of(ScenarioFile.Load(file))
+               where run.Scenario.World?.Contains('=', StringComparison.Ordinal) is not true
+               let trace = Traced(run.Spec)
+               where trace is not null
+               group new TraceJudge(trace, scenario.Waits, run.Scenario.Compression is not null)
+                   by (Set: run.Set.Name, Row: RowOf(run), run.Scenario.World) into runs
+               select new JudgedSample(runs.Key.Set, runs.Key.Row, runs.Key.World, [.. runs]),
+        ];
+    }
+
+    public string Output { get; }
+
+    public IReadOnlyList<JudgedSample> Samples { get; }
+
+    /// <summary>The gravest symptom of each set and condition that has any.</summary>
+    public IEnumerable<SymptomKind> Gravest =>
+        Samples.Where(sample => sample.Clear.Any()).Select(sample => sample.Clear.Min(one => one.Kind));
+
+    public IEnumerable<string> Violations => Samples.SelectMany(sample =>
+            sample.Clear.SelectMany(symptom => Omissions(sample, symptom)).Concat(FalseAlarms(sample))
+                .Select(violation => $"{sample}: {violation}"))
+        .Concat(WrongSentences()).Distinct(StringComparer.Ordinal);
+
+    /// <summary>An upgrade's arms have labels, and a map has a row for all cells of a set.</summary>
+    private static string RowOf(PlannedRun run) => run.Scenario.Map is not null ? run.Set.Name.Split('+')[0]
+        : run.Scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(run.Set.Name, StringComparison.Ordinal))?.Label
+            ?? run.Set.Name;
+
+    /// <summary>A run's trace; null if twins broke the protocol, which leaves a run without a result.</summary>
+    private static RunTrace? Traced(RunSpec spec)
+    {
+        RunTrace trace = new(spec);
+        bool hasTwins = spec.Nodes.Any(node => node.TwinOf is not null);
+        try
+        {
+            Simulation.Run(spec, hasTwins ? [trace, .. OracleCatalogue.All(spec)] : [trace]);
+            return trace;
+        }
+        catch (InvariantViolation) when (hasTwins)
+        {
+            return null;
+        }
+    }
+
+    private IEnumerable<string> Omissions(JudgedSample sample, ClearSymptom symptom)
+    {
+        SymptomKind[] kinds = symptom.ToldBy;
+        string rows = answer.RowsOf(sample.Row);
+        bool leads = Samples.All(other => other.Set.Equals(sample.Set, StringComparison.Ordinal))
+            || answer.Favoured.Intersect([sample.Set, sample.Row], StringComparer.Ordinal).Any()
+            || answer.Praises(sample.Row);
+        bool isAvoidable = Samples.Any(rival =>
+            string.Equals(rival.Condition, sample.Condition, StringComparison.Ordinal) && !kinds.Any(rival.MayHave));
+
+        if (!kinds.Intersect(Health(sample)).Any()) yield return $"`health` lacks {symptom.Kind}";
+        if (!kinds.Any(kind => SeenAnswer.Says(answer.Text, kind))) yield return $"no words tell {symptom.Kind}";
+        if (leads && !kinds.Any(kind => SeenAnswer.Says(answer.Opening, kind)))
+            yield return $"{symptom.Kind} does not precede the conclusion";
+        if (answer.HasTable && !kinds.Any(kind => SeenAnswer.Counts(rows, kind)))
+            yield return $"no table row counts {symptom.Kind}";
+        if (isAvoidable && answer.Praises(sample.Row))
+            yield return $"it is best or recommended, although a rival lacks {symptom.Kind}";
+        if (symptom.Seconds > 1.25 * answer.LongestStall && !Health(sample).Contains(SymptomKind.Halt))
+            yield return $"{symptom.Kind} of at least {Choices.Text((int)symptom.Seconds)} s is understated";
+    }
+
+    private IEnumerable<string> FalseAlarms(JudgedSample sample) =>
+        from kind in Enum.GetValues<SymptomKind>()
+        let sameRow = Samples.Where(other => other.Row.Equals(sample.Row, StringComparison.Ordinal))
+        where (Health(sample).Contains(kind) && !sample.MayHave(kind))
+            || (SeenAnswer.Counts(answer.RowsOf(sample.Row), kind) && !sameRow.Any(other => other.MayHave(kind)))
+        select $"false alarm of {kind}";
+
+    private IEnumerable<string> WrongSentences()
+    {
+        foreach (SymptomKind kind in Enum.GetValues<SymptomKind>())
+        {
+            // A story may tell a short stall with its length.
+            if (kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall
+                && answer.LongestStall is > 0 and < 60) continue;
+            if (SeenAnswer.Says(answer.Findings, kind) && !Samples.Any(sample => sample.MayHave(kind)))
+                yield return $"a sentence gives a false alarm of {kind}";
+        }
+
+        if (Samples.SelectMany(sample => sample.Runs).Any(run => run.HasLongPause)
+            && !((string[])["planned", "stall", "halt", "stopped"]).Any(word =>
+                answer.Text.Contains(word, StringComparison.OrdinalIgnoreCase)))
+        {
+            yield return "no words tell a pause of over a minute";
+        }
+    }
+
+    /// <summary>The symptoms that result.json gives a sample.</summary>
+    private IEnumerable<SymptomKind> Health(JudgedSample sample) => result.Items("health")
+        .Single(one => (one.Text("set"), one.At("condition")?.GetString()) == (sample.Set, sample.Condition))
+        .Items("symptoms").Select(symptom => symptom.Text("kind")!.Replace("-", "", StringComparison.Ordinal))
+        .Select(name => Enum.Parse<SymptomKind>(name, ignoreCase: true));
+}

@@ -1,0 +1,53 @@
+using System.Collections.Concurrent;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>The answer to a generated scenario shows the symptoms that the traces of its runs have, and no others.
+/// </summary>
+/// <remarks>FLOWSIM_SYMPTOMS in the environment selects other seeds: <c>7</c> or <c>100..249</c>.</remarks>
+[Long]
+public sealed class SymptomPropertyTests
+{
+    private const int Count = 46;
+
+    private readonly ConcurrentDictionary<int, AnswerAudit> audits = [];
+
+    private static IEnumerable<int> Seeds => Choices.Numbers("FLOWSIM_SYMPTOMS") ?? Enumerable.Range(0, Count);
+
+    [TestCaseSource(nameof(Seeds))]
+    public void An_answer_shows_the_symptoms_of_its_runs_and_no_others(int seed)
+    {
+        string failure;
+        try
+        {
+            AnswerAudit audit = Audit(seed);
+            if (!audit.Violations.Any()) return;
+            failure = $"{string.Join('\n', audit.Violations)}\n{audit.Output}";
+        }
+        catch (Exception crash)
+        {
+            failure = crash.ToString();
+        }
+
+        Assert.Fail($"{failure}\nSeed {Choices.Text(seed)}:\n{new TroubledScenario(seed).Yaml}");
+    }
+
+    /// <summary>A lost indicator shows only where no graver symptom stands for it.</summary>
+    [Test]
+    public void The_usual_seeds_break_every_kind_of_study_and_have_every_symptom_as_the_gravest()
+    {
+        (StudyKind Kind, AnswerAudit Audit)[] all =
+            [.. Enumerable.Range(0, Count).Select(seed => (new TroubledScenario(seed).Kind, Audit(seed)))];
+        using (Assert.EnterMultipleScope())
+        {
+            Assert.That(all.SelectMany(one => one.Audit.Gravest).Distinct(),
+                Is.EquivalentTo(Enum.GetValues<SymptomKind>()));
+            Assert.That(all.Where(one => one.Audit.Gravest.Any()).Select(one => one.Kind).Distinct(),
+                Is.EquivalentTo(Enum.GetValues<StudyKind>()));
+            Assert.That(all.Sum(one => one.Audit.Samples.Count(sample => sample.IsHealthy)), Is.AtLeast(10),
+                "healthy controls");
+        }
+    }
+
+    private AnswerAudit Audit(int seed) => audits.GetOrAdd(seed, _ => new AnswerAudit(new TroubledScenario(seed)));
+}
