@@ -92,8 +92,14 @@ internal readonly record struct OperatorWait(
     public Outage During => new(From, Until);
 
     /// <summary>Whether it bears on a stall. Stages are held up by the waits of those that they follow.</summary>
-    public bool BearsOn(Progression stage, Outage stall) => During.Overlaps(stall)
-        && (Effect is WaitEffect.BacksOff || ((Of == stage || stage.Follows(Of)) && !(stall.Until < Until)));
+    /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins
+    /// another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
+    public bool BearsOn(Progression stage, Outage stall)
+    {
+        if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
+        SimTime late = From + (Until - From).Times(9, 10);
+        return (Of == stage || stage.Follows(Of)) && stall.From <= late && !(stall.Until < late);
+    }
 }
 
 /// <summary>A node and the blocks by which it ends behind.</summary>
