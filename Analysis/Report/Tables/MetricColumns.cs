@@ -10,8 +10,9 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 {
     private const int MostUnasked = 2;
 
-    private readonly KeyRows rows = new(result, statement,
-        result.Tune is { } tune ? [tune.Today, .. tune.Chosen.Select(one => one.Set)] : result.Sets);
+    private readonly KeyRows rows = new(result, statement, result.Tune is not { } tune ? result.Sets
+        : [tune.Today, .. tune.Chosen.Select(one => one.Set),
+            .. result.Sets.Where(set => result.SymptomsOf(set).Any())]);
 
     public KeyTable Table(SetDescriptions descriptions)
     {
@@ -76,7 +77,7 @@ internal sealed class MetricColumns(ScenarioResult result, Statement statement)
 
     /// <summary>The values that a search proposes.</summary>
     private string? Proposal(string set) =>
-        result.Tune?.Chosen.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
+        result.Tune?.Proposals.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } found
             ? TuneText.Changes(found, hasToday: false)
             : null;
 

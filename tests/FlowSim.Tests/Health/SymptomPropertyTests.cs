@@ -10,9 +10,16 @@ public sealed class SymptomPropertyTests
 {
     private const int Count = 46;
 
+    /// <summary>In a compressed run, a node finalizes one block just before the quorum is back.</summary>
+    private const int SplitStall = 151;
+
+    /// <summary>A search rejects a proposal that has a symptom.</summary>
+    private const int RejectedProposal = 190;
+
     private readonly ConcurrentDictionary<int, AnswerAudit> audits = [];
 
-    private static IEnumerable<int> Seeds => Choices.Numbers("FLOWSIM_SYMPTOMS") ?? Enumerable.Range(0, Count);
+    private static IEnumerable<int> Seeds =>
+        Choices.Numbers("FLOWSIM_SYMPTOMS") ?? Enumerable.Range(0, Count).Concat([SplitStall, RejectedProposal]);
 
     [TestCaseSource(nameof(Seeds))]
     public void An_answer_shows_the_symptoms_of_its_runs_and_no_others(int seed)
