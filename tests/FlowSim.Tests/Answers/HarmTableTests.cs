@@ -153,7 +153,7 @@ public sealed class HarmTableTests
         {
             Health = RecordedHealth.Of(run with { Health = null })
                 with
-            { IsPartial = false, UnsealedShare = run.Health!.UnsealedShare },
+            { IsPartial = false, UnsealedShare = null },
         };
 
         private Measurement Changed(Measurement run, PlannedRun planned)
