@@ -167,6 +167,9 @@ const cardOf = scenario => {
   figure.addEventListener('click', () => goTo(scenario.name));
   const tags = triageOf(scenario).labels.map(({ text, severity }) =>
     element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text));
+  // The tags name the other symptoms.
+  const said = scenario.conclusion ? `${scenario.warnings?.symptoms?.[0]} ${scenario.conclusion}`
+    : scenario.answer[0] ?? '';
   const more = [...tags.slice(1), ...scenario.answer.slice(1), ...scenario.against ? [scenario.against] : []];
   const hidden = [tags.length > 1 && `+${tags.length - 1}`, scenario.against && 'drawbacks'].filter(Boolean).join(', ')
     || 'notes';
@@ -176,7 +179,7 @@ const cardOf = scenario => {
         ...runs.slice(0, 1).map(run => button(() => { addressWindow().location.hash = addressOf(scenario, run); },
           { class: 'to-run', 'aria-label': `Run tab of ${scenario.name}` }, '▶ Run'))),
       element('p', { class: 'soft' }, scenario.question),
-      element('p', { class: 'said' }, ...unbroken(chart?.answer ?? scenario.answer[0] ?? ''))),
+      element('p', { class: 'said' }, ...unbroken(chart?.answer ?? said))),
     figure,
     more.length === 0 ? element('p', { class: 'card-foot' }, ...tags) : element('details', { class: 'card-foot' },
       element('summary', {}, ...tags.slice(0, 1), ` ${hidden}`), ...more.map(one => element('p', {}, one))));

@@ -105,8 +105,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
 
     public IReadOnlyList<ComparedRun> Changed => [.. Runs.Where(run => !run.IsUnchanged)];
 
-    /// <summary>Whether the check passed.</summary>
-    public bool IsUnchanged => Unjudged is null && !HasChanged && Found.Count == 0;
+    /// <summary>Whether the check passed. No baseline can accept symptoms that <c>expect</c> forbids.</summary>
+    public bool IsUnchanged =>
+        Unjudged is null && !HasChanged && Found.Count == 0 && !Runs.Any(run => run.Now?.Unexpected.Count > 0);
 
     /// <summary>Whether any run or verdict differs from the baseline.</summary>
     public bool HasChanged => Changed.Count > 0 || Turned.Count > 0;

@@ -53,7 +53,7 @@ public sealed partial record CheckJson(
     [property: Description("The scenario file.")] string File,
     [property: Description("The date of the check, as in `2026-12-23`.")] DateOnly Night,
     [property: Description("The FlowSim version and build.")] string Program,
-    [property: Description("Whether all runs match the baseline file.")] bool Unchanged,
+    [property: Description("Whether all runs match the baseline, without unexpected symptoms.")] bool Unchanged,
     [property: Description("Why the check is incomplete, such as a full disk; null if it is complete.")]
     string? Unjudged,
     [property: Description("The answer in one sentence.")] string Answer,
@@ -246,7 +246,7 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
             .. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)).Select(set =>
                 new CheckedSet(set.Key.Scenario, set.Key.Set,
                 [
-                    .. CheckText.Changes(check, [.. set], hasSafety: true),
+                    .. CheckText.Changes(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
                     .. check.Story is { } story && set.Any(one => one.Key == story.Run) ? story.Lines : [],
                     .. set.Contains(check.Asked) ? check.Beginning : [],
                     .. moved[set.Key].Where((one, i) => one.IsPrimary || i < MostFigures).Select(CheckText.Moved),

@@ -16,14 +16,14 @@ public static class CheckText
     private const int MostLeading = 3;
 
     /// <summary>The verdict in one sentence.</summary>
-    public static string Answer(Check check) => OfBaseline(check) + Unexpected(check) + NewSeedText.Clause(check);
+    public static string Answer(Check check) => OfBaseline(check)
+        + string.Concat(Unexpected(check.Runs).Select(line => $"; {line}")) + NewSeedText.Clause(check);
 
-    /// <summary>The verdict's clause on the symptoms that miss an expectation, accepted or not; empty for none.
-    /// </summary>
-    private static string Unexpected(Check check) =>
-        Symptoms.Shared(check.Runs.SelectMany(run => run.Now?.Unexpected ?? []), check.Runs.Count) is [_, ..] all
-            ? $"; unexpected symptoms: {SymptomText.Clauses(all)}"
-            : "";
+    /// <summary>A line on the symptoms of some runs that miss an expectation; none without any.</summary>
+    internal static string[] Unexpected(IReadOnlyList<ComparedRun> runs) =>
+        Symptoms.Shared(runs.SelectMany(run => run.Now?.Unexpected ?? []), runs.Count) is [_, ..] all
+            ? [$"the check fails on unexpected symptoms, accepted or not: {SymptomText.Clauses(all)}"]
+            : [];
 
     /// <summary>The most severe warnings about the current runs, and the number of further ones in check.md.</summary>
     internal static IEnumerable<string> Warnings(Check check)
@@ -171,7 +171,7 @@ public static class CheckText
 
     /// <summary>Lists the failures that the baseline accepts, as a reminder.</summary>
     private static string Known(Check check) => string.Concat(
-        Counted(check.Runs.SelectMany(run => run.Now?.Wrong ?? []))
+        Counted(check.Runs.Where(run => run.Now?.Unexpected is []).SelectMany(run => run.Now!.Wrong))
             .Select(wrong => Invariant($"; accepted earlier: {WrongRun.Text(wrong.Word)} in {wrong.Count}")));
 
     /// <summary>The table of metrics that changed by more than their margins; null if none did.</summary>

@@ -20,7 +20,7 @@ public sealed class ExpectedSymptomsTests
         "epoch fallback mode")]
     [TestCase("faults: [ { slow-node: { factor: 100 }, of: { nodes: [execution-001] }, during: 0s.. } ]; "
         + "duration: 240s", "blocks behind")]
-    public void A_broken_network_fails_run_and_check_until_it_is_accepted(string keys, string symptom)
+    public void A_broken_network_fails_run_and_check_even_if_it_is_accepted(string keys, string symptom)
     {
         using Tiny tiny = new(Text(Roles, keys, Expect, "seeds: [1]"));
         (int code, _, string error) = tiny.Run();
@@ -31,9 +31,13 @@ public sealed class ExpectedSymptomsTests
 
         (code, _, error) = Check(tiny);
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(error, Does.Match($"unexpected symptoms: .*{symptom}"));
-        Check(tiny, "--accept", "known");
-        Assert.That(Check(tiny).Output, Does.Match($"accepted earlier: .*unexpected symptoms: .*{symptom}"));
+        Assert.That(error, Does.Match($"unexpected symptoms.*{symptom}"));
+        Assert.That(Check(tiny, "--accept", "known").Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        (code, _, error) = Check(tiny);
+        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(error, Does.Match($"unchanged: .*unexpected symptoms.*{symptom}"));
+        Assert.That(File.ReadAllText(Directory.GetFiles(tiny.Results, "*.xml", SearchOption.AllDirectories).Single()),
+            Does.Match($"<failure .*{symptom}"));
     }
 
     [Test]
