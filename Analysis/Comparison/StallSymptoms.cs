@@ -10,7 +10,7 @@ internal sealed record JudgedStall(Measurement Run, Stall Stall, RealLength Leng
     /// <summary>The obstacle that held it up for longest: in its own stage, or else in a neighbouring one.</summary>
     public Obstacle? Cause => Run.Disruptions?.Where(Fits).MaxBy(one => (one.Of == Stall.Of, one.Held))?.Obstacle;
 
-    public Symptom Symptom => new(StallSymptoms.KindOf(Stall.Of), Run, Length.Seconds)
+    public RunSymptom Symptom => new(StallSymptoms.KindOf(Stall.Of), Run, Length.Seconds)
     {
         Cause = Cause,
         IsConsequence = Follows is not null,
@@ -60,11 +60,11 @@ internal static class StallSymptoms
         Long(run).Where(one => one.Stall.Of is Progression.Collection);
 
     /// <summary>The symptom of a halted run.</summary>
-    public static Symptom HaltOf(Measurement run)
+    public static RunSymptom HaltOf(Measurement run)
     {
         Disruption? stall = Disruption.BehindHalt(run);
         RealLength? length = stall is null ? null : RealLengths.Of(run, stall);
-        return new Symptom(SymptomKind.Halt, run, length?.Seconds)
+        return new RunSymptom(SymptomKind.Halt, run, length?.Seconds)
         {
             Halted = Halts(run).Select(halt => (Progression?)halt.Of).FirstOrDefault(),
             Cause = stall?.Obstacle,

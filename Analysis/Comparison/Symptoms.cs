@@ -18,7 +18,7 @@ internal static class Symptoms
     private const double Backlog = 1.5;
 
     /// <summary>The symptoms of one run, the gravest first, with at most one of each kind.</summary>
-    public static IReadOnlyList<Symptom> Of(Measurement run) => Found(run, UnsealedOfRun, countsDrift: true);
+    public static IReadOnlyList<RunSymptom> Of(Measurement run) => Found(run, UnsealedOfRun, countsDrift: true);
 
     /// <summary>The symptoms of one set's runs under one condition, the gravest first.</summary>
     /// <remarks>The other runs decide whether a run's drift counts, or a share of unsealed transactions below 20%.
@@ -31,10 +31,10 @@ internal static class Symptoms
 
     /// <summary>A run's part of its set's symptoms. Expectations and limits judge these, so that they agree with the
     /// tables. A run that was not judged with others is a set of one.</summary>
-    public static IReadOnlyList<Symptom> InSet(Measurement run) => Found(run, run.SetTrend ?? TrendOf([run]));
+    public static IReadOnlyList<RunSymptom> InSet(Measurement run) => Found(run, run.SetTrend ?? TrendOf([run]));
 
     /// <summary>Groups the symptoms of some runs by kind, the gravest first.</summary>
-    public static IReadOnlyList<SharedSymptom> Shared(IEnumerable<Symptom> found, int ofRuns) =>
+    public static IReadOnlyList<SharedSymptom> Shared(IEnumerable<RunSymptom> found, int ofRuns) =>
         [.. found.GroupBy(one => one.Kind).OrderBy(same => same.Key)
             .Select(same => new SharedSymptom(same.Key, [.. same], ofRuns))];
 
@@ -85,7 +85,7 @@ internal static class Symptoms
     /// or stuck nodes, a larger symptom, and longer disruptions.</summary>
     public static (int Kinds, double Halt, int Nodes, double Size, SimDuration Pause) Gravity(Measurement run)
     {
-        IReadOnlyList<Symptom> all = Of(run);
+        IReadOnlyList<RunSymptom> all = Of(run);
         return (
             all.Where(one => !one.IsConsequence).Sum(one => 1 << (SymptomKind.OffSchedule - one.Kind)),
             all.FirstOrDefault(one => one.Kind is SymptomKind.Halt)?.Size?.Value ?? 0,
@@ -109,51 +109,51 @@ internal static class Symptoms
         { } kind => Harm.All.Single(harm => harm.Code.Equals(CodeOf(kind), StringComparison.Ordinal)).Verb,
     };
 
-    private static List<Symptom> Found(Measurement run, (bool LosesMany, bool Drifts) trend) =>
+    private static List<RunSymptom> Found(Measurement run, (bool LosesMany, bool Drifts) trend) =>
         Found(run, trend.LosesMany ? UnsealedOfSet : UnsealedOfRun, trend.Drifts);
 
-    private static List<Symptom> Found(Measurement run, double mostUnsealed, bool countsDrift)
+    private static List<RunSymptom> Found(Measurement run, double mostUnsealed, bool countsDrift)
     {
         Health health = RecordedHealth.Of(run);
-        List<Symptom> found = [];
-        if (run.ForkedSince is not null) found.Add(new Symptom(SymptomKind.Fork, run));
+        List<RunSymptom> found = [];
+        if (run.ForkedSince is not null) found.Add(new RunSymptom(SymptomKind.Fork, run));
         if (health.HasIncorrectSeal)
-            found.Add(new Symptom(SymptomKind.IncorrectSeal, run, (double?)health.IncorrectSeals));
+            found.Add(new RunSymptom(SymptomKind.IncorrectSeal, run, (double?)health.IncorrectSeals));
         if (Harm.Halt.IsIn(run)) found.Add(StallSymptoms.HaltOf(run));
         found.AddRange(StallSymptoms.Of(run).GroupBy(one => one.Stall.Of)
             .Select(stage => stage.MaxBy(one => (one.Follows is null, one.Length.Seconds.Value))!.Symptom)
             .OrderBy(one => one.Kind));
         if (health.Fallback is { } seconds)
         {
-            found.Add(new Symptom(SymptomKind.EpochFallback, run,
+            found.Add(new RunSymptom(SymptomKind.EpochFallback, run,
                 run.Clock is null ? seconds : seconds with { Bound = Bound.AtLeast })
             { Cause = CauseIn(run, Progression.Epochs) });
         }
 
         if (health.UnverifiedSeals > 0)
-            found.Add(new Symptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
+            found.Add(new RunSymptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
         if (health.UnsealedShare > mostUnsealed) found.Add(Unsealed(run, health, found));
-        if (Harm.CalledOff.IsIn(run)) found.Add(new Symptom(SymptomKind.CalledOff, run));
-        if (health.Stuck.Count > 0) found.Add(new Symptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
+        if (Harm.CalledOff.IsIn(run)) found.Add(new RunSymptom(SymptomKind.CalledOff, run));
+        if (health.Stuck.Count > 0) found.Add(new RunSymptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
         if (health.Behind.Count > 0) found.Add(Behind(run, health, found));
         if (OffSchedule(run, health, found, countsDrift) is { } late) found.Add(late);
         return found;
     }
 
-    private static bool IsStall(Symptom one) => one.Kind is SymptomKind.Halt or SymptomKind.FinalizationStall
+    private static bool IsStall(RunSymptom one) => one.Kind is SymptomKind.Halt or SymptomKind.FinalizationStall
         or SymptomKind.ExecutionStall or SymptomKind.SealingStall or SymptomKind.CollectionStall;
 
     private static Obstacle? CauseIn(Measurement run, params Progression[] of) =>
         run.Disruptions?.Where(one => of.Contains(one.Of)).MaxBy(one => one.Held)?.Obstacle;
 
-    private static Symptom Unsealed(Measurement run, Health health, List<Symptom> graver)
+    private static RunSymptom Unsealed(Measurement run, Health health, List<RunSymptom> graver)
     {
         double share = health.UnsealedShare!.Value;
-        Symptom? stall = graver.Find(IsStall);
+        RunSymptom? stall = graver.Find(IsStall);
         bool isExplained = stall is not null && (stall.Kind is SymptomKind.Halt || health.End is not { } end
             || share - Backlog * Outage.Total(Outage.Union(health.Stalls.Select(one => one.During!.Value)), end).Value
                 / end.TotalSeconds <= UnsealedOfSet);
-        return new Symptom(SymptomKind.UnsealedTransactions, run, share)
+        return new RunSymptom(SymptomKind.UnsealedTransactions, run, share)
         {
             Cause = isExplained ? stall!.Cause : run.Disruptions?.Where(one => one.Held >= EndedOutages.Shortest
                 && one.Of is Progression.Collection or Progression.Clients or Progression.Execution)
@@ -163,7 +163,7 @@ internal static class Symptoms
     }
 
     /// <summary>A lag is a consequence if execution as a whole is late, or if the node is behind a stall.</summary>
-    private static Symptom Behind(Measurement run, Health health, List<Symptom> graver)
+    private static RunSymptom Behind(Measurement run, Health health, List<RunSymptom> graver)
     {
         bool isLate = graver.Exists(one => IsStall(one) || one.Kind is SymptomKind.UnsealedTransactions);
         HashSet<string> blamed =
@@ -171,7 +171,7 @@ internal static class Symptoms
         LaggingNode[] own = [.. health.Behind.Where(node =>
             run.ForkedSince is null && !(node.IsWithRole && isLate) && !blamed.Contains(node.Name))];
         IReadOnlyList<LaggingNode> nodes = own.Length > 0 ? own : health.Behind;
-        return new Symptom(SymptomKind.NodesBehind, run, nodes.Max(node => node.Blocks))
+        return new RunSymptom(SymptomKind.NodesBehind, run, nodes.Max(node => node.Blocks))
         {
             Nodes = [.. nodes.OrderByDescending(node => node.Blocks).Select(node => node.Name)],
             Cause = nodes.All(node => node.IsWithRole) ? CauseIn(run, Progression.Execution) : null,
@@ -180,13 +180,13 @@ internal static class Symptoms
     }
 
     /// <summary>A drift leaves disturbances out, so a stall explains only an error against true time.</summary>
-    private static Symptom? OffSchedule(Measurement run, Health health, List<Symptom> graver, bool countsDrift)
+    private static RunSymptom? OffSchedule(Measurement run, Health health, List<RunSymptom> graver, bool countsDrift)
     {
         bool isHalted = run.Halted is not null;
         if (countsDrift && health.Drift is { } drift)
-            return new Symptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && isHalted };
+            return new RunSymptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && isHalted };
         if (health.ScheduleError is not { } error || Math.Abs(error) <= LargestScheduleError) return null;
-        return new Symptom(SymptomKind.OffSchedule, run, error)
+        return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
             IsConsequence = error > 0 && graver.Exists(one => one.Halted is Progression.Finalization
                 || one.Kind is SymptomKind.Fork or SymptomKind.FinalizationStall),

@@ -27,7 +27,7 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
 {
     public static SymptomResult Of(SharedSymptom symptom)
     {
-        Symptom worst = symptom.Worst;
+        RunSymptom worst = symptom.Worst;
         return new SymptomResult(symptom.Kind, Symptoms.CodeOf(symptom.Kind), symptom.Each.Count, worst.Size?.Value,
             worst.Size?.Bound ?? Bound.None,
             worst.Cause is { Cause: var cause } ? JsonNamingPolicy.KebabCaseLower.ConvertName(cause.ToString()) : null,

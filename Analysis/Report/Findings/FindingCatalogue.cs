@@ -71,7 +71,8 @@ public static class FindingCatalogue
         { Concern = Concern.Halt },
         new(Harm.OffSchedule.Code, Critical, HarmFindings.OffSchedule,
             text => text.InRuns("The target view time was not held"),
-            "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), so epochs end `early` or "
+            "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), "
+            + "so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
             + "runs end off schedule by over 10% of their length (`value`), and do not recover."),
         new(OverrideText.Code, Critical, OverrideText.Findings, OverrideText.Say,

@@ -36,37 +36,28 @@ internal static class HarmFindings
         from found in SymptomFindings.In(result, SymptomKind.OffSchedule)
         let drift = ScheduleDrift.Of(found.Sample.Runs)
         where drift is not null || !found.Symptom.IsConsequence
-        select drift is { } mean ? Drifting(found.Sample, mean) : Unrecovered(found.Sample, found.Symptom);
+        let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
+        let side = mean < 0 ? "early" : "late"
+        let isKnown = drift is null || IsTypical(mean, found.Sample.Runs)
+        let one = SymptomFindings.Of(found.Sample, found.Symptom)
+        select one with
+        {
+            Evidence = one.Evidence with
+            {
+                Cause = side,
+                Metric = drift is null ? null : ScheduleDrift.Drift.Name,
+                Value = isKnown ? mean : null,
+            },
+            Detail = (drift, isKnown) switch
+            {
+                (null, _) => $"the run ends {Digits.Percent(Math.Abs(mean))} {side}, and has not recovered",
+                (_, false) => $"epochs may end {side}; longer runs would tell",
+                _ => $"at this rate, epochs end {Digits.Percent(Math.Abs(mean))} {side}: "
+                    + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
+            },
+        };
 
     /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
     public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
         2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;
-
-    private static Occurrence Drifting(ScopedRuns sample, double mean)
-    {
-        (bool isTypical, string side) = (IsTypical(mean, sample.Runs), mean < 0 ? "early" : "late");
-        int runs = sample.Runs.Count(Harm.OffSchedule.IsIn);
-        return new Occurrence(sample.Scope, new FindingEvidence(runs, sample.Runs.Count)
-        {
-            Cause = side,
-            Metric = ScheduleDrift.Drift.Name,
-            Value = isTypical ? mean : null,
-        })
-        {
-            Detail = !isTypical ? $"epochs may end {side}; longer runs would tell"
-                : $"at this rate, epochs end {Digits.Percent(Math.Abs(mean))} {side}: "
-                    + $"{HaltFindings.Length(Math.Abs(mean) * WeekSeconds)} in a week",
-        };
-    }
-
-    private static Occurrence Unrecovered(ScopedRuns sample, SharedSymptom symptom)
-    {
-        (Occurrence one, double error) = (SymptomFindings.Of(sample, symptom), symptom.Worst.Size!.Value.Value);
-        string side = error < 0 ? "early" : "late";
-        return one with
-        {
-            Evidence = one.Evidence with { Cause = side, Value = error },
-            Detail = $"the run ends {Digits.Percent(Math.Abs(error))} {side}, and has not recovered",
-        };
-    }
 }

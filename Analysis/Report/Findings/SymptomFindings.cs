@@ -21,8 +21,8 @@ internal static class SymptomFindings
 
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static string SayUnsealed(FindingText text) =>
-        text.Of(text.All.Select(one => text.All.Count > 1 ? one : one with { Detail = null })).InRuns(
-            (text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
+        text.Of(text.All.Select(one => text.All.All(other => Same(other.Detail, one.Detail))
+            ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
             + $"{Digits.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions were not sealed");
 
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>

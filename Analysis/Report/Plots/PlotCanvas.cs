@@ -51,7 +51,7 @@ internal sealed class PlotCanvas(Plot plot)
         return plot;
     }
 
-    /// <inheritdoc cref="Of" path="/param"/>
+    /// <summary>The height that a drawing needs.</summary>
     public static int HeightOf(Func<PlotCanvas, int> draw)
     {
         using Plot trial = PlotFrame.Empty();

@@ -17,7 +17,8 @@ public static class ScenarioPlots
     /// <summary>The schedule error that the block-time controllers observed.</summary>
     public static CurvePlot ControllerError(IReadOnlyList<Measurement> runs) =>
         ByView(runs, "controller error", "controller error e (s), late is positive", row => row.ErrorSeconds)
-            with { Reference = 0 };
+            with
+        { Reference = 0 };
 
     /// <summary>
     /// The distribution of the time from publication to finality, all seeds of a set together.

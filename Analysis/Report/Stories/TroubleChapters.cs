@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
 internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse log, StoryWords words)
 {
-    private readonly IReadOnlyList<Symptom> symptoms = Symptoms.Of(run);
+    private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.Of(run);
 
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
@@ -53,7 +53,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     public IEnumerable<Chapter> All() =>
         [.. Divergences(), .. Stuck(), .. Disruptions.Except(Onset.Skip(1)).SelectMany(Of), .. Others(), End()];
 
-    private Disruption? Behind(Symptom symptom) =>
+    private Disruption? Behind(RunSymptom symptom) =>
         run.Disruptions?.FirstOrDefault(one => ReferenceEquals(one.Obstacle, symptom.Cause));
 
     private bool IsGrave(Disruption one) => symptoms.Concat(StallSymptoms.Of(run).Select(stall => stall.Symptom))
@@ -88,7 +88,7 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
     private IEnumerable<string> Outcomes()
     {
         HashSet<StallCause> told = [];
-        foreach (Symptom one in symptoms.Where(one => !one.IsConsequence && !Onset.Contains(Behind(one))))
+        foreach (RunSymptom one in symptoms.Where(one => !one.IsConsequence && !Onset.Contains(Behind(one))))
         {
             if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
                 yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
@@ -108,12 +108,12 @@ internal sealed class TroubleChapters(RunSpec spec, Measurement run, RunCourse l
             yield return $"{longest.Of} stalled for {Length(longest)}{CauseText.Because(longest.Obstacle)}.";
     }
 
-    private static string Stage(Symptom stall) => NameOf(stall.Kind).Split('-')[0];
+    private static string Stage(RunSymptom stall) => NameOf(stall.Kind).Split('-')[0];
 
-    private static string Plain(Symptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1));
+    private static string Plain(RunSymptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1));
 
     /// <summary>A symptom, with the details that only a single run has.</summary>
-    private string Clause(Symptom one)
+    private string Clause(RunSymptom one)
     {
         string clause = Plain(one);
         return (one.Kind, Behind(one)) switch

@@ -212,12 +212,16 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>Whether halts censor the comparison of the best arms.</summary>
     private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
 
-    private string Advice() => IsCensored(result.Decision!)
-        ? "More seeds cannot decide this. Remove the cause of the halts, or compare with a set that does not halt."
-        : Unconfirmed().FirstOrDefault() ?? (result.Contrasts.Min(one => one.SeedsNeeded)
-        is { } needed
-        ? Invariant($"About {needed} seeds should show a difference; 'flowsim compare --until-decided N' adds them.")
-        : "Rare differences need more seeds to show.");
+    private string Advice() => result.Decision! switch
+    {
+        var decision when IsCensored(decision) =>
+            "More seeds cannot decide this. Remove the cause of the halts, or compare with a set that does not halt.",
+        { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
+        _ when Unconfirmed().FirstOrDefault() is { } why => why,
+        _ when result.Contrasts.Min(one => one.SeedsNeeded) is { } needed => Invariant(
+            $"About {needed} seeds should show a difference; 'flowsim compare --until-decided N' adds them."),
+        _ => "Rare differences need more seeds to show.",
+    };
 
     /// <summary>Explains why a difference from the baseline has no verdict although its CI excludes 0.</summary>
     private IEnumerable<string> Unconfirmed() =>

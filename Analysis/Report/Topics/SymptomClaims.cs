@@ -79,8 +79,7 @@ internal static class SymptomClaims
         ];
         if (pauses.Length == 0) return null;
         string[] sets = [.. pauses.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
-        return $"The planned pause lasts {(result.Runs > 1 ? "up to " : "")}"
-            + HaltFindings.Length(pauses.Max(one => one.Seconds))
+        return $"The longest planned pause lasts {HaltFindings.Length(pauses.Max(one => one.Seconds))}"
             + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".");
     }
 

@@ -23,7 +23,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         && !ImpactText.Leads(result.Divergence!);
 
     /// <summary>Writes the answer.</summary>
-    /// <param name="played">The run whose story replaces the table, and tells its gravest symptom.</param>
+    /// <param name="played">The run whose story replaces the table, and whose headline tells its symptoms.</param>
     public void Write(ScenarioResult result, Statement statement, PlayedRun? played = null)
     {
         RunStory? story = played?.Story;
@@ -31,12 +31,9 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         ILookup<bool, Diagnostic> isError = statement.Untold.ToLookup(one => one.Severity is FindingSeverity.Error);
         Line(statement.Title);
         foreach (Diagnostic error in isError[true]) Line(error.Line, Tone.Bad);
-        foreach ((int i, AnswerClaim symptom) in statement.Of(ClaimRank.Symptom).Index())
-        {
-            Line(StatementWriter.Coded(i == 0 && story is not null ? symptom with { Sentence = story.Headline }
-                : symptom), Tone.Bad, indent: "");
-        }
-
+        AnswerClaim[] symptoms = [.. statement.Of(ClaimRank.Symptom)];
+        foreach (string line in story is null || symptoms is [] ? symptoms.Select(StatementWriter.Coded)
+            : [story.Headline + string.Concat(symptoms.Select(one => $" [{one.Code}]"))]) Line(line, Tone.Bad, "");
         Line(statement.Conclusion, Tone.Strong, indent: "");
         if (table is not null) KeyTableWriter.Write(text, table, width, hasBars: columns is not null);
         foreach (string line in story?.Gist(StoryLines, width) ?? []) text.Write($"{line}\n");

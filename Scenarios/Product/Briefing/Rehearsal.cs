@@ -178,7 +178,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
 
     private static bool IsHalted(Measurement run) => run.Halted is not null || run.ForkedSince is not null;
 
-    private static bool IsCountedAsStuck(Symptom symptom) =>
+    private static bool IsCountedAsStuck(RunSymptom symptom) =>
         symptom.Kind is SymptomKind.Fork or SymptomKind.Halt && IsStuck(symptom.Run);
 
     private Bounded[] Of(MetricDefinition metric) =>

@@ -290,7 +290,7 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     internal PlannedRun? Planned { get; private init; }
 
     /// <summary>The symptoms for which a current run misses an expectation.</summary>
-    internal IReadOnlyList<Symptom> Unexpected { get; private init; } = [];
+    internal IReadOnlyList<RunSymptom> Unexpected { get; private init; } = [];
 
     /// <summary>Creates the baseline entry of a completed run.</summary>
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(

@@ -57,7 +57,8 @@ public sealed class KeyTableTests
             """);
         Assert.That(Answer(tiny, "run"),
             Does.Match(@"protocol-version +.* none\n.* down .* halts 2, 2 of 2")
-            .And.Match(@"rolling +base case .* halts 0, 2 of 2\n +down .* halts 2, 2 of 2").And.Not.Contain("more sets"));
+            .And.Match(@"rolling +base case .* halts 0, 2 of 2\n +down .* halts 2, 2 of 2")
+            .And.Not.Contain("more sets"));
     }
 
     [Test, Long]

@@ -1,6 +1,5 @@
 using System.Threading;
 using FlowSim.Tests.Scenarios;
-using Symptom = FlowSim.Scenarios.Shrinking.Symptom;
 
 namespace FlowSim.Tests.Shrinking;
 

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Upgrades;
 
-namespace FlowSim.Analysis.Timeline;
+namespace FlowSim.Analysis.Report;
 
 /// <summary>Numbers waves as their author does.</summary>
 /// <remarks>A study becomes one rollout per role, which lacks the waves that have no node of that role. These rollouts

@@ -39,7 +39,7 @@ internal enum SymptomKind : byte
 /// Real seconds for a stall, a halt or epoch fallback mode; blocks for seals and for the largest lag; the share of
 /// transactions; the schedule's error as a share, positive if late. Null if the kind has none, or it is unknown.
 /// </param>
-internal sealed record Symptom(SymptomKind Kind, Measurement Run, Bounded? Size = null)
+internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Size = null)
 {
     /// <summary>What halted; null for other kinds.</summary>
     public Progression? Halted { get; init; }
@@ -60,10 +60,10 @@ internal sealed record Symptom(SymptomKind Kind, Measurement Run, Bounded? Size 
 /// <summary>The runs of a sample that have one kind of symptom.</summary>
 /// <param name="Each">The symptom of each affected run; at least one.</param>
 /// <param name="OfRuns">The size of the sample.</param>
-internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<Symptom> Each, int OfRuns)
+internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom> Each, int OfRuns)
 {
     /// <summary>The largest.</summary>
-    public Symptom Worst => Each.MaxBy(one => Math.Abs(one.Size?.Value ?? 0))!;
+    public RunSymptom Worst => Each.MaxBy(one => Math.Abs(one.Size?.Value ?? 0))!;
 
     /// <summary>Whether graver symptoms explain it in every affected run.</summary>
     public bool IsConsequence => Each.All(one => one.IsConsequence);
