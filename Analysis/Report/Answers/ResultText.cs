@@ -49,7 +49,7 @@ public static class ResultText
         string.Concat(Triage.Of(result).Labels.Select(label => $"{label.Text}; "))
         + (result is { Divergence: { } divergence, PrimaryMetrics.Count: 0, Arms.Count: 0, Map: null }
             ? ByArm(divergence)
-            : Of(result).Answer);
+            : Of(result).Conclusion);
 
     /// <summary>
     /// A scenario's sort key, lowest first: failures, halts, divergence, wrong software version without divergence, the

@@ -26,7 +26,8 @@ public sealed record Statement(string Answer)
     /// <summary>A line for each error and warning. Lines that a caller sets precede the report's conclusion.</summary>
     public IReadOnlyList<string> Failures
     {
-        get => [.. Diagnostics.Where(one => one.Severity is not FindingSeverity.Note).Select(one => one.Line)];
+        get => [.. Symptoms.Concat(Untold).Where(one => one.Severity is not FindingSeverity.Note)
+            .OrderBy(one => one.Severity).Select(one => one.Line)];
         init => Diagnostics = [.. value.Select(line => new Diagnostic("", FindingSeverity.Error, line))];
     }
 

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="isShort">Whether only the first few are named.</param>
 internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrence> all, bool isShort)
 {
-    private const int MostNamed = 3;
+    public const int MostNamed = 3;
 
     public IReadOnlyList<Occurrence> All => all;
 

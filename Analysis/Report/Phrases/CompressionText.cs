@@ -49,9 +49,9 @@ public static class CompressionText
     {
         yield return $"{Mark} Possibly biased, as the protocol's own times are not compressed. " + (hasRunbook
             ? "Outages and pauses have their real length."
-            : Invariant($"Durations are simulated ones; real ones can be up to {compression.Factor} times as long."));
+            : "The table's durations are simulated ones; real ones can be far longer.");
         if (compression.Withheld.Contains(TimedFigure.Stalls))
-            yield return "Stalls are withheld, because downtimes were shortened. 'time-compression: 1' measures them.";
+            yield return "The table omits stalls, as downtimes were shortened. Symptoms give their real length.";
     }
 
     /// <summary>Warns that a single run's output is in compressed time.</summary>

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
 using static System.FormattableString;
 

@@ -22,11 +22,13 @@ internal static class SymptomClaims
             [.. from part in parts
                 where part.Own.Length > 0
                 orderby Array.IndexOf(Codes, part.Whole.Code)
-                select part.Whole.Of(part.Own, result, isShort)],
+                select part.Whole.Of(part.Own, result, isShort: true)],
             [.. from part in parts
-                let rest = part.Whole.Occurrences.Except(part.Own).ToArray()
+                // The answer is the same in every format, so the full summary repeats what it has pooled.
+                let told = isShort || part.Own.Length < FindingText.MostNamed ? part.Own : []
+                let rest = part.Whole.Occurrences.Except(told).ToArray()
                 where rest.Length > 0
-                select part.Own.Length == 0 ? part.Whole : part.Whole.Of(rest, result, isShort)]);
+                select told.Length == 0 ? part.Whole : part.Whole.Of(rest, result, isShort)]);
 
         Occurrence[] Leading(Diagnostic one)
         {

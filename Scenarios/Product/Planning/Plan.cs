@@ -59,9 +59,9 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
 
     /// <summary>The run's measurements, for judging it without the others. Adds the window metrics, which records
     /// lack, if the scenario names one.</summary>
-    internal Measurement Alone(Records.RunRecord record) => Judged(Scenario.NamedMetrics.Any(one => one.IsOfWindow)
-        ? Scenario.InWindow(record.Measurement, Spec, PlannedWindow.Of([this]))
-        : record.Measurement);
+    internal Measurement Alone(Measurement run) => Judged(Scenario.NamedMetrics.Any(one => one.IsOfWindow)
+        ? Scenario.InWindow(run, Spec, PlannedWindow.Of([this]))
+        : run);
 
     /// <summary>Adds what only the plan knows of the run's symptoms: its real time, and so their number.</summary>
     internal Measurement Judged(Measurement run)

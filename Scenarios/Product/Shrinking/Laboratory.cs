@@ -151,7 +151,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// <summary>How the run fails; null if it does not.</summary>
     public Symptom? Symptom { get; } = Ending.Broken is { } broken
         ? Shrinking.Symptom.Of(broken)
-        : Shrinking.Symptom.Of(Run.Scenario, Run.Alone(Ending.Record!));
+        : Shrinking.Symptom.Of(Run.Scenario, Run.Alone(Ending.Record!.Measurement));
 
     /// <summary>The text of a file with only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
@@ -160,7 +160,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     public string Told => Ending switch
     {
         { Broken: { } broken } => Failure.Of(broken).Line,
-        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(Run.Alone(record)),
+        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(Run.Alone(record.Measurement)),
         _ => BrokenChains.Lines(Run.Scenario, [Ending.Record!.Measurement], []).First(),
     };
 

@@ -107,7 +107,8 @@ public sealed partial class TrialRuns
         if (runs.Length == 0) return;
         Violated(source.Simulate(file, runs, cancel));
         foreach (PlannedRun run in runs)
-            made.Add(run.Id, source.Find(run) is { } record ? (record.Digest, run.Alone(record.Compact())) : null);
+            made.Add(run.Id,
+                source.Find(run) is { } record ? (record.Digest, run.Alone(record.Compact().Measurement)) : null);
     }
 
     /// <summary>The trial of one set and seed: each objective's mean over the base case and all conditions.</summary>

@@ -62,8 +62,8 @@ public sealed class FirstSentenceTests
         ScenarioResult result = SetEvaluation.Of(judged);
         using StringWriter text = new();
         ShortAnswer.Write(text, result, ResultText.Of(result), judged, columns);
-        Assert.That(text.ToString(), Does.EndWith("\nDrawbacks of fast: epochs end 35.0 s early; "
-            + (columns == 70 ? "1 more\n" : "local timeouts 300 vs 100 per 1000\n")));
+        Assert.That(text.ToString().Replace("\n  ", " ", StringComparison.Ordinal),
+            Does.EndWith("\nDrawbacks of fast: epochs end 35.0 s early; local timeouts 300 vs 100 per 1000\n"));
     }
 
     [Test]

@@ -44,14 +44,14 @@ public sealed partial class FormatAgreementTests
         string[] texts = [Flat(terminal), Flat(Markdown(tiny, study).Replace("\\", "", StringComparison.Ordinal)),
             Flat(string.Join(' ', Strings(html)))];
         string answer = result.Text("answer")!;
-        Assert.That(answer.Split(' '), Has.Length.InRange(2, 25), answer);
+        string conclusion = result.All("claims").Single(one => one.Text("rank") is "conclusion").Text("sentence")!;
+        Assert.That(conclusion.Split(' '), Has.Length.InRange(2, 25), answer);
         Assert.That(html.Texts("answer")[0], Is.EqualTo(answer));
-        Assert.That(texts, Has.All.Contain(answer));
+        Assert.That(texts.Select(Wording.Uncoded), Has.All.Contain(answer));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {
             Assert.That(html.Texts("failures"), Has.Some.EndWith(label));
-            foreach (string text in texts[..2])
-                Assert.That(IndexOf(text, label), Is.GreaterThan(IndexOf(text, answer)), text);
+            Assert.That(texts[..2], Has.All.Contain(label));
         }
 
         if (code != 0) Assert.That(html.Texts("failures"), Is.Not.Empty);
@@ -140,8 +140,6 @@ public sealed partial class FormatAgreementTests
         JsonValueKind.Object => json.EnumerateObject().SelectMany(property => Strings(property.Value)),
         _ => [],
     };
-
-    private static int IndexOf(string text, string part) => text.IndexOf(part, StringComparison.Ordinal);
 
     private static string Flat(string text) => Blanks().Replace(text, " ");
 

@@ -51,7 +51,7 @@ public sealed class ProgramInterfaceTests
         Assert.That(lines, Has.Count.EqualTo(2));
         Assert.That(tiny.Html().Texts("failures"), Is.EqualTo(lines));
         foreach (string text in (string[])[terminal, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
-            Assert.That(text, Does.Contain(lines[0].Split('[')[0]).And.Contain(lines[1][..40]));
+            Assert.That(text, Does.Contain(lines[0].Split('[')[0]["Warning: ".Length..]).And.Contain(lines[1][..40]));
     }
 
     [Test]

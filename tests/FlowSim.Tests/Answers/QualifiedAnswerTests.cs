@@ -20,7 +20,7 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(Qualifiers(result, "diverged-execution-share"),
             Has.Length.EqualTo(2).And.All.Contain("lower-bound"));
         Assert.That(output, Does.Contain("No winner: ").And.Not.Contain("by construction")
-            .And.Match(@"Warning: [^.]* in 12 of 12 runs of plain [^.]* in 12 of 12 runs of crashing[^[]*\. \[halt\]"));
+            .And.Match(@"[^.]* in 12 of 12 runs of plain [^.]* in 12 of 12 runs of crashing[^[]*\. \[halt\]"));
     }
 
     [Test]
@@ -103,7 +103,7 @@ public sealed partial class QualifiedAnswerTests
     public void Seals_without_approvals_are_reported_by_run_and_check()
     {
         using Tiny tiny = Case("emergency-seals");
-        Assert.That(Flat(tiny.Run().Output), Does.Match(@"Warning: Blocks were sealed without the approvals "
+        Assert.That(Flat(tiny.Run().Output), Does.Match(@"Blocks were sealed without the approvals "
             + @"of verification nodes in 2 of 2 runs \(\d{3} blocks per run"));
         Assert.That(Evidence(tiny, "unapproved-seals").GetProperty("count").GetInt32(), Is.GreaterThan(1000));
         _ = tiny.Call("check", "--workers", "1", "--accept", "first");

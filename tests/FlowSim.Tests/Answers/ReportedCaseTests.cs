@@ -120,7 +120,7 @@ public sealed class ReportedCaseTests
         JsonElement result = tiny.Result();
         Assert.That(result.Text("answer"), Does.Contain("in 1 of 1 run, after a change of the message format"), error);
         Assert.That(result.All("problems")[0].GetProperty("unreadableMessages").GetInt64(), Is.Positive);
-        Assert.That(output, Does.Match(@"Warning: .*after\s+a\s+change\s+of\s+the\s+message\s+format"));
+        Assert.That(output, Does.Match(@"stopped .*after\s+a\s+change\s+of\s+the\s+message\s+format"));
     }
 
     private static ScenarioResult Result(string text) => Simulate.Yaml(text).Scenarios.Single();

@@ -29,7 +29,7 @@ public sealed class ShortAnswerTests
     {
         Statement statement = ResultText.Of(result);
         string said = Flat(Printed(result));
-        Assert.That(Regex.Replace(said, @" \[[a-z-]+\]", ""), Does.Contain(Flat(statement.Answer)));
+        Assert.That(Wording.Uncoded(said), Does.Contain(Flat(statement.Answer)));
         foreach (string bound in statement.Notes.Where(note => Regex.IsMatch(note, "can miss|upper bound")))
             Assert.That(said, Does.Contain(bound));
         Diagnostic[] warnings = [.. statement.Symptoms, .. statement.Untold.Where(one => !one.IsInAnswer)];

@@ -23,6 +23,9 @@ internal static partial class Wording
     /// <summary>What a command printed about its scenarios, without progress, paths and timings.</summary>
     public static string Of(string output) => Varying().Replace(output, "").TrimEnd() + "\n";
 
+    /// <summary>Text without the codes of findings and Markdown's emphasis, which interrupt an answer.</summary>
+    public static string Uncoded(string text) => Regex.Replace(text, @" \[[a-z-]+\]|\*\*", "");
+
     /// <summary>Standard error of a process without the lines of progress, which depend on the machine's load.
     /// </summary>
     public static string WithoutProgress(string error) => ProgressLine().Replace(error, "");

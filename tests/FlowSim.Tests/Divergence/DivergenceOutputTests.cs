@@ -81,20 +81,20 @@ public sealed class DivergenceOutputTests
             Is.All.EqualTo(3));
 
     [Test]
-    public void The_halt_follows_the_answer_in_every_format()
+    public void The_halt_precedes_the_answer_in_every_format()
     {
         // How many runs halt depends on the seeds: two upgraded nodes must be caught up at the first difference.
         Dictionary<string, string>[] runs = [.. Rows("runs.csv").Where(row => row["set"] is "rolling+all+0.01")];
         Assert.That(runs, Has.Length.EqualTo(3));
         int stopped = runs.Count(row => row["execution-forks [nodes]"].TrimStart('>', '=') is not "0");
         Assert.That(stopped, Is.Positive, "choose seeds with an execution fork");
-        string halt = FormattableString.Invariant($"Warning: Finalization stopped in {stopped} of 3 runs of rolling");
+        string halt = FormattableString.Invariant($"Finalization stopped in {stopped} of 3 runs of rolling");
         const string answer = "No node diverged under protocol-version (not in flow-go).";
         Assert.That(code, Is.Zero);
         foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
         {
-            Assert.That(text.IndexOf(answer, StringComparison.Ordinal),
-                Is.InRange(0, text.IndexOf(halt, StringComparison.Ordinal)));
+            Assert.That(text.IndexOf(halt, StringComparison.Ordinal),
+                Is.InRange(0, text.IndexOf(answer, StringComparison.Ordinal)));
         }
 
         PageBlock block = PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single();

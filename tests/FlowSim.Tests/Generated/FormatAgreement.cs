@@ -125,9 +125,10 @@ internal sealed partial class FormatAgreement
 
     private IEnumerable<string> Texts() =>
     [
-        .. Missing(result.Text("answer")!, terminal, markdown, ("the HTML report's answer", html.Texts("answer")[0])),
-        .. html.Texts("failures").SelectMany(line => Missing(line, terminal)),
-        .. html.Items("details.failures").SelectMany(line => Missing(line.GetString()!, markdown)),
+        .. Missing(result.Text("answer")!, Uncoded(terminal), Uncoded(markdown),
+            ("the HTML report's answer", html.Texts("answer")[0])),
+        .. html.Texts("failures").SelectMany(line => Missing(Unlabelled(line), terminal)),
+        .. html.Items("details.failures").SelectMany(line => Missing(Unlabelled(line.GetString()!), markdown)),
         .. html.Items("details.tables").SelectMany(table => table.All("rows"))
             .SelectMany(row => Missing($"| {string.Join(" | ", row.EnumerateArray())} |", markdown)),
         .. result.Items("map.cells").Where(cell => cell.Number("met.total") > 0)
@@ -137,10 +138,16 @@ internal sealed partial class FormatAgreement
         .. Numerals(),
     ];
 
+    private static (string, string) Uncoded((string Name, string Text) format) =>
+        (format.Name, Wording.Uncoded(format.Text));
+
+    /// <summary>A symptom before the conclusion has no label.</summary>
+    private static string Unlabelled(string line) => line.Split(": ", 2)[1];
+
     /// <summary>Markdown has every number from the terminal's answer to its commands.</summary>
     private IEnumerable<string> Numerals()
     {
-        int start = terminal.Text.IndexOf(Flat(result.Text("answer")!), StringComparison.Ordinal);
+        int start = terminal.Text.IndexOf(Flat(result.All("claims")[0].Text("sentence")!), StringComparison.Ordinal);
         int until = terminal.Text.IndexOf(" To decide: ", StringComparison.Ordinal) is >= 0 and var command ? command
             : terminal.Text.LastIndexOf(" Results: ", StringComparison.Ordinal);
         return start < 0 ? [] : Of(terminal.Text[start..until])

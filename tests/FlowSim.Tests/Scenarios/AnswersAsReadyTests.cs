@@ -81,8 +81,8 @@ public sealed class AnswersAsReadyTests
         (int code, string output, _) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         string[] answers = output.Split("\n\n");
-        Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(5).And.ItemAt(1).Contain("finality latency"));
-        Assert.That(answers[1], Does.Match(@"^allowed: .*\n(.+\n)+Warning: Finalization stopped in 1 of 1 run"));
+        Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(6).And.ItemAt(1).Contain("finality latency"));
+        Assert.That(answers[1], Does.Match(@"^allowed: .*\nFinalization stopped in 1 of 1 run"));
         Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Contain("[missed-expectation]"));
         Assert.That(answers[3], Does.StartWith("halted: Does it run?\n").And.Contain("[halt]"));
         Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\n"));

@@ -86,7 +86,7 @@ public sealed class CompareCommandTests
     {
         using Tiny tiny = new(RestoreStudy.Head
             + RestoreStudy.Scenario("tiny", "4m", "[1]", "100%", "hcu, protocol-version, rolling"));
-        Assert.That(tiny.Run().Output, Does.Match("Warning: .* (stopped|halted) in .* of rolling"));
+        Assert.That(tiny.Run().Output, Does.Match(" (stopped|halted) in .* of rolling"));
         Assert.That(tiny.Call("compare", "--sets", "hcu,protocol-version", "--workers", "1").Output,
             Does.Contain("protocol-version").And.Not.Contain("[halt]"));
     }

@@ -75,7 +75,7 @@ public sealed class HaltTests
         using Tiny tiny = Of("crash: { role: consensus, count: 3 }, during: 0s..60s", time, Alike);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(expected));
-        Assert.That(output.Replace("\n  ", " ", StringComparison.Ordinal)
+        Assert.That(output.Replace('\n', ' ')
             .Contains("in 2 of 2 runs of other, from the start", StringComparison.Ordinal),
             Is.EqualTo(expected != ExitCode.Ok));
     }
@@ -86,7 +86,7 @@ public sealed class HaltTests
     {
         using Tiny tiny = new(Tidy.Repository.Text("Scenarios/Library/upgrades-by-version.yaml"));
         (_, string output, _) = tiny.Run("--scenario", "laggards-two-fifths", "--seed", "1");
-        Assert.That(output, Does.Match(@"\nWarning: Finalization stopped in 1 of 1 run, at \d+ s"));
+        Assert.That(output, Does.Match(@"\nFinalization stopped in 1 of 1 run, at \d+ s"));
     }
 
     /// <summary>Blocks go on becoming final without execution and verification, and nobody can rely on what they do.
@@ -188,7 +188,7 @@ public sealed class HaltTests
             Alike + "\n    may-halt: true");
         (int code, string output, _) = tiny.Run("--seed", "1");
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("Warning: Finalization stopped in 1 of 1 run of shipped"));
+        Assert.That(output, Does.Contain("Finalization stopped in 1 of 1 run of shipped"));
     }
 
     /// <summary>How many nodes restarted until then is known; how long finality takes when there is none is not.

@@ -40,7 +40,8 @@ public sealed class RunCommandTests
         {
             Assert.That(summary.Contains($"| {metric.Name} ", StringComparison.Ordinal),
                 Is.EqualTo(!metric.IsOccasional
-                    || metric.Name is "off-schedule" or "schedule-drift" or "block-share-min"), metric.Name);
+                    || metric.Name is "off-schedule" or "schedule-drift" or "block-share-min" or "symptoms"),
+                metric.Name);
         }
 
         Assert.That(tiny.Result().All("expectations").Select(one =>

@@ -93,7 +93,7 @@ public sealed class RareCauseTests
         File.WriteAllText(Path.Combine(folder, "divergence-rates.csv"), "of plain seeds");
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
-        Assert.That(output, Does.Match(Anyway).And.Match(@"Warning: [^\[]*with\s+the\s+restore[^\[]*\[halt\]")
+        Assert.That(output, Does.Match(Anyway).And.Match(@"with\s+the\s+restore[^\[]*\[halt\]")
             .And.Match(@"without\s+the\s+restore[^\[]*\[(halt|incorrect-seal)\]"));
         Assert.That(Directory.EnumerateFiles(folder).Select(Path.GetFileName), Is.EquivalentTo((string[])
         [
