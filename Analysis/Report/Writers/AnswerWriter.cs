@@ -14,7 +14,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
 
     private readonly int width = StatementWriter.WidthFor(columns);
 
-    /// <summary>The command that tells a run's story, which follows the warnings; null for none.</summary>
+    /// <summary>The command that tells the story of a run with the gravest finding; null for none.</summary>
     public Func<RunKey, string>? Explain { get; init; }
 
     /// <summary>Whether the result is one run of an upgrade, and asks only what happens in it.</summary>
@@ -42,8 +42,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
             .Where(one => !one.IsImplied || (one.IsInAnswer && table is { OmitsDivergence: true })))
             Line(one.Line, one.Severity is FindingSeverity.Note ? Tone.Plain : Tone.Bad);
         if (Explain is null) return;
-        foreach ((RunKey run, _) in AffectedRuns.Examples(
-            [.. statement.Symptoms, .. statement.Untold.Where(one => !one.IsImplied || one.IsInAnswer)]))
+        foreach ((RunKey run, _) in AffectedRuns.Examples([.. statement.Symptoms, .. statement.Untold]).Take(1))
             text.Write($"{Indent}{Explain(run)}\n");
     }
 

@@ -8,18 +8,18 @@ internal static class KeyTableWriter
 {
     private const int Gap = 2, LongestBar = 10, ShortestBar = 4, LongestCorner = 36, NarrowCell = 24;
 
-    /// <summary>Writes the richest layout that fits. It first narrows the headings, then wraps long cells, then moves
-    /// the descriptions below the table, then omits optional columns, and at last splits the table into blocks.
+    /// <summary>Writes the richest layout that fits. It first narrows the headings, then moves the descriptions below
+    /// the table, then omits optional columns, then wraps long cells, and at last splits the table into blocks.
     /// </summary>
     /// <param name="hasBars">Whether spare room is used for bars.</param>
     public static void Write(TextWriter text, KeyTable table, int width, bool hasBars)
     {
         Layout[] layouts =
         [
-            .. from omitted in Enumerable.Range(0, table.Columns.Count(column => column.IsOptional) + 1)
+            .. from room in new[] { int.MaxValue, NarrowCell, 0 }
+               from omitted in Enumerable.Range(0, table.Columns.Count(column => column.IsOptional) + 1)
                let columns = table.Columns.Except(table.Columns.Where(one => one.IsOptional).TakeLast(omitted))
                from isDescribed in new[] { true, false }
-               from room in new[] { int.MaxValue, NarrowCell, 0 }
                from lines in new[] { 1, 2, 3 }
                select new Layout(WithCellsWrapped(table with { Columns = [.. columns] }, room), isDescribed, lines),
         ];
@@ -30,15 +30,12 @@ internal static class KeyTableWriter
         foreach (KeyCell[][] block in layout.Blocks(width)) WriteBlock(text, block);
         foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
             Line($"{row.Label}: {row.Description}");
-        foreach (KeyColumn omitted in table.Columns.ExceptBy(
-            layout.Table.Columns.Select(one => one.Heading), one => one.Heading, StringComparer.Ordinal))
-        {
-            if (omitted.Substitute is { } line) Line(line);
-        }
-
         bool hasZero = layout.Table.Columns.Any(column => column.Cells.Any(cell => cell.Text is DivergenceRows.Zero));
-        foreach (string note in table.Notes.Union(hasZero ? [DivergenceRows.ZeroNote] : [], StringComparer.Ordinal))
-            Line(note);
+        string[] legend = [.. table.Columns.Where(one => one.IsOptional)
+            .Skip(layout.Table.Columns.Count(one => one.IsOptional))
+            .Select(one => one.Substitute).Prepend(hasZero ? DivergenceRows.ZeroNote : null).OfType<string>()];
+        if (legend.Length > 0) Line(string.Join(' ', legend));
+        foreach (string note in table.Notes.Except(legend, StringComparer.Ordinal)) Line(note);
 
         void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
     }

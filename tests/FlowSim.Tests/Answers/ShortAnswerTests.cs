@@ -23,8 +23,8 @@ public sealed class ShortAnswerTests
               rollout: { waves: [50%, rest], over: 1m }
         """;
 
-    /// <summary>Asserts that a result's short answer has its conclusion, its bound on rare events, and each
-    /// warning with its causes and an affected run.</summary>
+    /// <summary>Asserts that a result's short answer has its conclusion, its bound on rare events, each
+    /// warning with its causes, and a run with the gravest one.</summary>
     internal static void AssertComplete(ScenarioResult result)
     {
         Statement statement = ResultText.Of(result);
@@ -36,11 +36,10 @@ public sealed class ShortAnswerTests
         Assert.That(warnings.SelectMany(one => one.Occurrences), Is.EquivalentTo(
             statement.Diagnostics.Where(one => !one.IsInAnswer).SelectMany(one => one.Occurrences)));
         foreach (Diagnostic warning in warnings.Where(one => !one.IsImplied))
-        {
             Assert.That(said, Does.Contain(Flat($"{warning.Text} [{warning.Code}]")));
-            if (warning.Occurrences.SelectMany(one => one.Keys).Select(Command).ToArray() is [_, ..] commands)
-                Assert.That(commands.Any(one => said.Contains(one, StringComparison.Ordinal)), said);
-        }
+        if (warnings.Select(one => one.Occurrences.SelectMany(found => found.Keys).Select(Command).ToArray())
+            .FirstOrDefault(all => all.Length > 0) is { } commands)
+            Assert.That(commands.Any(one => said.Contains(one, StringComparison.Ordinal)), said);
     }
 
     /// <summary>Asserts that each answer in a command's output has at most 25 lines, unless it has symptoms.</summary>
