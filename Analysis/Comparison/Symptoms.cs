@@ -77,7 +77,7 @@ internal static class Symptoms
         List<MetricValue> values = [.. run.Values.Where(value => !value.Name.Equals(name, StringComparison.Ordinal))];
         int place = values.FindIndex(value =>
             WindowMetrics.All.Any(metric => metric.Name.Equals(value.Name, StringComparison.Ordinal)));
-        values.Insert(place < 0 ? values.Count : place, new MetricValue(name, Of(run).Count));
+        values.Insert(place < 0 ? values.Count : place, new MetricValue(name, InSet(run).Count));
         return run with { Values = values };
     }
 
@@ -188,8 +188,8 @@ internal static class Symptoms
         if (health.ScheduleError is not { } error || Math.Abs(error) <= LargestScheduleError) return null;
         return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
-            IsConsequence = error > 0 && graver.Exists(one => one.Halted is Progression.Finalization
-                || one.Kind is SymptomKind.Fork or SymptomKind.FinalizationStall),
+            IsConsequence = graver.Exists(one => one.Halted is Progression.Finalization || one.Kind is SymptomKind.Fork
+                || (error > 0 && one.Kind is SymptomKind.FinalizationStall)),
         };
     }
 }

@@ -48,8 +48,10 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
     public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
-        where course.IsMember(node) && offline.Open(node) is { } down && DisturbedUntil(node, end, links: false) < end
-            && down.From + Patience + (spec.Outages?.Lasting ?? SimDuration.Zero) < finalizedAt
+        let random = spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
+        where course.IsMember(node) && offline.Open(node) is { } down && down.From + Patience + random < finalizedAt
+            && !spec.NodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
+                && fault.During.From + Patience < end && fault.During.Until >= end)
         select spec.Nodes[node].Name;
 
     public IEnumerable<LaggingNode> Behind(SimTime end)
@@ -89,7 +91,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
     private SimTime WorksSince(int node, SimTime end)
     {
-        SimTime undisturbed = DisturbedUntil(node, end, links: true);
+        SimTime undisturbed = DisturbedUntil(node, end);
         if (offline.HasFailed(node)) return undisturbed;
         if (offline.Open(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
         bool loads = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
@@ -97,15 +99,18 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     }
 
     /// <summary>When the last fault ends that holds a node offline, or when another fault last ended for it.</summary>
-    private SimTime DisturbedUntil(int node, SimTime end, bool links)
+    /// <remarks>A brief fault cannot explain a large lag.</remarks>
+    private SimTime DisturbedUntil(int node, SimTime end)
     {
         IEnumerable<Window> faults =
         [
             .. spec.NodeFaults.Where(fault => fault.Nodes.Contains(node)
                 && (fault.Effect.KeepsAway || fault.During.Until < end)).Select(fault => fault.During),
-            .. spec.LinkFaults.Where(fault => links && fault.During.Until < end).Select(fault => fault.During),
+            .. spec.LinkFaults.Where(fault => fault.During.Until < end
+                && (fault.LosesAll || fault.Receivers.Contains(node))).Select(fault => fault.During),
         ];
-        return faults.Where(during => during.From < end).Select(during => during.Until).Append(SimTime.Zero).Max();
+        return faults.Where(during => during.From + Patience <= SimTime.Min(during.Until, end))
+            .Select(during => during.Until).Append(SimTime.Zero).Max();
     }
 
     private sealed record Gaps(SimTime At, long[] Lags, double ScheduleError);

@@ -35,6 +35,7 @@ public sealed class TransactionTimes(StageLoads loads)
     private long refused;
     private long counted;
     private long unsealed;
+    private long decided;
     private SimDuration? quickestSeal;
 
     /// <summary>How much of a period was a planned pause; null for none.</summary>
@@ -42,9 +43,10 @@ public sealed class TransactionTimes(StageLoads loads)
 
     /// <summary>
     /// The share of transactions that were refused, or not sealed within the limit beyond a planned pause; null without
-    /// any. At the end, one is still in flight unless it is <see cref="Horizon"/> later than the quickest.
+    /// any. At the end, one is still in flight and left out, unless it is <see cref="Horizon"/> later than the
+    /// quickest.
     /// </summary>
-    internal double? UnsealedShare => counted == 0 ? null : unsealed / (double)counted;
+    internal double? UnsealedShare => decided == 0 ? null : unsealed / (double)decided;
 
     /// <summary>
     /// Records a measured transaction's first submission. The client retries if the access node was offline.
@@ -122,7 +124,9 @@ public sealed class TransactionTimes(StageLoads loads)
         counted++;
         if (life.IsRefused) refused++;
         if (life.Seal is null || life.Seal > Limit) unfinished++;
-        if (life.IsRefused || IsOverdue(life, age)) unsealed++;
+        bool hasFailed = life.IsRefused || IsOverdue(life, age);
+        if (hasFailed) unsealed++;
+        if (hasFailed || life.Seal is not null) decided++;
         Count(submission, life.Submission, age);
         Count(finality, life.Finality, age);
         Count(execution, life.Execution, age);

@@ -19,15 +19,17 @@ internal static class SetSymptoms
             select new ScopedSymptom(sample.Scope, symptom);
 
         /// <summary>Whether every set has this kind of symptom under the same condition, over half as often and over
-        /// half as badly.</summary>
+        /// half as badly. A set that halts or forks is no proof that a lesser symptom can be avoided.</summary>
         public bool AllSetsHave(ScopedSymptom symptom) => result.Samples
             .Where(rival => rival.Scope with { Set = null } == symptom.Scope with { Set = null })
-            .All(rival => rival.Symptoms.Any(one => Rivals(one, symptom.Symptom)));
+            .All(rival => rival.Symptoms.Any(one => Rivals(one, symptom.Symptom)
+                || (one.Kind is SymptomKind.Fork or SymptomKind.Halt && one.Kind < symptom.Symptom.Kind
+                    && one.Each.Count == one.OfRuns)));
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
-            result.SymptomsOf(set).Where(one => !result.AllSetsHave(one));
+            result.SymptomsOf(set).Where(one => !one.Symptom.IsConsequence && !result.AllSetsHave(one));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
         public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any();

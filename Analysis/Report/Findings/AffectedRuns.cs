@@ -34,8 +34,8 @@ internal static class AffectedRuns
 
     /// <summary>A sentence that counts the causes of stalls, after a space; empty for other findings.</summary>
     public static string CauseSentence(string code, IReadOnlyList<Occurrence> all) =>
-        all.SelectMany(one => Obstacles(code, one)).CountBy(found => found.Obstacle.Cause)
-            .OrderByDescending(count => count.Value).ToArray() switch
+        all.SelectMany(one => Obstacles(code, one)).DistinctBy(found => (found.Run, found.Obstacle.Cause))
+            .CountBy(found => found.Obstacle.Cause).OrderByDescending(count => count.Value).ToArray() switch
         {
             [] => Is(code, Harm.Halt) && all.Any(one => one.Runs.Any(run => run.Digest is not null))
                 ? " The build that simulated these runs stored no causes."

@@ -17,7 +17,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
     public Func<Measurement, Obstacle?>? CauseIn { get; init; }
 
-    /// <summary>Whether it is a symptom that a graver one explains.</summary>
+    /// <summary>Whether it is a symptom that only follows from halts.</summary>
     public bool IsConsequence { get; init; }
 
     /// <summary>Whether the evidence's value is a lower bound.</summary>
@@ -56,7 +56,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, string 
     /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
 
-    /// <summary>Whether a short answer can leave it out, as its conclusion or a graver symptom tells it.</summary>
+    /// <summary>Whether a short answer can leave it out, as its conclusion or a halt tells it.</summary>
     public bool IsImplied => IsInAnswer || (Occurrences.Count > 0 && Occurrences.All(one => one.IsConsequence));
 
     public string Kind => Severity switch

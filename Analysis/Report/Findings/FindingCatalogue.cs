@@ -65,7 +65,7 @@ public static class FindingCatalogue
             + "pause. `value` is the longest stall in [real seconds](../divergence-study.md#real-durations). With "
             + "`-to-the-end`, the run ended first, but does not count as halted.") { Concern = Concern.Halt },
         new(Harm.CollectionOutage.Code, Critical, HarmFindings.CollectionOutages,
-            text => text.InRuns("A cluster's transactions reached no block"),
+            text => text.InRuns("Collection stalled while transactions waited"),
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         { Concern = Concern.Halt },

@@ -27,9 +27,11 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public string Places()
     {
         bool isShared = all.Select(one => one.Detail).Distinct(StringComparer.Ordinal).Count() == 1;
-        if (!isShort || all.Count < MostNamed)
+        if (!isShort || all.Count < MostNamed || all.DistinctBy(one => one.Scope).Count() < all.Count)
         {
-            return Joined(all.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail))), "and")
+            Occurrence[] named = [.. all.Take(isShort ? MostNamed : all.Count)];
+            return Joined(named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))
+                .Concat(named.Length < all.Count ? [Invariant($"{all.Count - named.Length} more times")] : []), "and")
                 + When() + (isShared ? Parenthesized(all[0].Detail) : "");
         }
 

@@ -17,6 +17,8 @@ internal sealed record RowSamples(string Order, IReadOnlyList<(string Set, strin
 /// <summary>The column of a key table that counts the runs with each symptom.</summary>
 internal static class SymptomColumn
 {
+    private const int MostListed = 10;
+
     /// <summary>The column for some rows. A row with symptoms has the tone <see cref="Tone.Bad"/>.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     public static KeyColumn Of(ScenarioResult result, RowSamples samples)
@@ -48,8 +50,11 @@ internal static class SymptomColumn
         return new KeyCell(string.Join(' ', parts), Tone.Bad) { Parts = parts };
     }
 
-    private static string Counts((int Affected, int Total)[] counts) =>
-        counts is [{ Total: > 0 and var total }, _, ..] && counts.All(one => one.Total == total)
-            ? Invariant($"{string.Join(", ", counts.Select(one => one.Affected))} of {total}")
-            : string.Join(", ", counts.Select(one => one.Total == 0 ? "-" : Invariant($"{one.Affected}/{one.Total}")));
+    private static string Counts((int Affected, int Total)[] counts) => counts switch
+    {
+        { Length: > MostListed } => Invariant($"in {counts.Count(one => one.Affected > 0)} of {counts.Length} cases"),
+        [{ Total: > 0 and var total }, _, ..] when counts.All(one => one.Total == total) =>
+            Invariant($"{string.Join(", ", counts.Select(one => one.Affected))} of {total}"),
+        _ => string.Join(", ", counts.Select(one => one.Total == 0 ? "-" : Invariant($"{one.Affected}/{one.Total}"))),
+    };
 }

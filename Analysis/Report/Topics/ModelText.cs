@@ -13,6 +13,8 @@ internal static class ModelText
             && !result.IsInFlowGo(only);
         bool isOfConsensus = result.Samples.Count > 0
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
+        bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
+            run is { FinalizedBlocks: null, Health: { IsPartial: false, UnsealedShare: null } }));
         return new Claims(Topic.Model)
         {
             Qualifiers =
@@ -29,6 +31,7 @@ internal static class ModelText
             Caveats =
             [
                 isOfConsensus ? "Only consensus was simulated." : null,
+                isIdle ? "No transaction was measured, so the symptoms cover only blocks." : null,
                 result.Premise ?? (result.Divergence?.Assumptions is [var one] ? one : null),
             ],
         };

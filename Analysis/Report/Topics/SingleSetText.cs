@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -12,6 +13,11 @@ internal static class SingleSetText
     public static Claims Of(ScenarioResult result) => new(Topic.Study)
     {
         Conclusion = AfterHalt(result) ?? Limits(result) ?? ExpectationText.Answer(result) ?? Value(result),
+        Qualifiers = [result.PrimaryMetrics.Count == 0 && result.SymptomsOf(result.Sets[0]).Any(one =>
+            !one.Symptom.IsConsequence
+            && one.Symptom.Kind is SymptomKind.CollectionStall or SymptomKind.UnsealedTransactions)
+                ? "Finality latency covers only blocks; clients waited longer."
+                : null],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = ResultTables.Of(result, isShort: true),
     };

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -35,7 +36,11 @@ internal static class SymptomClaims
             if (one.Severity is FindingSeverity.Error || !Codes.Contains(one.Code, StringComparer.Ordinal)) return [];
             // With one set, there is room to say what a stall costs its clients.
             if (one.IsImplied && result.Sets.Count > 1) return [];
-            bool isOfAll = favoured.Count == 0 || SetsOf(one.Occurrences).Length == result.Sets.Count;
+            string[] sets = SetsOf(one.Occurrences);
+            // A leader's count alone would hide that its rival has more.
+            bool isOfAll = favoured.Count == 0 || sets.Length == result.Sets.Count
+                || (one.Occurrences.Count < FindingText.MostNamed
+                    && sets.Intersect(favoured, StringComparer.Ordinal).Any());
             return [.. one.Occurrences.Where(found =>
                 isOfAll || favoured.Contains(found.Scope.Set, StringComparer.Ordinal))];
         }
@@ -58,6 +63,7 @@ internal static class SymptomClaims
             MayLead = false,
             Details =
             [
+                Alternative(result),
                 Planned(result),
                 result.Samples.SelectMany(one => one.Symptoms).SelectMany(one => one.Each).Any(one => one.IsUnderstated
                     || (one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall
@@ -70,6 +76,14 @@ internal static class SymptomClaims
         };
     }
 
+    /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
+    private static string? Alternative(ScenarioResult result) =>
+        result is { Tune: null, Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
+        && !result.MayBeBest(leader)
+        && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
+            ? $"Without such symptoms, {other} ranks first. A limit on 'symptoms' rules sets out."
+            : null;
+
     private static string? Planned(ScenarioResult result)
     {
         (string Set, double Seconds)[] pauses =
@@ -81,8 +95,12 @@ internal static class SymptomClaims
         ];
         if (pauses.Length == 0) return null;
         string[] sets = [.. pauses.Select(one => one.Set).Distinct(StringComparer.Ordinal)];
-        return $"The longest planned pause lasts {HaltFindings.Length(pauses.Max(one => one.Seconds))}"
-            + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".");
+        return "The symptoms do not include a planned pause of up to "
+            + HaltFindings.Length(pauses.Max(one => one.Seconds))
+            + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".")
+            + (result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)
+                ? " Compressed runs do not show whether transactions expire in it; 'time-compression: 1' does."
+                : "");
     }
 
     private static string[] SetsOf(IEnumerable<Occurrence> found) =>

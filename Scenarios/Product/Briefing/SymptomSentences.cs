@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 using static System.FormattableString;
@@ -9,7 +10,10 @@ namespace FlowSim.Scenarios.Briefing;
 internal static class SymptomSentences
 {
     /// <summary>A symptom with its runs: <c>sealing stalled for up to 4 min in 3 of 10 runs</c>.</summary>
-    public static string Clause(SharedSymptom symptom) => $"{SymptomText.Clause(symptom)} {Runs(symptom)}";
+    public static string Clause(SharedSymptom symptom) => $"{SymptomText.Clause(symptom)} {Runs(symptom)}"
+        + (symptom.Worst.Cause is { Cause: not StallCause.NotIdentified and var cause }
+            ? $" (cause: {CauseText.Name(cause)})"
+            : "");
 
     /// <summary>One sentence on the symptoms under a condition; empty for none.</summary>
     /// <param name="condition">The sentence's opening, such as <c>If operators are slow</c>.</param>

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Threading;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
@@ -57,11 +58,16 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
                 + string.Concat(store.Files().Where(one => one.Kind == Stored.Run).Select(one => one.Build)
                     .Except([Build.Hash], StringComparer.Ordinal).Order(StringComparer.Ordinal)
                     .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
+        // A run's symptoms depend on its set's other runs.
+        var trends = known.GroupBy(run => run.Key with { Seed = 0 }).ToDictionary(set => set.Key, set =>
+            Symptoms.TrendOf([.. Until(set.ToArray(), cancel).Select(run => store.Find(run)?.Compact().Measurement)
+                .OfType<Measurement>()]));
         (long rows, long views) = WriteTables(
             from run in Until(known, cancel)
             let record = store.Find(run)
             where record is not null
-            select run.Judged(record.Measurement) with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 },
+            let judged = run.Judged(record.Measurement with { SetTrend = trends[run.Key with { Seed = 0 }] })
+            select judged with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 },
             cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of {runs.Count:N0} runs, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));

@@ -87,8 +87,10 @@ public sealed record OnRecord(
             (run.Item1, run.Item2 with { Measurement = run.Item1.Judged(run.Item2.Measurement) }))];
         var trends = runs.GroupBy(run => run.Item1.Set.Name, run => run.Item2.Measurement, StringComparer.Ordinal)
             .ToDictionary(set => set.Key, set => Symptoms.TrendOf([.. set]), StringComparer.Ordinal);
-        runs = [.. runs.Select(run => (run.Item1,
-            run.Item2 with { Measurement = run.Item2.Measurement with { SetTrend = trends[run.Item1.Set.Name] } }))];
+        runs = [.. runs.Select(run => (run.Item1, run.Item2 with
+        {
+            Measurement = run.Item1.Judged(run.Item2.Measurement with { SetTrend = trends[run.Item1.Set.Name] }),
+        }))];
         if (runs.Select(run => run.Item2.Measurement.Risk).OfType<RiskBasis.Direct>().FirstOrDefault() is { } direct)
         {
             runs = [.. runs.Select(run =>

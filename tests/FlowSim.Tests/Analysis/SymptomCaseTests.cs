@@ -36,6 +36,21 @@ public sealed class SymptomCaseTests
         Assert.That(Own(result, sample: 1).Select(one => one.Kind), Is.EqualTo([kind]));
     }
 
+    [TestCase("150s")]
+    [TestCase("300s")]
+    public void The_share_of_unsealed_transactions_does_not_depend_on_the_length(string duration) => Assert.That(
+        Result(Small, Load, Epoch, $"duration: {duration}", "faults: [ { crash: { role: access }, during: 5s.. } ]")
+            .Samples[0].Runs[0].Health!.UnsealedShare, Is.EqualTo(1));
+
+    [TestCase(NodesBehind, "processing: { execute-block: 200ms }", "faults: [ { slow-node: { factor: 30 }, "
+        + "of: { nodes: [execution-001] }, during: 0s.. }, { loss: 1%, during: 280s..295s } ]")]
+    [TestCase(StuckNodes, "outages: { of: { role: access }, every: 8000h, for: 5m }",
+        "protocol: { staking-views: 3000, dkg-phase-views: 40, safety-threshold: 30, extension-views: 200 }",
+        "faults: [ { crash: { nodes: [consensus-003] }, loses: keys, during: 30s..40s }, "
+            + "{ pause: { nodes: [consensus-003] }, during: 299s..301s } ]")]
+    public void An_unrelated_fault_excuses_no_node(object kind, params string[] keys) => Assert.That(
+        Own(Result([Small, Load, Epoch, "duration: 300s", .. keys])).Select(one => one.Kind), Does.Contain(kind));
+
     [Test]
     public void A_slow_node_never_catches_up()
     {

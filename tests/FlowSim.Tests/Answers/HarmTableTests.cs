@@ -63,7 +63,7 @@ public sealed class HarmTableTests
         ["halt"] = "halt|stalled|stopped",
         ["incorrect-seal"] = "incorrect",
         ["called-off"] = "called off",
-        ["collection-outage"] = "reached no block|collection stall",
+        ["collection-outage"] = "[Cc]ollection stall",
         ["off-schedule"] = "off schedule|not held",
     };
 

@@ -61,7 +61,7 @@ public sealed class NetworkReferenceTests
     public void Every_format_reports_the_unplanned_change_and_replay_marks_the_divergence_in_its_place()
     {
         using Tiny tiny = new(Text("onn", "nnn", NewRules));
-        Assert.That(tiny.Run().Output, Does.Contain("took effect at a height that nobody chose in 1 of 1 run"));
+        Assert.That(tiny.Run().Output, Does.Contain("changed at an unplanned height in 1 of 1 run"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence-rates.csv")),
             Does.Contain("runs-with-unplanned-change,,,1,1,"));
         Assert.That(tiny.Run("--json").Output, Does.Match(@"""unplannedChangeHeights"":\s*\[\s*1\s*\]"));

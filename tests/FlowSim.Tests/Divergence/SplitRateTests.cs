@@ -117,7 +117,7 @@ public sealed class SplitRateTests
         Assert.That(stuck, Is.Positive.And.EqualTo(role.GetProperty("stuck").GetProperty("events").GetInt32()));
         string cell = FormattableString.Invariant($"{stuck} stuck");
         Assert.That((string[])[output, Text("divergence.md"), tiny.Html().GetRawText()],
-            Has.All.Contain("stopped working and never recovered").And.All.Contain(cell));
+            Has.All.Contain("got stuck for good").And.All.Contain(cell));
         Assert.That(Text("divergence.svg"), Does.Contain(cell));
         Assert.That(tiny.Call("replay", "--seed", "1", "--views", "5").Output,
             Does.Match(@"STUCK execution-\d+: no work since .*\(case: join at "));

@@ -206,7 +206,8 @@ public sealed class TimeCompressionTests
         }
 
         Assert.That(Command("run", "--details"), Does.Contain("[compression-bias]").And.Contain("time to detection †")
-            .And.Contain("1 epoch switchover").And.Contain("The table omits stalls").And.Contain("stalled for at least"));
+            .And.Contain("1 epoch switchover").And.Contain("The table omits stalls")
+            .And.Contain("stalled for at least"));
         PlannedRun run = Plan.Of(files.Load())[0];
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
         DivergenceLog log = observer.Measure(Simulation.Run(run.Spec, [observer])).Divergence!;
