@@ -67,4 +67,9 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
 
     /// <summary>Whether graver symptoms explain it in every affected run.</summary>
     public bool IsConsequence => Each.All(one => one.IsConsequence);
+
+    /// <summary>Whether a table can leave it out. A stall that ends says little about the transactions that it cost.
+    /// </summary>
+    public bool IsImplied => IsConsequence
+        && (Kind is not SymptomKind.UnsealedTransactions || Each.All(one => Harm.Halt.IsIn(one.Run)));
 }

@@ -12,7 +12,10 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>Nodes that stop at one block or view do so within this time.</summary>
     private static readonly SimDuration Together = SimDuration.FromSeconds(2);
 
-    public IEnumerable<OperatorWait> Of(IReadOnlyList<Disruption> disruptions)
+    /// <summary>Execution stops, and resumes, within this time of the cluster that it waits for.</summary>
+    private static readonly SimDuration Following = SimDuration.FromSeconds(10);
+
+    public IEnumerable<OperatorWait> Of(IReadOnlyList<Disruption> disruptions, IReadOnlyList<Stall> stalls)
     {
         List<OperatorWait> waits =
         [
@@ -24,11 +27,23 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         ];
         OperatorWait[] named = [.. disruptions.Where(one => !IsCounted(one)).Select(Named).OfType<OperatorWait>()];
         waits.AddRange(named);
+        waits.AddRange([.. from lost in disruptions
+            where lost.Obstacle.Cause is StallCause.LostClusterQuorum
+            let wait = Named(lost)
+            where wait is { } own && stalls.Any(stall => Spans(stall, own))
+                && !waits.Exists(other => other.Of is Progression.Execution && other.During.Overlaps(own.During))
+            select wait!.Value with { Of = Progression.Execution }]);
         return [.. waits, .. BackOffs(waits)];
 
         bool IsCounted(Disruption one) => one.Obstacle.Cause is StallCause.LostQuorum or StallCause.TooFewExecutionNodes
             && waits.Exists(wait => wait.Of == one.Of && wait.During.Overlaps(one.During));
     }
+
+    /// <summary>Whether execution stalled just as long as a cluster was down, so that it lacked a collection. Another
+    /// obstacle can hide that in the stall of sealing.</summary>
+    private static bool Spans(Stall stall, OperatorWait wait) =>
+        stall is { Of: Progression.Execution, During: { } during }
+        && during.From <= wait.From + Following && wait.Until <= during.Until && during.Until <= wait.Until + Following;
 
     /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
     private IEnumerable<OperatorWait> TooFew(

@@ -80,7 +80,7 @@ internal sealed class HealthObserver : IMeter
     {
         Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
         OperatorWait[] waits =
-            spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).Of(run.Disruptions!)];
+            spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).Of(run.Disruptions!, all)];
         Stall[] kept = [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
                 || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Bears(wait, stall)))
             .GroupBy(stall => stall.Of)

@@ -29,7 +29,7 @@ internal static class SetSymptoms
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
-            result.SymptomsOf(set).Where(one => !one.Symptom.IsConsequence && !result.AllSetsHave(one));
+            result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied && !result.AllSetsHave(one));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
         public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any();

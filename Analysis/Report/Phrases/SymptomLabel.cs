@@ -14,7 +14,7 @@ internal static class SymptomLabel
             + (one.Scope.Condition is { } condition ? $" under {condition}" : "")));
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
-        symptoms.Where(one => !one.Symptom.IsConsequence);
+        symptoms.Where(one => !one.Symptom.IsImplied);
 
     /// <summary>A symptom's name where nothing else explains an abbreviation.</summary>
     public static string InFull(SymptomKind kind) =>

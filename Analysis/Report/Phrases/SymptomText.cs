@@ -36,14 +36,14 @@ internal static class SymptomText
     public static string Cell(ScopedRuns sample)
     {
         if (sample.Symptoms.Count == 0) return sample.Runs.All(Symptoms.AreStored) ? None : NotStored;
-        return string.Join(", ", sample.Symptoms.Where(one => !one.IsConsequence)
+        return string.Join(", ", sample.Symptoms.Where(one => !one.IsImplied)
             .Select(one => Invariant($"{Noun(one.Kind)} {one.Each.Count}/{one.OfRuns}")));
     }
 
     /// <summary>A set's avoidable symptoms for a sentence that speaks well of it, as in <c> (symptoms: EFM)</c>.
     /// </summary>
     public static string Beside(ScenarioResult result, string set) => result.MayBeBest(set) ? "" : $" ({Heading}: "
-        + string.Join(", ", result.SymptomsOf(set).Where(one => !one.Symptom.IsConsequence)
+        + string.Join(", ", result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied)
             .Select(one => one.Symptom.Kind).Distinct().Select(Noun)) + ")";
 
     /// <summary>The predicate of a set that ranks first.</summary>
@@ -79,7 +79,7 @@ internal static class SymptomText
 
     /// <summary>The clauses of several symptoms, without mere consequences.</summary>
     public static string Clauses(IReadOnlyList<SharedSymptom> all) =>
-        Joined(all.Where((one, i) => i == 0 || !one.IsConsequence).Select(Clause), "and");
+        Joined(all.Where((one, i) => i == 0 || !one.IsImplied).Select(Clause), "and");
 
     /// <summary>A clause with its runs and condition: <c>sealing halted in 3 of 4 runs under outage</c>.</summary>
     public static string InRuns(ScenarioResult result, ScopedSymptom one) => Clause(one.Symptom)

@@ -37,7 +37,7 @@ internal static class SymptomColumn
         ScopedRuns[] known = [.. row.OfType<ScopedRuns>()];
         string[] items =
         [
-            .. from kind in known.SelectMany(one => one.Symptoms).Where(one => !one.IsConsequence)
+            .. from kind in known.SelectMany(one => one.Symptoms).Where(one => !one.IsImplied)
                    .Select(one => one.Kind).Distinct().Order()
                select $"{SymptomText.Noun(kind)} " + Counts([.. row.Select(sample => (
                    sample?.Symptoms.FirstOrDefault(one => one.Kind == kind)?.Each.Count ?? 0,

@@ -51,6 +51,14 @@ public sealed class SymptomCaseTests
     public void An_unrelated_fault_excuses_no_node(object kind, params string[] keys) => Assert.That(
         Own(Result([Small, Load, Epoch, "duration: 300s", .. keys])).Select(one => one.Kind), Does.Contain(kind));
 
+    /// <summary>The only collection node restarts with a collection that no execution node has fetched yet.</summary>
+    [Test]
+    public void Execution_waits_for_a_collection_node_in_real_time() => Assert.That(
+        Result(Small, "upgrade-study: { strategies: [protocol-version], change: { chunks-affected: 1% }, "
+                + "rollout: { waves: 1, over: 4h, max-offline: 100% }, operators: { downtime: 10m, swap-delay: 20s } }")
+            .Samples[0].Symptoms.Single(one => one.Kind is ExecutionStall).Worst.Size!.Value.Value,
+        Is.InRange(590, 620));
+
     [Test]
     public void A_slow_node_never_catches_up()
     {
