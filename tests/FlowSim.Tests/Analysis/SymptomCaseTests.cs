@@ -181,8 +181,8 @@ public sealed class SymptomCaseTests
         ScenarioResult result = Simulate.Yaml("format: 2\nscenarios:\n  - name: case\n    question: What happens?\n"
             + string.Concat(keys.Append("profile: mainnet-2026").Append("seeds: [1]").Select(key => $"    {key}\n")))
             .Scenarios[0];
-        foreach (Measurement run in result.Samples.SelectMany(sample => sample.Runs))
-            Assert.That(run["symptoms"], Is.EqualTo(Symptoms.Of(run).Count));
+        foreach (ScopedRuns sample in result.Samples)
+            Assert.That(sample.Runs.Single()["symptoms"], Is.EqualTo(sample.Symptoms.Count));
         Assert.That(result.Samples.SelectMany(sample => sample.Symptoms).Where(one => !one.IsConsequence)
                 .Select(one => Symptoms.CodeOf(one.Kind)).Distinct(StringComparer.Ordinal),
             Is.SubsetOf(ResultText.FindingsOf(result).Select(one => one.Code)));

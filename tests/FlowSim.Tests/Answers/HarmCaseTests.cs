@@ -85,7 +85,8 @@ public sealed class HarmCaseTests
         ScenarioResult result = Result(Case("off-schedule"));
         Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
             Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
-        Assert.That(result.Answer, Does.Contain("but is off schedule"));
+        Assert.That(result.Answer, Does.StartWith("The target view time was not held")
+            .And.Contain("half-second leads").And.Not.Contain("is best"));
         Assert.That(Finding(result, "off-schedule")!.Value, Is.InRange(16 / 250.0, 70 / 250.0));
     }
 
@@ -123,7 +124,7 @@ public sealed class HarmCaseTests
             FindingEvidence found = Finding(result, "collection-outage")!;
             Assert.That((found.Runs, result.Status), Is.EqualTo((found.OfRuns, ResultStatus.Ok)));
             Assert.That(found.FirstSeconds, Is.EqualTo(since).Within(5));
-            Assert.That(result.Answer, Does.Contain("collection outage"));
+            Assert.That(result.Answer, Does.StartWith("Collection stalled"));
         }
     }
 
@@ -151,7 +152,7 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Case("wrong-seals-best"));
         Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
-        Assert.That(result.Answer, Does.Contain("halts in"));
+        Assert.That(result.Answer, Does.Match(@"^Finalization stopped in \d+ of 20 runs of two"));
         Assert.That(result.Decision.Best, Has.None.EqualTo("four"));
     }
 

@@ -131,7 +131,7 @@ public sealed class OverrideTests
         ResultFinding finding = result.Findings.Single(one => one.Code is Code);
         Assert.That((finding.Severity, finding.Scope, finding.Evidence.Cause, result.Status),
             Is.EqualTo((FindingSeverity.Critical, new FindingScope("own", "night"), key, ResultStatus.Ok)));
-        Assert.That(result.Answer, Does.StartWith("No winner: 'night' does not reach own."));
+        Assert.That(ResultText.Of(result).Conclusion, Does.StartWith("No winner: 'night' does not reach own."));
         Assert.That(result.Contrasts, Is.Empty);
         Assert.That(result.Downtime!.BreakEvens, Is.Empty);
     }

@@ -92,7 +92,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("outage-that-ends");
         (int code, string output, _) = tiny.Run();
         Assert.That((code, tiny.Problems().Length), Is.EqualTo((ExitCode.Ok, 0)));
-        Assert.That(tiny.Result().Text("answer"), Does.Contain("finalization stalled for 10 min"));
+        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Finalization stalled for 10 min"));
         Assert.That(Evidence(tiny, "outage").GetProperty("value").GetDouble(), Is.InRange(600, 620));
         Assert.That(Flat(output), Does.Contain("halted 0/1").And.Contain("[outage]"));
         // The second command reads the cached record.

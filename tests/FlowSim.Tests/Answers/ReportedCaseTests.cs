@@ -46,7 +46,7 @@ public sealed class ReportedCaseTests
                   - { name: KI=0.1, constants: { KI: 0.1 } }
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
-        Assert.That(said.Answer, Does.Match(@"^candidate is better than shipped in typical runs: it lowers median "
+        Assert.That(said.Conclusion, Does.Match(@"^candidate is better than shipped in typical runs: it lowers median "
             + @"finality latency by 0\.\d+ s .* in 10 of 10 paired runs\.$"));
         Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: KI=0.1 and longer."));
     }
@@ -89,9 +89,9 @@ public sealed class ReportedCaseTests
         ulong[] lucky = [.. hasOutage[false].Take(8)];
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky)}]")).Answer,
             Does.StartWith("In typical runs, short lowers p99 finality latency")
-                .And.EndWith("; 0 of 8 runs per set had node outages."));
+                .And.EndWith(". 0 of 8 runs per set had node outages."));
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
-            Does.StartWith("Inconclusive").And.EndWith("; 1 of 9 runs per set had node outages."));
+            Does.StartWith("Inconclusive").And.EndWith(". 1 of 9 runs per set had node outages."));
 
         static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds, StringComparison.Ordinal);
     }
@@ -118,7 +118,7 @@ public sealed class ReportedCaseTests
             """);
         (_, string output, string error) = tiny.Run();
         JsonElement result = tiny.Result();
-        Assert.That(result.Text("answer"), Does.Contain("in 1 of 1 run, after a change of the message format"), error);
+        Assert.That(result.Text("answer"), Does.Match("in 1 of 1 run, .*after a change of the message format"), error);
         Assert.That(result.All("problems")[0].GetProperty("unreadableMessages").GetInt64(), Is.Positive);
         Assert.That(output, Does.Match(@"stopped .*after\s+a\s+change\s+of\s+the\s+message\s+format"));
     }

@@ -97,7 +97,7 @@ public sealed class ShortAnswerTests
     {
         using Tiny tiny = new(Study);
         string story = tiny.AsTyped("run", "--workers", "1", "--set", "rolling", "--seed", "1").Output;
-        Assert.That(story, Does.Match(@"\?\n\w+ stopped .* because .* block \d+")
+        Assert.That(story, Does.Match(@"\?\n\w+ halted .* because .* block \d+")
             .And.Match(@"\n +\d+ s  \w+-00\d.* at block \d+").And.Contain("[halt]"));
         using Tiny calm = new(Study);
         Assert.That(calm.AsTyped("run", "--workers", "1", "--set", "protocol-version", "--seed", "1").Output,

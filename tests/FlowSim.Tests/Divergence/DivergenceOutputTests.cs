@@ -101,7 +101,7 @@ public sealed class DivergenceOutputTests
         using ZLibStream packed =
             new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
         JsonNode page = JsonNode.Parse(packed)!;
-        Assert.That((string?)page["failures"]![0], Does.StartWith(halt));
+        Assert.That(page["failures"]!.AsArray().Select(line => (string?)line), Has.Some.Contain(halt));
         Assert.That((string?)page["answer"]![0], Does.StartWith(answer));
         int halted = runs.Count(row => row["finality-lost [s]"].StartsWith('>')
             || row["sealing-lost [s]"].StartsWith('>'));

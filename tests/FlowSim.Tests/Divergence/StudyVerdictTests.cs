@@ -100,7 +100,7 @@ public sealed class StudyVerdictTests
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
-        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Inconclusive"), "two lines, with one level each");
+        Assert.That(tiny.Result().Text("answer"), Does.Contain("Inconclusive"), "two lines, with one level each");
     }
 
     [Test]

@@ -144,13 +144,15 @@ internal sealed partial class FormatAgreement
     /// <summary>A symptom before the conclusion has no label.</summary>
     private static string Unlabelled(string line) => line.Split(": ", 2)[1];
 
-    /// <summary>Markdown has every number from the terminal's answer to its commands.</summary>
+    /// <summary>Markdown has every number from the terminal's answer to its commands. Where the terminal pools
+    /// the runs of many sets, Markdown counts them for each.</summary>
     private IEnumerable<string> Numerals()
     {
         int start = terminal.Text.IndexOf(Flat(result.All("claims")[0].Text("sentence")!), StringComparison.Ordinal);
         int until = terminal.Text.IndexOf(" To decide: ", StringComparison.Ordinal) is >= 0 and var command ? command
             : terminal.Text.LastIndexOf(" Results: ", StringComparison.Ordinal);
-        return start < 0 ? [] : Of(terminal.Text[start..until])
+        return start < 0 ? [] : Of(Regex.Replace(terminal.Text[start..until],
+                @"in \d+ of \d+ runs (?=with |of (?:all|\d+) sets)", "", RegexOptions.None, TimeSpan.FromMinutes(1)))
             .Except(Of(markdown.Text), StringComparer.Ordinal).Select(number => $"Markdown lacks {number}");
 
         static IEnumerable<string> Of(string text) => Numeral().Matches(text).Select(number => number.Value);

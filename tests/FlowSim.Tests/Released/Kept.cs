@@ -49,11 +49,21 @@ internal static class Kept
             (JsonObject was, JsonObject of) => was.SelectMany(member => of.ContainsKey(member.Key)
                 ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
                 : [$"{path}.{member.Key} is missing"]),
-            (JsonArray was, JsonArray of) when of.Count >= was.Count =>
+            (JsonArray was, JsonArray all) when WithoutNewFindings(was, all) is var of && of.Length >= was.Count =>
                 was.SelectMany((element, i) => Changes(element, of[i], $"{path}[{i}]")),
             _ when JsonNode.DeepEquals(then, now) => [],
             _ => [$"{path}: {now?.ToJsonString()} instead of {then?.ToJsonString()}"],
         };
+    }
+
+    /// <summary>Findings are ordered by severity, so those with a code that came after 0.5.0 can stand anywhere.
+    /// </summary>
+    private static JsonNode?[] WithoutNewFindings(JsonArray released, JsonArray today)
+    {
+        return released.Any(IsNew) ? [.. today] : [.. today.Where(one => !IsNew(one))];
+
+        static bool IsNew(JsonNode? one) =>
+            one is JsonObject finding && finding["code"]?.ToString() is "unsealed-transactions" or "nodes-behind";
     }
 
     /// <summary>Some columns of each row of a CSV text, joined by commas.</summary>
