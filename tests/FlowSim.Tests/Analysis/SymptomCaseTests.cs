@@ -56,7 +56,7 @@ public sealed class SymptomCaseTests
     public void Execution_waits_for_a_collection_node_in_real_time() => Assert.That(
         Result(Small, "upgrade-study: { strategies: [protocol-version], change: { chunks-affected: 1% }, "
                 + "rollout: { waves: 1, over: 4h, max-offline: 100% }, operators: { downtime: 10m, swap-delay: 20s } }")
-            .Samples[0].Symptoms.Single(one => one.Kind is ExecutionStall).Worst.Size!.Value.Value,
+            .Samples[0].Symptoms.Single(one => one.Kind is SymptomKind.ExecutionStall).Worst.Size!.Value.Value,
         Is.InRange(590, 620));
 
     [Test]
