@@ -102,7 +102,7 @@ public sealed class DivergenceOutputTests
             new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
         JsonNode page = JsonNode.Parse(packed)!;
         Assert.That(page["failures"]!.AsArray().Select(line => (string?)line), Has.Some.Contain(halt));
-        Assert.That((string?)page["answer"]![0], Does.StartWith(answer));
+        Assert.That((string?)page["answer"]![0], Does.Match($"{Regex.Escape(halt)}.*{Regex.Escape(answer)}"));
         int halted = runs.Count(row => row["finality-lost [s]"].StartsWith('>')
             || row["sealing-lost [s]"].StartsWith('>'));
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")

@@ -52,7 +52,8 @@ public sealed class OperatorsPageTests
         Assert.That(files.PathOf("results/nodes-hcu/watch-height.sh"), Does.Exist);
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade."));
-        Assert.That(page, Has.One.Match("If verification-3, 4 and 5 miss this upgrade too[^.]* blocks unverified"));
+        Assert.That(page, Has.One.Match(
+            @"If verification-3, 4 and 5 miss this upgrade too((?!\. If ).)* sealed without verification"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in"));
     }
 
