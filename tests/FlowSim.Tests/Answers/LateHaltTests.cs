@@ -43,7 +43,8 @@ public sealed class LateHaltTests
 
     [Test]
     public void Shrinking_keeps_the_halt() => Assert.That(
-        FlowSim.Scenarios.Shrinking.Symptom.Of(ScenarioFile.Load(tiny.Scenario).Scenarios[0], run),
+        FlowSim.Scenarios.Shrinking.Symptom.Of(ScenarioFile.Load(tiny.Scenario).Scenarios[0], run)
+            as FlowSim.Scenarios.Shrinking.Symptom.Missed,
         Has.Property("Metric").EqualTo("halted").And.Property("How")
             .EqualTo(FlowSim.Scenarios.Shrinking.Symptom.Miss.Above));
 
