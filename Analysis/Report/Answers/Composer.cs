@@ -5,7 +5,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Orders the claims of all topics into one statement. It drops none, and reads none of their text.</summary>
 internal static class Composer
 {
-    /// <summary>Composes a statement. The first topic that may lead gives the conclusion and the key table.</summary>
+    /// <summary>Composes a statement. Of the topics that may lead, the first with a conclusion gives that, and the
+    /// first with a table gives the key table.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     public static Statement Of(ScenarioResult result, IEnumerable<Claims?> topics, bool isShort)
     {
@@ -23,7 +24,7 @@ internal static class Composer
                     .DistinctBy(claim => claim.Sentence, StringComparer.Ordinal),
             ],
             Size = all.Select(one => one.Size).FirstOrDefault(size => size is not null) ?? "",
-            Key = all.FirstOrDefault(one => one.MayLead && one.Tables.Count > 0)?.Key,
+            Key = all.Where(one => one.MayLead && one.Tables.Count > 0).MinBy(one => one.Topic)?.Key,
             Tables = [.. all.OrderBy(one => !one.MayLead).SelectMany(one => one.Tables)],
             Diagnostics = diagnostics,
             Symptoms = symptoms,
