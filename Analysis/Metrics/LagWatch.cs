@@ -13,6 +13,9 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>The smallest lag that counts, in blocks.</summary>
     private const long Far = 100;
 
+    /// <summary>A steady lag varies by fewer blocks than this between two samples.</summary>
+    private const long Jitter = 10;
+
     private const double CatchUpSeconds = 300;
 
     /// <summary>Smaller schedule errors come from the start of a run, or from a few timeouts.</summary>
@@ -63,7 +66,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
             from node in Enumerable.Range(0, spec.Nodes.Count)
             let lag = course.LagOf(node)
             where lag >= Far && course.IsMember(node) && Before(end, WorksSince(node, end)) is { } before
-                && Persists(lag, before.Lags[node], end - before.At)
+                && Persists(lag, before.Lags[node], end - before.At) && !HasBegunToCatchUp(node, lag, end)
             select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
     }
 
@@ -79,6 +82,11 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
                 ? own / end.TotalSeconds
                 : null;
     }
+
+    /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
+    private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
+        samples.LastOrDefault(one => one.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
+        && !Persists(lag, recent.Lags[node], end - recent.At);
 
     private static bool Persists(double gap, double before, SimDuration ago) =>
         gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;

@@ -75,6 +75,15 @@ public sealed class SymptomCaseTests
     public void A_node_that_a_fault_holds_offline_or_that_catches_up_is_not_behind(string fault) =>
         Assert.That(Own(Result(Small, Load, Epoch, "duration: 240s", $"faults: [ {{ {fault} }} ]")), Is.Empty);
 
+    [Test]
+    public void A_joiner_that_has_just_begun_to_catch_up_is_not_behind() => Assert.That(Own(Result(
+        "nodes: { consensus: 4, collection: 6, execution: 3, verification: 3, access: 1 }",
+        "pipeline: { clusters: 2, workload: { rate: 2 }, switches: { ledger: in-process } }",
+        "epoch: { views: 750, target-view-time: 800ms }", "duration: { views: 850 }",
+        "protocol: { staking-views: 60, dkg-phase-views: 150, safety-threshold: 100, extension-views: 600, members: "
+            + "[ { of: { role: execution, count: 1 }, joins: 1 }, "
+            + "{ of: { role: collection, count: 1 }, leaves-after: 0 } ] }")), Is.Empty);
+
     [TestCase("duration: 8s")]
     [TestCase("duration: 45s")]
     [TestCase("duration: 90s", "processing: { verify-chunk: 1s }")]
