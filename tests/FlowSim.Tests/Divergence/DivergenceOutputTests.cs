@@ -108,7 +108,7 @@ public sealed class DivergenceOutputTests
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
             .Select(row => int.Parse(row["events"], CultureInfo.InvariantCulture)), Is.EqualTo([0, 0, halted]));
         Assert.That(Text("divergence.svg"),
-            Does.Contain(FormattableString.Invariant($"rolling (halted in {halted}/3 runs)")));
+            Does.Match(FormattableString.Invariant($@"rolling \([^)]*halts {halted}/3")));
     }
 
     [Test]
