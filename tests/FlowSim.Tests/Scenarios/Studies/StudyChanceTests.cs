@@ -68,10 +68,11 @@ public sealed class StudyChanceTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"), true);
         await report.ChooseTab("Chances");
-        Assert.That(await report.Texts("#leaders b"), Is.Not.Empty.And.All.EqualTo("usual"));
+        Assert.That(await report.Texts("#leaders b"), Is.EqualTo((string[])
+            ["usual", "halts 2/2 under breaking", "usual", "halts 2/2 under breaking"]));
         await report.Page.FocusAsync("#chance-0-slider");
         await report.Press("End");
-        Assert.That(await report.Text("#leaders"), Does.EndWith(
+        Assert.That((await report.Text("#leaders")).TrimEnd(), Does.EndWith(
             FormattableString.Invariant($"steady (not in flow-go), {Recomputed(tiny, "steady", 1) / 60:F1} min.")));
         Assert.That(await report.AxeViolations(), Is.Empty);
 
