@@ -23,6 +23,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.5.0.</summary>
     public static readonly string Seventh = "16ade3ae";
 
+    /// <summary>Version 0.6.0.</summary>
+    public static readonly string Eighth = "0ba6110b";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

@@ -9,7 +9,10 @@ namespace FlowSim.Tests.Released;
 public sealed class ReleasedTests
 {
     private static readonly string[] Commits =
-        [Release.First, Release.Second, Release.Third, Release.Fourth, Release.Fifth, Release.Sixth, Release.Seventh];
+    [
+        Release.First, Release.Second, Release.Third, Release.Fourth, Release.Fifth, Release.Sixth, Release.Seventh,
+        Release.Eighth,
+    ];
 
     [TestCaseSource(nameof(Commits))]
     public void Every_command_flag_and_exit_code_is_there(string commit)
@@ -34,7 +37,7 @@ public sealed class ReleasedTests
 
     [Test]
     public void Every_released_name_remains(
-        [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae")] string commit,
+        [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b")] string commit,
         [Values("choice", "metric", "word")] string kind)
     {
         string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];

@@ -10,6 +10,7 @@ namespace FlowSim.Tests.Released;
 [TestFixture("a25a2a3a")]
 [TestFixture("d061462e")]
 [TestFixture("16ade3ae")]
+[TestFixture("0ba6110b")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of

@@ -29,9 +29,9 @@ public sealed class StoredRunsTests
     }
 
     [Test]
-    public void Records_open_whole()
+    public void Records_open_whole([Values("59b6fc07", "0ba6110b")] string commit)
     {
-        using Release then = new(Release.Fourth);
+        using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
         Assert.That(files, Is.Not.Empty);
         foreach (byte[] stored in files.Select(File.ReadAllBytes))
@@ -66,6 +66,7 @@ public sealed class StoredRunsTests
     [TestCase("a25a2a3a", "sets")]
     [TestCase("d061462e", "nightly")]
     [TestCase("16ade3ae", "nightly")]
+    [TestCase("0ba6110b", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
@@ -75,17 +76,18 @@ public sealed class StoredRunsTests
             Is.EqualTo(Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
     }
 
-    [Test]
-    public void A_history_of_030_opens_whole_and_stays_as_it_is()
+    [TestCase("a25a2a3a", 2, 8)]
+    [TestCase("0ba6110b", 1, 3)]
+    public void A_history_opens_whole_and_stays_as_it_is(string commit, int nightCount, int newSeedCount)
     {
-        using Release then = new(Release.Fifth);
+        using Release then = new(commit);
         string folder = then.PathOf("results/nightly/history");
-        string[] nights = [.. Directory.GetFiles(folder).Order(StringComparer.Ordinal)];
+        string[] nights = [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal)];
         string[] stored = [.. nights.Select(File.ReadAllText)];
         HistoryFolder history = new(folder);
         HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 1), []).SkipLast(1)];
         Assert.That(history.Notes, Is.Empty);
-        Assert.That(nights.Select(File.ReadAllText), Is.EqualTo(stored).And.Exactly(2).Items);
+        Assert.That(nights.Select(File.ReadAllText), Is.EqualTo(stored).And.Exactly(nightCount).Items);
         foreach ((HistoryEntry entry, string text) in entries.Zip(stored))
         {
             new HistoryFolder(then.PathOf("copy")).Add(entry.Night, entry.Scenarios);
@@ -93,7 +95,8 @@ public sealed class StoredRunsTests
             Assert.That(Kept.JsonChanges(JsonNode.Parse(text), JsonNode.Parse(written)), Is.Empty);
         }
 
-        Assert.That(entries.Sum(entry => entry.Scenarios.Single().Sets.Sum(set => set.NewSeeds.Count)), Is.EqualTo(8));
+        Assert.That(entries.SelectMany(entry => entry.Scenarios).SelectMany(scenario => scenario.Sets)
+            .Sum(set => set.NewSeeds.Count), Is.EqualTo(newSeedCount));
     }
 
     [TestCase("plain")]

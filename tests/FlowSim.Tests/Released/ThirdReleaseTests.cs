@@ -206,17 +206,3 @@ public sealed class ThirdReleaseTests
 
     private JsonNode Json(string name) => JsonNode.Parse(Text(name))!;
 }
-
-/// <summary>A step in archiving a release.</summary>
-public sealed class NextRelease
-{
-    /// <summary>Writes surface.txt beside the test assembly.</summary>
-    [Test]
-    public void Write_the_surface()
-    {
-        string path = Path.Combine(TestContext.CurrentContext.TestDirectory, "surface.txt");
-        File.WriteAllLines(path, Surface.Lines());
-        Assert.That(File.ReadLines(path).Select(line => line.Split(' ')[0]).Distinct(StringComparer.Ordinal),
-            Is.EquivalentTo(new[] { "choice", "command", "exit", "flag", "key", "metric", "value", "word" }));
-    }
-}
