@@ -39,10 +39,11 @@ internal static class LivenessValues
     public static bool AwaitsLateQuorum(Measurement run) => run.Health!.Waits.Any(wait =>
         wait is { Of: Progression.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
 
-    /// <summary>Whether late consensus nodes were offline beside a quorum, for less than their real time.</summary>
+    /// <summary>Whether consensus nodes were late or in an outage beside a quorum, for less than their real time.
+    /// </summary>
     public static bool MayHideStalls(Measurement run) => run is { Clock: not null, Health.Waits: var waits }
         && !AwaitsLateQuorum(run)
-        && waits.Any(wait => wait is { Kind: WaitKind.Lateness, Effect: WaitEffect.BacksOff });
+        && waits.Any(wait => wait is { Kind: WaitKind.Lateness or WaitKind.Outage, Effect: WaitEffect.BacksOff });
 
     /// <summary>The worst case of a run's stall: its whole window, in real seconds. Null if that is unknown.</summary>
     public static double? WorstStall(Measurement run) => run.Extent?.Seconds * (run.Clock?.Factor ?? 1);

@@ -103,7 +103,12 @@ internal sealed class StructuralZeros
 
     private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
             && Has(act.Nodes))
-        || upgrade.Rollouts.Any(one => (!one.Restarts || one.Lead > SimDuration.Zero) && Has(one.Nodes));
+        || upgrade.Rollouts.Any(one => (!one.Restarts || one.Lead > SimDuration.Zero) && Has(one.Nodes))
+        || IsUpgradedOffline;
+
+    /// <summary>Whether a node can get an image during an outage, and return with it.</summary>
+    private bool IsUpgradedOffline => upgrade.Operators.Restarts is { Lasting: not null } outages && Has(outages.Nodes)
+        && (outages.Image is not null || IsSwappedByPlan);
 
     /// <summary>Whether operators swap a node's image on a schedule, without waiting for it to stop.</summary>
     private bool IsSwappedByPlan => upgrade.Rollouts.Any(one => one.Restarts && Has(one.Nodes))

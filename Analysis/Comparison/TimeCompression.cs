@@ -31,7 +31,8 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether downtimes or swap delays were simulated shorter than they are.</summary>
     public bool ShortensDowntimes { get; init; }
 
-    /// <summary>Whether the delay of late operators was simulated shorter than it is.</summary>
+    /// <summary>Whether the delay of late operators, or a node's time offline, was simulated shorter than it is.
+    /// </summary>
     internal bool ShortensLateness { get; init; }
 
     /// <summary>Whether the factor exceeds the study's limit for compression, so that any rate may be biased.</summary>

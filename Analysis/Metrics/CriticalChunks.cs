@@ -52,6 +52,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
                 "a strategy other than hcu",
             _ when upgrade.Images.Any(image => image.Bugs.Count > 0) || spec.Pipeline.Deviations.Count > 0 => "bugs",
             _ when upgrade.Operators.Restores is not null => "restores",
+            { Upgrade.Operators.Restarts.Lasting: not null } => "a time offline",
             _ when upgrade.Rollouts.Any(one => Executes(one.Nodes)) => "early or staged execution nodes",
             _ when spec.Nodes.Any(node => node.FirstEpoch > 0) => "joiners",
             _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",

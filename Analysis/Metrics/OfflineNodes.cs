@@ -56,6 +56,7 @@ internal sealed class OfflineNodes(RunSpec spec)
                 own.Open = new OfflinePeriod(node, at, own.Cause);
                 if (own is { HasOperatorReturned: false, Cause: StopCause.Outdated or StopCause.Failure }
                     && spec.Upgrade!.Late?.Nodes.Contains(node) == true) own.Open.Kind = WaitKind.Lateness;
+                if (own.Cause is StopCause.Outage) own.Open.Kind = WaitKind.Outage;
                 if (spec.Upgrade is not null) all.Add(own.Open);
                 break;
             case Notice.Started:

@@ -92,7 +92,8 @@ internal sealed class ScheduleDrift
 
     public void Heard(int node, Notice notice, SimTime at)
     {
-        if (notice is Notice.Ending { Cause: StopCause.Plan or StopCause.Crash }) stoppedAt[node] ??= at.TotalSeconds;
+        if (notice is Notice.Ending { Cause: StopCause.Plan or StopCause.Crash or StopCause.Outage })
+            stoppedAt[node] ??= at.TotalSeconds;
     }
 
     public void Entered(int node, SimTime at)

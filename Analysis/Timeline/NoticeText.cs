@@ -210,6 +210,7 @@ internal static class ProcessNotices
         StopCause.Fault => "is stopped by an injected fault",
         StopCause.Plan => "is stopped by its operator",
         StopCause.Crash => "crashes",
+        StopCause.Outage => "goes offline",
         StopCause.Failure => "exits on an unrecoverable error",
         StopCause.Outdated => "exits because its image does not support the required version",
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),

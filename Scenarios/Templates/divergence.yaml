@@ -10,7 +10,7 @@ scenarios:
       strategies: [hcu, protocol-version, rolling]
       change: { chunks-affected: 1% }                 # add a bug: bug: { chunks-affected: 0.3% }
       rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
-      restarts: { every: 30m }                        # per node
+      restarts: { every: 30m }                        # per node; 'for' sets the time offline, and 'of' the nodes
       restores: { every: 15m, backup-age: 1m..4m }    # per execution, verification or access node
       joiners: { share: 10%, on-old-image: 50% }      # half before the rollout, half after activation
       verifiers: by-operator                          # as in flow-go, they do not stop under hcu

@@ -17,6 +17,9 @@ public enum StopCause : byte
 
     /// <summary>The process exited because its software does not support the required version.</summary>
     Outdated,
+
+    /// <summary>The node went offline for a set time, and its operator can start it no earlier.</summary>
+    Outage,
 }
 
 /// <summary>What operators change on the disk of a node that is down, to end an incident.</summary>

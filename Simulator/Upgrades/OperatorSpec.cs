@@ -40,6 +40,9 @@ public sealed record OperatorSpec
     /// <summary>Random crash rates; unlisted roles have no random crashes.</summary>
     public IReadOnlyList<CrashRate> Crashes { get; init; } = [];
 
+    /// <summary>The restarts of selected nodes; null for none.</summary>
+    internal RestartPlan? Restarts { get; init; }
+
     /// <summary>How often nodes are restored from backups; null for never.</summary>
     public RestoreRate? Restores { get; init; }
 

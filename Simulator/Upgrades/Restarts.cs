@@ -17,6 +17,9 @@ internal sealed class Restarts
     private readonly SimTime[] lastStop;
     private readonly int[] startsThen;
 
+    /// <summary>When each node's latest outage ends. It cannot start earlier.</summary>
+    private readonly SimTime[] offlineUntil;
+
     /// <summary>When each node's latest start is or was due; never if it stays down until an operator
     /// intervenes.</summary>
     private readonly SimTime[] due;
@@ -28,7 +31,7 @@ internal sealed class Restarts
     {
         (this.reactions, this.canStart, this.give) = (reactions, canStart, give);
         (planned, isUp, lastStart, due) = (new int[nodes], new bool[nodes], new SimTime[nodes], new SimTime[nodes]);
-        (startsThen, lastStop) = (new int[nodes], new SimTime[nodes]);
+        (startsThen, lastStop, offlineUntil) = (new int[nodes], new SimTime[nodes], new SimTime[nodes]);
     }
 
     /// <summary>Whether a node started at a given time must still wait for its image's start-up; null for
@@ -37,7 +40,7 @@ internal sealed class Restarts
 
     public bool IsUp(int node) => isUp[node];
 
-    public bool CanStart(int node, SimTime at) => canStart(node, at);
+    public bool CanStart(int node, SimTime at) => at >= offlineUntil[node] && canStart(node, at);
 
     public SimTime DueAt(int node) => due[node];
 
@@ -68,13 +71,13 @@ internal sealed class Restarts
     /// <summary>Whether a node has come up since the given restart time, or does so in this instant.</summary>
     public bool HasReturned(int node, SimTime since, SimTime now) =>
         lastStart[node] > since
-        || (due[node] <= now && (isUp[node] || (canStart(node, now) && IsStartingUp?.Invoke(node, now) != true)));
+        || (due[node] <= now && (isUp[node] || (CanStart(node, now) && IsStartingUp?.Invoke(node, now) != true)));
 
     /// <summary>Whether a node is down with no planned restart.</summary>
     public bool IsAbandoned(int node) => !isUp[node] && due[node] == SimTime.Never;
 
     /// <summary>Whether a node is down and either has no planned restart or cannot start now.</summary>
-    public bool IsStuck(int node, SimTime now) => IsAbandoned(node) || (!isUp[node] && !canStart(node, now));
+    public bool IsStuck(int node, SimTime now) => IsAbandoned(node) || (!isUp[node] && !CanStart(node, now));
 
     /// <summary>Stops a node, applies the given operations, and schedules its restart.</summary>
     /// <param name="downtime">Null to draw one.</param>
@@ -84,6 +87,13 @@ internal sealed class Restarts
         StartAfter(downtime ?? reactions.Downtime(node), now, node);
     }
 
+    /// <summary>Schedules the return from an outage. Any other start of the node waits for it.</summary>
+    public void KeepOffline(SimDuration lasting, SimTime now, int node)
+    {
+        offlineUntil[node] = now + lasting;
+        StartAfter(lasting, now, node);
+    }
+
     /// <summary>Schedules a node's start, unless another start scheduled later replaces it.</summary>
     /// <param name="before">Called when the start is due; its flag says whether the start takes place.</param>
     public void StartAfter(SimDuration delay, SimTime now, int node, Action<SimTime, bool>? before = null)
@@ -91,8 +101,8 @@ internal sealed class Restarts
         if (delay == SimDuration.Zero && lastStart[node] == now && startsThen[node] >= MostAtOnce)
             delay = SimDuration.FromSeconds(1);
         int own = ++planned[node];
-        due[node] = now + delay;
-        give(now + delay, node, new Order.Attend(at =>
+        due[node] = SimTime.Max(now + delay, offlineUntil[node]);
+        give(due[node], node, new Order.Attend(at =>
         {
             bool starts = own == planned[node] && !isUp[node];
             before?.Invoke(at, starts);

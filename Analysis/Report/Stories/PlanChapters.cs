@@ -70,6 +70,10 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RunCourse log,
         OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(one => one.Index).Where((own, node) => own != node)],
             "are Byzantine (twins)"),
         OfNodes(Always, spec.Outages?.Nodes.Members.ToArray() ?? [], "go offline at random"),
+        spec.Upgrade?.Operators.Restarts is { Lasting: not null } restarts
+            ? OfNodes(Always, restarts.Nodes.Members.ToArray(),
+                restarts.MeanUptime is null ? "go offline until the activation" : "go offline at random")
+            : null,
         .. spec.NodeFaults.Select(fault => OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect switch
         {
             { Loses: DiskLoss.BeaconKeys } => "are offline, with beacon keys lost",

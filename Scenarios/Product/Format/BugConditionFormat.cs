@@ -73,11 +73,7 @@ internal static class BugConditionFormat
         IsOnlyIfWritten = true,
     };
 
-    public static readonly Field<WrittenChoice> Of = new("of",
-        new MappedShape<WrittenChoice, WrittenChoice>(ChoiceFormat.Section, (choice, _) => choice)
-        {
-            Replaces = node => node is not YamlMapping { Entries: [{ Key.Text: "count" or "share" }] },
-        },
+    public static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Replaced,
         "The nodes that can have the bug, such as those with one platform or flag. A set's selector replaces the "
             + "scenario's, unless it has only 'count' or 'share'.", "all nodes");
 

@@ -89,6 +89,10 @@ internal sealed class InputPath(Field[] chain, bool isBare)
         : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(one.Key, [], text))
         : Yaml.Word(text)) is (var node, true) ? node : Yaml.Word(Field.None);
 
+    /// <summary>The effective value if it can be scaled; otherwise as <see cref="ValueIn"/> without one.</summary>
+    public YamlNode? QuantityIn(YamlMapping keys) =>
+        ValueIn(keys) is var value && RestartFormat.IsOncePerUpgrade(value) ? Yaml.Word(Field.None) : value;
+
     /// <summary>Whether a value turns the enclosing section off: <c>none</c>, if it is one of the stops.</summary>
     public bool TurnsOff(YamlNode? value) => value is YamlScalar word && Nearest.IsSame(word.Text, Field.None)
         && Field.Default is not Field.None && Field.Stops?.Contains(Field.None, StringComparison.Ordinal) is true;

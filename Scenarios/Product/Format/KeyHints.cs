@@ -29,6 +29,7 @@ internal static class KeyHints
         if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
         if (key is "execution-nodes" || key.Split('.')[0] is "nodes" or "network")
             return "all sets share the nodes and the network, apart from 'consensus-nodes'; write a scenario for each";
+        if (key.Split('.')[0] is "outages" or "faults" or "liars") return OfTroubles(key.Split('.')[0]);
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{WorldFormat.Parameters.Key}.", "", StringComparison.Ordinal);
         if (InputPath.All.FirstOrDefault(input => input.Refusal is null && input.Root != input.Field
@@ -56,13 +57,9 @@ internal static class KeyHints
         ? $"write 'restarts: {{ every: {IntervalOf(entry)} }}' directly under 'upgrade-study'"
         : null;
 
-    public static string? InOperators(YamlEntry entry) => entry.Key.Text is "restarts"
-        ? $"for random restarts write '{CrashEvery}: {IntervalOf(entry)}'"
-        : null;
-
     public static string? InUpgrade(YamlEntry entry) => entry.Key.Text switch
     {
-        "restarts" => $"{InOperators(entry)} under 'operators'",
+        "restarts" => $"for random restarts write '{CrashEvery}: {IntervalOf(entry)}' under 'operators'",
         "restores" => "write it under 'operators'",
         _ => null,
     };
@@ -80,6 +77,10 @@ internal static class KeyHints
         return "a set lists its flags and 'constants' directly, next to 'name'"
             + (meant.InOneLine is ['\'', '{', ' ', .. var keys, ' ', '}', '\''] ? $"; write '{keys}'" : "");
     }
+
+    private static string OfTroubles(string section) => $"all sets share the '{section}'; write "
+        + (section is "outages" ? "a scenario" : "one of 'conditions'") + " for each value" + (section is "liars" ? ""
+            : $". In an 'upgrade-study', sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' instead");
 
     private static string IntervalOf(YamlEntry entry) =>
         ((entry.Value as YamlMapping)?.Find("every") ?? entry.Value) is YamlScalar every

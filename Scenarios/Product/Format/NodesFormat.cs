@@ -126,6 +126,13 @@ public static class ChoiceFormat
     public static readonly Section<WrittenChoice> Section = new("a node selector",
         [Names, RoleField, Region, Operator, Except, Count, Share], Build);
 
+    /// <summary>A selector that a higher layer replaces whole, unless that has only a count or a share.</summary>
+    internal static readonly Shape<WrittenChoice> Replaced =
+        new MappedShape<WrittenChoice, WrittenChoice>(Section, (choice, _) => choice)
+        {
+            Replaces = node => node is not YamlMapping { Entries: [{ Key.Text: "count" or "share" }] },
+        };
+
     /// <summary>One side of a partition: a node selector, or null for all remaining nodes.</summary>
     public static readonly Shape<WrittenChoice?> Side = new EitherShape<WrittenChoice?>("a node selector, or 'rest'",
         new MappedShape<string, WrittenChoice?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,

@@ -12,6 +12,9 @@ public sealed record WrittenOperator(
 {
     /// <summary>Random restores; null without any.</summary>
     internal WrittenRestores? Restores { get; init; }
+
+    /// <summary>The restarts of selected nodes; null without any.</summary>
+    internal WrittenRestarts? Restarts { get; init; }
 }
 
 /// <summary>The <c>operators</c> of an upgrade. All defaults are assumptions.</summary>
@@ -62,10 +65,7 @@ public static class OperatorFormat
 
     public static readonly Section<WrittenOperator> Section = new("operators",
         [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,
-            Restores], Build)
-    {
-        KeyAdvice = KeyHints.InOperators,
-    };
+            Restores, RestartFormat.Key], Build);
 
     private static WrittenOperator Build(Values at)
     {
@@ -110,6 +110,7 @@ public static class OperatorFormat
         return new WrittenOperator(spec, roles, asleep > 0 ? at.Node(Asleep)!.At : null, migrationAt)
         {
             Restores = at.Or(Restores, null!),
+            Restarts = at.Or(RestartFormat.Key, null!),
         };
     }
 

@@ -24,7 +24,7 @@ internal static class RestoreFormat
     private static readonly string Duration = GoDuration.Pattern.TrimStart('^').TrimEnd('$');
 
     /// <summary>Parses the mean time between two restarts or restores of a node.</summary>
-    public static readonly Shape<SimDuration> Interval = Scalars.Duration(SimDuration.FromSeconds(1), Longest);
+    public static readonly ScalarShape<SimDuration> Interval = Scalars.Duration(SimDuration.FromSeconds(1), Longest);
 
     /// <summary>Parses a backup age, or a range of ages.</summary>
     public static readonly Shape<(SimDuration Youngest, SimDuration Oldest)> Ages =

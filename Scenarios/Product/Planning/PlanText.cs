@@ -181,6 +181,10 @@ public static class PlanText
         to.Write(Line($"  upgrade: {Words.Count(upgrade.Rollouts.Count, "rollout")}, {acts} under 'mistakes'"));
         if (upgrade.WrittenOperator.Restores is { Rate: var rate })
             to.Write(Line($"  restores: per node every {GoDuration.Format(rate.MeanBetween)} on average"));
+        if (upgrade.WrittenOperator.Restarts is { Plan: var restarts })
+            to.Write("  restarts: per selected node "
+                + (restarts.MeanUptime is { } uptime ? $"every {GoDuration.Format(uptime)} on average" : "once")
+                + (restarts.Lasting is { } offline ? $", offline for {GoDuration.Format(offline)}\n" : "\n"));
         if (upgrade.Recoveries.Count > 0)
             to.Write(Line($"  recovery: after {string.Join(", ", upgrade.Recoveries.Select(AlarmOf))}"));
         if (upgrade.Runbook is { Spec: var runbook })

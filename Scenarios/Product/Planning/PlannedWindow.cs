@@ -127,6 +127,15 @@ internal static class PlannedWindow
                 yield return new Window(back, back + startUp + Load(fault.Nodes));
         }
 
+        if (operators.Restarts is { Lasting: { } offline } restarts)
+        {
+            // The last outage that can span the upgrade, the catching up, and the swap at the height.
+            SimTime upgraded = restarts.UpgradeHeight is { Value: var height } ? LateTimeOf(height, run)
+                : SimTime.Max(restarts.UpgradeTime, ActivationOf(run));
+            SimTime back = restarts.MeanUptime is null ? upgraded : upgraded + offline;
+            yield return new Window(upgraded, back + offline.Times(1, 4) + load + swap);
+        }
+
         if (upgrade.Late is { } late && ReturnOf(late, run) is var returned)
             yield return new Window(returned, LateTimeOf(returned) + Slow(operators.Downtime) + swap);
         if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);

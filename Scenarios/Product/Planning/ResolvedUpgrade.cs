@@ -70,7 +70,11 @@ internal sealed class ResolvedUpgrade(
             Runbook = text.Runbook?.Spec,
             Drain = DrainFormat.Of(text, scenario.Protocol),
             Late = text.Late is { } late ? late.Plan with { Nodes = cast.Late(late) } : null,
-            Operators = text.WrittenOperator.Spec with { Restores = RestoresOf(text.WrittenOperator.Restores) },
+            Operators = text.WrittenOperator.Spec with
+            {
+                Restores = RestoresOf(text.WrittenOperator.Restores),
+                Restarts = RestartsOf(text.WrittenOperator.Restarts),
+            },
             Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
             HasNetworkReference = text.HasNetworkReference,
             DrawsChunksByHeight = text.DrawsChunksByHeight,
@@ -156,6 +160,20 @@ internal sealed class ResolvedUpgrade(
         Pick pick = PickOf(entry.Of, "restores", node => node.Role is not (Role.Consensus or Role.Collection),
             " that can be restored; choose execution, verification or access nodes");
         return entry.Rate with { Nodes = SetOf(pick.Ranked.Take(pick.Count)) };
+    }
+
+    /// <summary>An outage until the upgrade leaves out joiners, which may lack the blocks before it.</summary>
+    private RestartPlan? RestartsOf(WrittenRestarts? entry)
+    {
+        if (entry is null) return null;
+        bool isOnce = entry.Plan.MeanUptime is null;
+        Pick pick = PickOf(entry.Of, "restarts", node => !isOnce || node.FirstEpoch == 0,
+            isOnce ? " of the first epoch" : "");
+        return entry.Plan with
+        {
+            Nodes = SetOf(pick.Ranked.Take(pick.Count)),
+            Image = entry.Image is { } name ? IndexOf(name) : null,
+        };
     }
 
     private RecoveryPlan RecoveryOf(WrittenRecovery entry) => entry.Plan with

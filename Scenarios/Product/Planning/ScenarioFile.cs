@@ -282,7 +282,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, text.Compression) })],
             Compression = text.Compression is not { } compression ? null : compression with
             {
-                ShortensLateness = sets.Any(set => (set.Upgrade ?? upgrade)?.Late is not null),
+                ShortensLateness = sets.Any(set => WaitRules.ScaledWait(set.Upgrade ?? upgrade) is not null),
             },
             Clocks = text.Expanded?.Clocks,
             Map = text.Map is { } map ? new ScenarioMap(map) : null,

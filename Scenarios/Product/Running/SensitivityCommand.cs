@@ -34,9 +34,9 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
         if (OnlyEstimates && !HasEstimates(scenario))
             throw new ScenarioException("--estimate: the estimate from the schedule applies to no set of scenario "
                 + $"{scenario.Name}; it needs an 'upgrade-study' under hcu with a steady load and without a bug, "
-                + "faults, 'max-version', 'early', 'outdated', 'recovery' or very frequent restarts or restores, "
-                + "and backups at most ten times as old as the rollout is long (10m for a rollout under an hour); "
-                + "the manual lists all conditions; leave out --estimate to simulate");
+                + "faults, 'max-version', 'early', 'outdated', 'recovery', restarts with 'for' or 'of', or very "
+                + "frequent restarts or restores, and backups at most ten times as old as the rollout is long (10m for "
+                + "a rollout under an hour); the manual lists all conditions; leave out --estimate to simulate");
         if (scenario is { Assumed.Count: 0, StudySource: null })
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
                 + "assumptions; add them under 'assumed'");

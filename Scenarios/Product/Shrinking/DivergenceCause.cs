@@ -60,7 +60,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         }
 
         static bool IsRandom(YamlEntry entry) =>
-            entry.Key.Text is "restores" || entry.Key.Text.EndsWith(CrashRate, StringComparison.Ordinal);
+            entry.Key.Text is "restores" or "restarts" || entry.Key.Text.EndsWith(CrashRate, StringComparison.Ordinal);
     }
 
     /// <summary>

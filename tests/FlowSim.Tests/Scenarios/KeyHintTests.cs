@@ -26,7 +26,6 @@ public sealed class KeyHintTests
     [TestCase("upgrade-study:", "write {} for the defaults")]
     [TestCase(Image + "behaviours: [ { name: a, chunks-affected: 5% } ] } ] }", "write 'sensitivity'")]
     [TestCase(Image + "bugs: [ { name: a, chunks-affected: 5%, effect: crash } ] } ] }", "write 'chance'")]
-    [TestCase(Upgrade + "operators: { restarts: { every: 20m } } }", "write 'crash-every: 20m'")]
     [TestCase(Upgrade + "restarts: 20m }", "write 'crash-every: 20m' under 'operators'")]
     [TestCase(Upgrade + "restores: { every: 1h } }", "write it under 'operators'")]
     [TestCase("sets: [ { name: a, parameters: { KP: 1.0 } } ]", "write 'constants: { KP: 1.0 }'")]

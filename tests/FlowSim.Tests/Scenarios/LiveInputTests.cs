@@ -25,6 +25,8 @@ public sealed class LiveInputTests
               upgrade-study: { strategies: [hcu], orderings: all, restores: none } }
         """,
         Study("sets: [ { name: today }, { name: drain, upgrade-study: { drain: { window: 1m } } } ]"),
+        Studies.SomeStudy.Text("strategies: [hcu], restarts: { every: upgrade, for: 1m, returns-with: new-image, "
+            + "of: { role: execution, count: 1 } }"),
     ];
 
     [TestCase(0, "diagnosis", "2m", "10m")]
@@ -47,6 +49,9 @@ public sealed class LiveInputTests
     [TestCase(4, "max-version", "false", "exact", Category = "Long")]
     [TestCase(4, "upgrade-study.orderings.knowledge", "snapshot", "memory-only", Category = "Long")]
     [TestCase(5, "upgrade-study.drain.window", "none", "30s")]
+    [TestCase(6, "offline-for", "1m", "24h")]
+    [TestCase(6, "restarts-every", "upgrade", "10m")]
+    [TestCase(6, "returns-with", "new-image", "image-on-disk")]
     public void A_key_of_the_file_has_a_control_that_changes_runs(int file, string id, string start, string value)
     {
         using LiveSession session = Open(Files[file]);

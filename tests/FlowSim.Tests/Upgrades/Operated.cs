@@ -23,6 +23,7 @@ internal sealed class Operated
         new Accidents(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes, (_, _) => false);
         if (spec.Operators.Restores is { } rate)
             new RandomRestores(rate, spec, nodes, luck, operations, Give, (_, _) => false).Begin();
+        operations.BeginRestarts(SimDuration.FromSeconds(1), luck, (_, _) => false);
     }
 
     public Installations Installations { get; }

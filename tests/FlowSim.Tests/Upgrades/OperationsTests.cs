@@ -197,6 +197,42 @@ public sealed class OperationsTests
             Is.LessThanOrEqualTo(2), "but for those who are down when it happens");
     }
 
+    [Test]
+    public void Selected_nodes_crash_when_they_would_without_a_selector()
+    {
+        SimDuration every = SimDuration.FromSeconds(1_000);
+        Operated all = SomeUpgrade.Run(SomeUpgrade.Spec with
+        {
+            Operators = SomeUpgrade.Spec.Operators with { Crashes = [new CrashRate(SomeChain.Nodes[0].Role, every)] },
+        });
+        Assert.That(SomeUpgrade.Run(Restarting(every, null)).Stops,
+            Is.Not.Empty.And.EqualTo(all.Stops.Where(stop => stop.Node == 0)));
+    }
+
+    /// <summary>Online for a minute on average and then offline for three, a node is offline 75% of the time. If all
+    /// began online, 91% would be at 200 s. The standard error is 1.4 points.</summary>
+    [Test]
+    public void The_chance_of_being_offline_does_not_depend_on_when_the_run_began([Values(200, 270, 900)] int seconds)
+    {
+        UpgradeSpec spec = Restarting(Minute, Minute.Times(3));
+        int offline = Enumerable.Range(1, 1_000)
+            .Select(seed => new Operated(spec, SomeChain.Nodes, (ulong)seed).Until(SimTime.FromSeconds(seconds)))
+            .Count(run => run.Starts.Count(start => start.Node == 0) == run.Stops.Count);
+        Assert.That(offline / 1_000d, Is.EqualTo(0.75).Within(0.045));
+    }
+
+    private static UpgradeSpec Restarting(SimDuration uptime, SimDuration? lasting) => SomeUpgrade.Spec with
+    {
+        Operators = SomeUpgrade.Spec.Operators with
+        {
+            Restarts = new RestartPlan(new NodeSet(SomeChain.Nodes.Length, [0]))
+            {
+                MeanUptime = uptime,
+                Lasting = lasting,
+            },
+        },
+    };
+
     private static Operated Begin(UpgradeSpec spec) => new(spec, SomeChain.Nodes);
 
     /// <summary>The canary among the consensus nodes.</summary>

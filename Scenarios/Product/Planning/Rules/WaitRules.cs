@@ -31,16 +31,24 @@ internal static class WaitRules
         }
     }
 
-    /// <summary>Rejects a compressed delay of late operators beside what needs its real length: a runbook, whose steps
-    /// would race against it, and the metrics that add up a stall's simulated time.</summary>
+    /// <summary>The wait of an upgrade that compression divides without a floor; null for none.</summary>
+    public static (Place At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) => upgrade switch
+    {
+        { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
+        { WrittenOperator.Restarts: { Plan.Lasting: not null, At: var at } } =>
+            (at, "the time offline", "an 'over' and a 'for' of under an hour"),
+        _ => null,
+    };
+
+    /// <summary>Rejects such a compressed wait beside what needs its real length: a runbook, whose steps would race
+    /// against it, and the metrics that add up a stall's simulated time.</summary>
     public static void Compressed(Scenario scenario)
     {
         if (scenario.Compression is not { ShortensLateness: true }) return;
-        Place at = scenario.Sets.Select(set => (set.Upgrade ?? scenario.Upgrade)?.Late).First(late => late is not null)!
-            .At;
-        string advice = "but time compression shortens the late operators' delay; " + (scenario.Arms.Count > 0
-            ? "write 'time-compression: 1' (slow) or an 'over' of under an hour"
-            : "remove 'compressed'");
+        (Place at, string wait, string shorter) = scenario.Sets
+            .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(one => one is not null)!.Value;
+        string advice = $"but time compression shortens {wait}; "
+            + (scenario.Arms.Count > 0 ? $"write 'time-compression: 1' (slow) or {shorter}" : "remove 'compressed'");
         if (scenario.HasRunbook) throw at.Error($"a recovery runs in real time, {advice}, or remove 'recovery'");
         foreach (MetricDefinition metric in scenario.NamedMetrics.Where(metric => metric == WindowMetrics.Downtime
             || metric == WindowMetrics.Paused || (metric.Unit is "s" && metric.Unfinished == Unfinished.UpToTheEnd)))

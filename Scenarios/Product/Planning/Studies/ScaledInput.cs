@@ -55,7 +55,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     /// <summary>The input's millionths, blocks, or longest time in nanoseconds; 0 if it is unused.</summary>
     private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.TimesVerifiers ? 0
         : range.Kind is RangeKind.Blocks ? study.Change.Bug?.Memory ?? 0
-        : parts.Max(part => part.ValueIn(study.Keys) switch
+        : parts.Max(part => part.QuantityIn(study.Keys) switch
         {
             null or YamlScalar { Text: Field.None } => 0,
             var value when part.Field is Field<long> share => share.Read(value),
@@ -96,7 +96,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         };
 
         YamlMapping Put(YamlMapping own, YamlMapping before, YamlMapping now) => parts.Aggregate(own, (keys, part) =>
-            Times(part.ValueIn(before), factor) is { } value
+            Times(part.QuantityIn(before), factor) is { } value
                 && !FlowText.Of(value).Equals(FlowText.Of(part.ValueIn(now)!), StringComparison.Ordinal)
                 ? part.Put(keys, Yaml.At(text.Study!.At, value))
                 : keys);

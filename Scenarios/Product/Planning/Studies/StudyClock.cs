@@ -14,7 +14,8 @@ namespace FlowSim.Scenarios.Planning;
 /// operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so
 /// weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too,
 /// preserving the fraction of nodes offline at once, but not below the study's defaults. All arms use the smallest
-/// factor that any of them allows.</remarks>
+/// factor that any of them allows. A long time offline also calls for compression, and a short one does not prevent
+/// it.</remarks>
 internal sealed class StudyClock
 {
     /// <summary>
@@ -34,7 +35,7 @@ internal sealed class StudyClock
 
     private readonly IReadOnlyList<StudyVariant> variants;
     private readonly (int Factor, Place At)? written;
-    private readonly Limit limit;
+    private readonly CompressionLimit limit;
 
     /// <summary>The length of the study's longest rollout.</summary>
     private readonly SimDuration rollout;
@@ -58,15 +59,19 @@ internal sealed class StudyClock
                 + $"'time-compression: 1', or remove '{timed}'");
         bool isLong = variants.Any(one => one.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
         foreach (StudyVariant one in variants) StudyProcedures.RefuseCompression(one.Study, written?.Factor, isLong);
-        Limit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
-            .Select(one => Limit.Of(one.Factor, one.Subject, one.Predicate))];
+        CompressionLimit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
+            .Select(one => CompressionLimit.Of(one.Factor, one.Subject, one.Predicate))];
         if (written is var (factor, place) && ofBugs.MinBy(one => one.Factor) is { } strictest
             && factor > strictest.Factor)
             throw place.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; write ")
                 + Invariant($"at most {strictest.Factor}, or remove 'time-compression'"));
-        limit = timed is null ? variants.SelectMany(Limits).Concat(ofBugs).MinBy(one => one.Factor)!
-            : new(1, $"'{timed}' cannot be compressed");
-        Factor = written?.Factor ?? (HasRealDurations ? limit.Factor : 1);
+        CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
+        if (timed is not null)
+            limits = [new(1, $"'{timed}' cannot be compressed") { Remedy = $"remove '{timed}'" }, .. limits];
+        HasLongOutages = StudyOutages.Longest(variants) >= ShortestReal;
+        if (HasLongOutages) (limit, KeepsRollout) = WithLongOutages(limits);
+        else limit = limits.MinBy(one => one.Factor)!;
+        Factor = written?.Factor ?? (HasRealDurations || HasLongOutages ? limit.Factor : 1);
         RestoreTail = variants.Max(one => one.Study.RestoreRate is not { } rate ? SimDuration.Zero
             : FollowedAge(rate.OldestBackup, rollout));
     }
@@ -80,6 +85,14 @@ internal sealed class StudyClock
     /// </summary>
     public bool HasRealDurations { get; }
 
+    /// <summary>Whether a node is offline for an hour or more, so that time is compressed whatever the rollout.
+    /// </summary>
+    public bool HasLongOutages { get; }
+
+    /// <summary>Whether the rollout is simulated at its default length, because no divergence depends on it and it is
+    /// too short for the factor that the outages need.</summary>
+    public bool KeepsRollout { get; }
+
     /// <summary>
     /// Whether to plan as FlowSim 0.2.0 did. That release used the schedule for short rollouts at every rollout
     /// length. It also ended the observation window at a time instead of a height, drew affected chunks by block id,
@@ -90,7 +103,7 @@ internal sealed class StudyClock
     /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
     /// then uses fractions of this length, so its real times are the same at every allowed factor.</summary>
     public SimDuration? CompressibleRollout =>
-        !IsOfRelease020 && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
+        !IsOfRelease020 && !KeepsRollout && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
     /// <summary>The time compression; null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
@@ -103,7 +116,7 @@ internal sealed class StudyClock
     /// <summary>Explains the factor; null for a rollout under an hour without <c>time-compression</c>.</summary>
     public string? Sentence => (written, Factor) switch
     {
-        (null, 1) => HasRealDurations ? $"Time compression: none, as {limit.Why}." : null,
+        (null, 1) => HasRealDurations || HasLongOutages ? $"Time compression: none, as {limit.Why}." : null,
         (null, _) => Invariant($"Time compression: factor {Factor}, the largest at which {limit.Keeps}."),
         _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
     };
@@ -133,6 +146,7 @@ internal sealed class StudyClock
                 yield return $"each run simulates {StudyText.Interval(Simulated(late))} until the late operators "
                     + $"return, which is slow, as {limit.Why}; write the rollout's real length, such as 'over: 2d', "
                     + "or a shorter 'by'";
+            if (SlowedByOneSet() is { } slow) yield return slow;
             if (Factor > 1 && variants.Any(one => one.Study is { Runbook: not null, Change.Bug: not null }))
                 yield return "a recovery is not compressed, so activation overtakes it more often than in real time, "
                     + "and more outages wait for the bug's fix; write a smaller 'time-compression' to measure them";
@@ -205,22 +219,24 @@ internal sealed class StudyClock
         if (Factor == 1) return study;
         WrittenStudy shortened = StudyFormat.Key.Read(InputPath.All.Where(one => one.Field.CompressedDownTo is not null)
             .Aggregate(study.Keys, Shortened).Find(StudyFormat.Key.Key)!);
-        WrittenStudy divided = StudyFormat.Key.Read(Intervals(variant).Aggregate(shortened.Keys, (keys, one) =>
+        var intervals = CompressionLimits.Intervals(variant)
+            .Where(one => !KeepsRollout || one.Input.Names[0] is not CompressionLimit.Rollout);
+        WrittenStudy divided = StudyFormat.Key.Read(intervals.Aggregate(shortened.Keys, (keys, one) =>
             InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
                 ? one.Input.Put(keys, Yaml.At(study.At, value))
                 : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
             .Find(StudyFormat.Key.Key)!);
+        divided = divided with { Strategies = study.Strategies };
+        if (divided.Restarts is { For: { } offline } restarts)
+            divided = divided with { Restarts = restarts with { For = Exact(offline) } };
+        if (KeepsRollout) return divided with { Rollout = divided.Rollout with { Over = null } };
         SimDuration over = divided.Rollout.Over!.Value.Time;
         SimDuration least = (StudyWorld.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
-        return divided with
-        {
-            Strategies = study.Strategies,
-            Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) },
-        };
+        return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) } };
     }
 
     /// <summary>
@@ -232,7 +248,7 @@ internal sealed class StudyClock
     public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
 
-    private static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
+    public static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
     /// <summary>
     /// Whether compression distorts the ratios between the parameter sets' operator delays. It does if their medians
@@ -242,84 +258,60 @@ internal sealed class StudyClock
         Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
             is { Length: > 1 } times && Simulated(times.Min()) < least;
 
-    private static SimDuration Median(Quantiles time) => Milliseconds(
+    public static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
     /// <summary>
     /// Scales a delay so that its distribution's median falls to <c>least</c>; never lengthens the delay.
     /// </summary>
-    private static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
+    public static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
 
-    /// <summary>The largest compression factor that each of the study's intervals allows.</summary>
-    private IEnumerable<Limit> Limits(StudyVariant variant)
+    private IEnumerable<CompressionLimit> Limits(StudyVariant variant) =>
+        new CompressionLimits(variant, rollout, leastDowntime, leastSwapDelay).All();
+
+    /// <summary>The limit if the longest time offline calls for compression, and whether the rollout is kept.</summary>
+    /// <exception cref="ScenarioException">Other keys would leave over an hour offline to simulate.</exception>
+    private (CompressionLimit, bool) WithLongOutages(CompressionLimit[] limits)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves) = (variant.Study, variant.World, variant.Waves);
-        (OperatorSpec operators, SimDuration startUp) = (OperatorsOf(study), world.StartUp);
-        SimDuration downtime = AtLeast(world.Downtime - startUp, operators.Downtime, leastDowntime) + startUp;
-        SimDuration swap = AtLeast(world.SwapDelay - startUp, operators.SwapDelay, leastSwapDelay) + startUp;
-        (string slowest, SimDuration time) = ((ValueTuple<string, SimDuration>[])
-        [
-            ("detection", SimDuration.Max(world.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
-            ("a restart", downtime + world.LoadState),
-            ("a swap", swap + world.LoadState),
-        ]).MaxBy(one => one.Item2);
-        (string Name, SimDuration? Length)[] intervals =
-        [
-            ("a wave", waves.Slot), .. Intervals(variant).Select(one =>
-                (one.Input.Field.CompressedAs!, RestoreFormat.Ages.Read(one.Value).Oldest)),
-        ];
-        if (study.IsRealAroundHeight)
+        SimDuration longest = StudyOutages.Longest(variants);
+        CompressionLimit enough = CompressionLimit.Of(
+            ("the longest time offline", longest), Separation, ("detection", DivergenceWindow.FollowUp));
+        CompressionLimit[] blocks = [.. variants.Select(StudyOutages.OneBlock).OfType<CompressionLimit>()];
+        bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
+        CompressionLimit[] binding = [.. limits.Where(one => !(isIncidental && one.IsOfRollout))];
+        int wanted = blocks.Append(enough).Min(one => one.Factor);
+        long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
+        if (written is null && binding.Where(one => one.Factor < needed).MinBy(one => one.Factor) is { } strictest)
         {
-            // The restarts must fit into the window, which ends half a rollout after the height.
-            SimDuration around = variant.Transition.Before + variant.Transition.After;
-            yield return Limit.Of(rollout.Nanoseconds / around.Times(3).Nanoseconds,
-                $"the rollout ({StudyText.Interval(rollout)})",
-                $"3 times as long as the real time around the height ({StudyText.Span(Milliseconds(around))})");
-            // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
-            SimDuration offline = downtime + world.LoadState;
-            if (((SimDuration?[])[study.RestartsEvery, study.RestoreRate?.MeanBetween]).Min() is { } between)
-            {
-                yield return Limit.Of(between.Nanoseconds / long.Max(1, offline.Times(100).Nanoseconds),
-                    $"the time between a node's stops ({StudyText.Interval(between)})",
-                    $"100 times as long as a restart ({StudyText.Span(Milliseconds(offline))})");
-            }
-        }
-        else if (study.SwapsVerifiers)
-        {
-            // Each simulated chunk in the verifiers' restart period would stand for several real ones.
-            string key = study switch
-            {
-                { Drain: not null } => "drain",
-                { OwnAtHeight: not null } => "procedure",
-                _ => "verifier-restarts",
-            };
-            yield return new Limit(1, $"'{key}' is in real time (see 'real-time: around-height')");
+            IEnumerable<string> remedies =
+                CompressionLimit.Remedies([.. binding.Where(one => one.Factor < wanted)], wanted);
+            throw variants.First(one => one.Study.Restarts?.For == longest).Study.Restarts!.At.Error(
+                $"{StudyText.Interval(longest)} offline is slow to simulate without time compression, and "
+                + $"{strictest.Why}. To compress it, {string.Join(", and ", remedies)}. To wait for long runs "
+                + Invariant($"instead, write 'time-compression: {strictest.Factor}'"));
         }
 
-        if (study.OwnWaves is not null) yield return new Limit(1, "'procedure' is in real time");
+        CompressionLimit own = binding.Append(enough).MinBy(one => one.Factor)!;
+        CompressionLimit usual = limits.MinBy(one => one.Factor)!;
+        bool keepsRollout = isIncidental
+            && limits.Any(one => one.IsOfRollout && one.Factor < (written?.Factor ?? own.Factor));
+        return (keepsRollout || !HasRealDurations ? own : usual, keepsRollout);
+    }
 
-        // No compression: with it, early-upgraded nodes would execute most affected chunks during catch-up, where
-        // divergence causes no fork.
-        if (study.HasEarlyNodes) yield return new Limit(1, "whether 'early' nodes cause a fork depends on real time");
-        foreach ((string name, SimDuration? length) in intervals)
-        {
-            if (length is not { Nanoseconds: > 0 } real) continue;
-            yield return Limit.Of(real.Nanoseconds / time.Times(Separation).Nanoseconds,
-                $"{name} ({StudyText.Interval(real)})",
-                Invariant($"{Separation} times as long as {slowest} ({StudyText.Span(Milliseconds(time))})"));
-        }
-
-        // A wave must also be long enough for its batches of restarts. This limits the compression factor only once
-        // downtimes have stopped shrinking with it.
-        // With 'wait-for', a batch also has time to catch up, which does not shrink.
-        downtime += waves.CatchUp;
-        if (downtime == SimDuration.Zero) yield break;
-        long inStep = startUp + waves.CatchUp > SimDuration.Zero ? 1
-            : Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;
-        yield return Limit.Of(long.Max(inStep, waves.Slot.Nanoseconds / downtime.Times(2 * waves.Batches).Nanoseconds),
-            $"a wave ({StudyText.Interval(waves.Slot)})",
-            $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts");
+    /// <summary>Warns if one set's short interval makes the runs of all sets slow; otherwise null.</summary>
+    private string? SlowedByOneSet()
+    {
+        if (written is not null || KeepsRollout || Simulated(rollout) <= ShortestReal.Times(2)) return null;
+        (string Set, CompressionLimit Limit)[] sets = [.. variants.Where(one => one.Overrides.Count == 0)
+            .Select(one => (one.Set.Name, Limits(one).MinBy(own => own.Factor)!)).OrderBy(one => one.Item2.Factor)];
+        ((string slowest, CompressionLimit least), (string fastest, CompressionLimit most)) = (sets[0], sets[^1]);
+        if (least.Factor != Factor || least.Needs is null || most.Factor < Separation * Factor) return null;
+        return $"each run simulates over {StudyText.Span(StudySchedule.Seconds(Simulated(rollout)))}, which is slow: "
+            + Invariant($"all sets share one compression factor, and '{slowest}' allows {Factor} where '{fastest}' ")
+            + Invariant($"allows {most.Factor}, as {least.Why}; move the short values to a scenario with a shorter ")
+            + "'over'" + (least.Needs?.Input is not "backup-age" ? ""
+                : $", or vary how far a node is behind by '{RestartFormat.ForAlias}', with '{RestartFormat.Example}'");
     }
 
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
@@ -338,29 +330,6 @@ internal sealed class StudyClock
             ? SimDuration.FromSeconds(366 * 86_400)
             : delay.Field.CompressedDownTo!.Value;
 
-    /// <summary>The study's values of the inputs that compression divides.</summary>
-    private static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
-        from input in InputPath.All
-        where input.Field.CompressedAs is not null
-        let value = input.ValueIn(variant.Waves.WithLength(variant.Study.Keys))
-        where value is YamlScalar { Text: not Field.None }
-        select (input, value);
-
     private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
         Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
-
-    /// <summary>An upper limit on the compression factor.</summary>
-    /// <param name="Factor">The largest factor that an interval allows.</param>
-    /// <param name="Why">The reason for the limit, for messages.</param>
-    private sealed record Limit(int Factor, string Why)
-    {
-        /// <summary>The condition that holds up to this factor, for messages.</summary>
-        public string Keeps { get; private init; } = Why;
-
-        public static Limit Of(long factor, string interval, string length) =>
-            new((int)long.Clamp(factor, 1, CompressionFormat.LargestFactor), $"{interval} must stay {length}")
-            {
-                Keeps = $"{interval} stays {length}",
-            };
-    }
 }

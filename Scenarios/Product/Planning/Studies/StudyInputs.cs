@@ -127,7 +127,7 @@ internal sealed class StudyInputs
         where blocks != own
         select new Level(Invariant($"{blocks}"), $"at {Words.Count((int)blocks, "block")}", blocks);
 
-    private YamlNode? ValueOf(InputPath input) => input.ValueIn(study.Keys);
+    private YamlNode? ValueOf(InputPath input) => input.QuantityIn(study.Keys);
 
     private static Func<SimDuration, SimDuration>[] Scales(int factor) =>
         [time => Part(time, factor), time => time.Times(factor)];

@@ -13,7 +13,8 @@ internal static class StudyNotes
         .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.World.Notes, .. one.Waves.Notes]),
         .. variants[0].Period.Notes,
         .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
-            .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study), .. ShortSoak(one)]),
+            .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study), .. ShortSoak(one),
+            .. StudyOutages.Notes(one)]),
         .. IdleKeys([.. variants[0].All]),
     ];
 
@@ -90,6 +91,9 @@ internal static class StudyNotes
         if (IsIdle(one => one.Rollout.Roles.SparesOthersUnderHcu, one => one == StrategySetup.Hcu))
             yield return "'roles' applies only to hcu, which is not among the 'strategies'; for the others, write a "
                 + "list, such as [execution, verification]";
+        if (studies.Any(one => one.Restarts?.WrittenNewImage is not null) && !studies.Any(StudyOutages.ChoosesImage))
+            yield return "'returns-with' applies only to hcu, and to execution or verification nodes that restart "
+                + "with 'for'";
         if (studies.Any(one => one.Rollout.WaitsForCatchUp) && !studies.Any(one => one.HasWaves))
             yield return "'wait-for' applies only to waves, and this study has none";
         if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
@@ -127,7 +131,8 @@ internal static class StudyNotes
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
         // Warn below this expected number of affected chunks. It is lower for rollouts of an hour or more, where a
         // small risk is a valid result.
-        double enough = real.Clock.HasRealDurations ? 0.05 : 1;
+        double enough = real.Clock.HasRealDurations || real.Clock.HasLongOutages ? 0.05 : 1;
+        SimDuration offline = real.All.Max(one => one.Restarts?.For) ?? SimDuration.Zero;
         // An upper bound on chunks per second: every view has a block with its system chunk, and every transaction its
         // own collection.
         double perSecond = (1 / world.TargetView.TotalSeconds)
@@ -136,7 +141,8 @@ internal static class StudyNotes
         [
             (study.CountsCriticalChunks || study.Change.ChangesSystemChunk || !study.ChangesResults ? 0
                 : study.Change.ChunksAffected,
-                waves.Length, "'chunks-affected", "of the rollout",
+                SimDuration.Max(waves.Length, offline), "'chunks-affected",
+                offline > waves.Length ? "offline" : "of the rollout",
                 "will show exposure but hardly any divergence from the change"),
             (study.Change.Bug?.ChunksAffected ?? 0, real.WindowUntil - real.WavesFrom,
                 "the bug's 'chunks-affected", "after the first wave begins", "will seldom trigger the bug"),

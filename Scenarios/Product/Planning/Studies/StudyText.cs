@@ -54,7 +54,7 @@ internal static class StudyText
         WrittenStudy[] all = [.. variants.Select(one => one.Study)];
         string?[] perNode =
         [
-            Clause("restart every {0}", one => one.RestartsEvery is { } every ? Interval(every) : null),
+            Clause("restart every {0}", one => OrdinaryRestarts(one) is { } every ? Interval(every) : null),
             Clause("restore backups every {0}", one => one.RestoreRate is { } rate ? Interval(rate.MeanBetween) : null),
         ];
         string?[] clauses =
@@ -63,6 +63,7 @@ internal static class StudyText
             Clause("{0} system chunks change", one => one.Change.ChangesSystemChunk ? "all" : null),
             .. StudyBugs.Premises(variants),
             perNode.Any(one => one is not null) ? $"nodes {string.Join(" and ", perNode.OfType<string>())}" : null,
+            .. StudyOutages.Premises(all),
             Clause("late operators act {0} after the activation or the rollout",
                 one => one.Rollout.Late is { } late ? Interval(late.By) : null,
                 [.. all.Where(one => one.Rollout.Late is not null)]),
@@ -114,11 +115,12 @@ internal static class StudyText
         if (study.Change.Rules is { } rules) yield return $"Its consensus rules: {FlowText.Inner(rules)}.";
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
         List<string> perNode = [];
-        if (study.RestartsEvery is { } every) perNode.Add($"restarts every {Interval(every)}");
+        if (OrdinaryRestarts(study) is { } every) perNode.Add($"restarts every {Interval(every)}");
         RestoreRate? restores = study.RestoreRate;
         if (restores is not null) perNode.Add($"is restored every {Interval(restores.MeanBetween)}");
         if (perNode.Count > 0) yield return $"On average a node {Words.List(perNode)}.";
         if (restores is not null) yield return Backups(restores, real);
+        foreach (string sentence in StudyOutages.Assumptions(study)) yield return sentence;
         if (world.Joiners.Count > 0)
             yield return $"{Words.Count(world.Joiners.Count, "node joins", "nodes join")}, with a "
                 + $"{Share(study.Joiners!.OnOldImage)} chance of the old image.";
@@ -129,11 +131,14 @@ internal static class StudyText
             yield return $"Outdated: {Some(outdated)}, with an older release that differs as the new one does.";
     }
 
+    private static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
+        study.Restarts is { IsOrdinary: true, Every: var every } ? every : null;
+
     private static IEnumerable<string> Timing(RealStudy real)
     {
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
         (_, StudySchedule schedule, StudyClock clock, _) = real;
-        SimDuration end = real.WavesFrom + waves.Length;
+        SimDuration end = real.WavesFrom + (clock.KeepsRollout ? clock.Real(real.Variant.Waves.Length) : waves.Length);
         string rollout = $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from "
             + (end < CompressionText.HoursFrom
                 ? $"{Span(real.WavesFrom)} to {Span(end)}"
@@ -142,6 +147,9 @@ internal static class StudyText
             + (study.Rollout.Never > 0 ? $"; {Share(study.Rollout.Never)} of nodes miss their wave." : ".");
         bool hasWaves = real.All.Any(one => one.HasWaves);
         if (hasWaves) yield return rollout;
+        if (hasWaves && clock.KeepsRollout)
+            yield return "No divergence depends on its length here, so it is stretched to "
+                + $"{Interval(real.Variant.Waves.Length)} of simulated time.";
         foreach (string sentence in Practice(real)) yield return sentence;
         if (study.Rollout.Roles.SparesOthersUnderHcu && study.Strategies.Contains(StrategySetup.Hcu))
             yield return "Under hcu, only execution and verification nodes upgrade.";
@@ -156,7 +164,10 @@ internal static class StudyText
             yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
                 + FormattableString.Invariant($"{schedule.Activation}, planned for ")
                 + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
-        if (real.All.Any(one => one.Rollout.TestsLiveness) && !real.Period.IsWritten)
+        if (real.Period.LastEvent is { } last)
+            yield return $"Nodes go offline until {Span(StudySchedule.Seconds(clock.Real(last)))} at the latest, and "
+                + $"the window stays open for their return until {Span(real.WindowUntil)}.";
+        else if (real.All.Any(one => one.Rollout.TestsLiveness) && !real.Period.IsWritten)
             yield return $"The window ends at {Span(real.WindowUntil)}.";
         else if (clock.CompressibleRollout?.Times(1, 2) is { } half && !real.Period.IsWritten)
             yield return $"The window ends {Interval(SimDuration.Max(half, clock.RestoreTail))} after {activation} ("

@@ -1,0 +1,181 @@
+using System.Text.Json.Nodes;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The <c>restarts</c> of a study.</summary>
+/// <param name="Every">A node's mean time online between two restarts; null for once, up to the activation.</param>
+/// <param name="For">The time offline; null for the downtime.</param>
+/// <param name="Of">The selector, parsed and as written; null for all nodes.</param>
+internal sealed record StudyRestarts(
+    Place At, SimDuration? Every, SimDuration? For, (WrittenChoice Choice, YamlNode Text)? Of)
+{
+    /// <summary>Whether operators upgrade a node before it returns after the height; null if it is not written.
+    /// </summary>
+    public bool? WrittenNewImage { get; init; }
+
+    public bool ReturnsWithNewImage => For is not null && WrittenNewImage is not false;
+
+    /// <summary>Whether all nodes restart at random after an ordinary downtime, as <c>crash-every</c> has them do.
+    /// </summary>
+    public bool IsOrdinary => this is { Every: not null, For: null, Of: null };
+}
+
+/// <summary>Parsed <c>operators.restarts</c> whose names are not yet resolved.</summary>
+/// <param name="Of">The selector; null for all nodes.</param>
+/// <param name="Image">The image that operators install; null for none.</param>
+/// <param name="Plan">The remaining settings, with an empty node set.</param>
+internal sealed record WrittenRestarts(Place At, WrittenChoice? Of, YamlScalar? Image, RestartPlan Plan);
+
+/// <summary>The key <c>restarts</c> of a study, and the key of <c>operators</c> that it expands to.</summary>
+internal static class RestartFormat
+{
+    /// <summary>The value of <c>every</c> for one outage per node, which ends at the upgrade.</summary>
+    public const string OncePerUpgrade = "upgrade";
+
+    /// <summary>The usual way to study the time offline, for messages.</summary>
+    public const string Example =
+        $"restarts: {{ every: {OncePerUpgrade}, for: 1h, of: {{ role: execution, count: 1 }} }}";
+
+    public const string ForAlias = "offline-for";
+
+    private const string Name = "restarts";
+
+    private static readonly SimDuration UsualInterval = SimDuration.FromSeconds(1_800);
+    private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+
+    private static readonly ScalarShape<SimDuration?> Interval = new(
+        $"a duration such as 30m, or '{OncePerUpgrade}'", ParseInterval, () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(
+                RestoreFormat.Interval.Schema(isPartial: false), new JsonObject { ["const"] = OncePerUpgrade }),
+        });
+
+    private static readonly Field<SimDuration?> StudyEvery = new("every", Interval,
+        $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
+            + "at the activation, so that it is behind by the whole time of 'for'.", "30m")
+    {
+        Alias = "restarts-every",
+        Label = "Restart every",
+        Stops = StudyFormat.Intervals,
+        Range = new("restart-rate", "the restart rate", 10, Order: 5, RangeKind.Rate),
+        CompressedAs = "the time between restarts",
+    };
+
+    private static readonly Field<SimDuration> StudyFor = new("for",
+        Scalars.Duration(SimDuration.FromSeconds(1), Month),
+        "How long a node stays offline. The run lasts until it has returned and caught up. Default none: the "
+            + "'downtime' under 'operators'.")
+    {
+        Default = Field.None,
+        Label = "Time offline",
+        Stops = "1m 2m 5m 10m 30m 1h 2h 4h 6h 12h 24h",
+        IsOnlyIfWritten = true,
+        Range = new(ForAlias, "the time offline", 10, Order: 5),
+        NoEstimateIf = _ => true,
+        Synonyms = ["offline", "time-offline", "duration", "downtime", "lasting"],
+    };
+
+    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Replaced,
+        "The nodes that restart. A set's selector replaces the scenario's, unless it has only 'count' or 'share'.",
+        "all nodes")
+    { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
+
+    private static readonly Field<bool> ReturnsWith = new("returns-with",
+        Choices.Of("an image", [("new-image", true), ("image-on-disk", false)]),
+        "Under hcu, for an execution or verification node that returns from 'for' at or after the height. new-image: "
+            + "its operator upgrades it first, so it applies the new rules to the blocks that it missed. "
+            + "image-on-disk: unless the new image is staged, it catches up with the old one, stops at the height and "
+            + "is upgraded.", "new-image")
+    { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
+
+    public static readonly Field<StudyRestarts?> InStudy = new(Name, StudyFormat.OrNone("{ every: 30m }",
+        new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, Of, ReturnsWith], OfStudy)),
+        "Nodes crash at random times and restart with the image on disk, or stay offline for a set time.", Field.None);
+
+    private static readonly Field<SimDuration?> Every = new("every", Interval,
+        $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
+            + "at 'upgrade-height' or 'upgrade-time'.", true)
+    { Example = "30m" };
+
+    private static readonly Field<SimDuration> For = new("for", Scalars.Duration(new SimDuration(1), Month),
+        "How long a node stays offline; no rollout or repair starts it earlier. Default the 'downtime'.");
+
+    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+        "When random restarts begin. Default the whole run.");
+
+    private static readonly Field<long> UpgradeHeight = new("upgrade-height", Scalars.Whole(1, 1_000_000_000),
+        "The first height under the new rules.");
+
+    private static readonly Field<SimDuration> UpgradeTime = new("upgrade-time",
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
+        "Instead of 'upgrade-height': when the new rules are planned to take effect.");
+
+    private static readonly Field<YamlScalar> Install = new("install", ImageName.Shape,
+        "The image that an execution or verification node gets before it returns at or after 'upgrade-height'. "
+            + "Default the one on its disk.");
+
+    public static readonly Field<WrittenRestarts> Key = new(Name,
+        new Section<WrittenRestarts>("the restarts of selected nodes",
+            [Every, For, Of, During, UpgradeHeight, UpgradeTime, Install], Build),
+        "Restarts of selected nodes, which may stay offline for a set time. Nodes that are down are skipped.",
+        Field.None);
+
+    /// <summary>Whether a value of <c>every</c> is the word, and so no time that could be scaled.</summary>
+    public static bool IsOncePerUpgrade(YamlNode? value) =>
+        value is YamlScalar word && Nearest.IsSame(word.Text, OncePerUpgrade);
+
+    /// <summary>The value of <see cref="Key"/> for a study's restarts.</summary>
+    /// <param name="during">When random restarts begin; null for the whole run.</param>
+    /// <param name="activation">The first height or view under the new rules, and when it is planned.</param>
+    public static YamlMapping Written(
+        StudyRestarts restarts, string? during, StrategySetup strategy, (long Height, SimDuration Time) activation)
+    {
+        // Other strategies upgrade all nodes in waves, which also reach the disk of a node that is offline.
+        bool installs = restarts.ReturnsWithNewImage && strategy == StrategySetup.Hcu;
+        bool isOnce = restarts.Every is null;
+        bool hasHeight = installs || (isOnce && strategy.ActivatesAt == ActivationPoint.Height);
+        return Yaml.Mapping((Every.Key, (object?)restarts.Every ?? OncePerUpgrade), (For.Key, restarts.For),
+            (Of.Key, restarts.Of?.Text), (During.Key, isOnce ? null : during),
+            (UpgradeHeight.Key, hasHeight ? activation.Height : null),
+            (UpgradeTime.Key, isOnce && !hasHeight ? activation.Time : null), (Install.Key, installs ? "new" : null));
+    }
+
+    private static SimDuration? ParseInterval(string text)
+    {
+        if (Nearest.IsSame(text, OncePerUpgrade)) return null;
+        return text.Any(char.IsDigit) ? RestoreFormat.Interval.Parse(text) : throw new FormatException(
+            $"'{text}' is no time between restarts; write a duration such as 30m, or '{OncePerUpgrade}'");
+    }
+
+    private static StudyRestarts OfStudy(Values at) => new(at.At, at.Or(StudyEvery, UsualInterval),
+        at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(Of) is { } text ? (at.Get(Of), text) : null)
+    {
+        WrittenNewImage = at.Has(ReturnsWith) ? at.Get(ReturnsWith) : null,
+    };
+
+    private static WrittenRestarts Build(Values at)
+    {
+        bool isOnce = at.Get(Every) is null;
+        if (isOnce && (!at.Has(For) || at.Has(During) || at.Has(UpgradeHeight) == at.Has(UpgradeTime)))
+            throw at.Error($"'every: {OncePerUpgrade}' needs 'for' and either 'upgrade-height' or 'upgrade-time', and "
+                + "takes no 'during'", Every);
+        if (!isOnce && at.Has(UpgradeTime))
+            throw at.Error($"'upgrade-time' applies only to 'every: {OncePerUpgrade}'; remove it", UpgradeTime);
+        if (at.Has(Install) && !(at.Has(For) && at.Has(UpgradeHeight)))
+            throw at.Error("'install' needs 'for' and 'upgrade-height'", Install);
+        if (!isOnce && at.Has(UpgradeHeight) && !at.Has(Install))
+            throw at.Error("random restarts use 'upgrade-height' only for 'install'; remove it", UpgradeHeight);
+        RestartPlan plan = new(new NodeSet(0, []))
+        {
+            MeanUptime = at.Get(Every),
+            Lasting = at.Has(For) ? at.Get(For) : null,
+            UpgradeHeight = at.Has(UpgradeHeight) ? new Height((ulong)at.Get(UpgradeHeight)) : null,
+            UpgradeTime = SimTime.Zero + at.Or(UpgradeTime, SimDuration.Zero),
+        };
+        return new WrittenRestarts(
+            at.At, at.Or(Of, null!), at.Or(Install, null!), plan with { During = at.Or(During, plan.During) });
+    }
+}

@@ -1,0 +1,134 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The largest compression factor that each of a study's intervals and procedures allows.</summary>
+/// <param name="variant">The study in one set, in real time.</param>
+/// <param name="rollout">The longest rollout of any set.</param>
+/// <param name="leastDowntime">The median below which compression does not take the downtime.</param>
+/// <param name="leastSwapDelay">The same for the swap delay.</param>
+internal sealed class CompressionLimits(
+    StudyVariant variant, SimDuration rollout, SimDuration leastDowntime, SimDuration leastSwapDelay)
+{
+    private const int Separation = StudyClock.Separation;
+
+    private readonly WrittenStudy study = variant.Study;
+    private readonly StudyWorld world = variant.World;
+    private readonly StudyWaves waves = variant.Waves;
+    private readonly OperatorSpec operators = StudyClock.OperatorsOf(variant.Study);
+
+    /// <summary>The shortest downtime that compression leaves, with the start-up.</summary>
+    private SimDuration Downtime =>
+        StudyClock.AtLeast(world.Downtime - world.StartUp, operators.Downtime, leastDowntime) + world.StartUp;
+
+    private SimDuration SwapDelay =>
+        StudyClock.AtLeast(world.SwapDelay - world.StartUp, operators.SwapDelay, leastSwapDelay) + world.StartUp;
+
+    /// <summary>The study's values of the inputs that compression divides, and that limit its factor.</summary>
+    public static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
+        from input in InputPath.All
+        where input.Field.CompressedAs is not null
+        let value = input.QuantityIn(variant.Waves.WithLength(variant.Study.Keys))
+        where value is YamlScalar { Text: not Field.None }
+        select (input, value);
+
+    public IEnumerable<CompressionLimit> All() =>
+    [
+        .. AroundHeight(), .. InRealTime(), .. OfIntervals(),
+        .. ((CompressionLimit?[])[OfBatches(), StudyOutages.OneBlock(variant)]).OfType<CompressionLimit>(),
+    ];
+
+    private IEnumerable<CompressionLimit> AroundHeight()
+    {
+        if (!study.IsRealAroundHeight) yield break;
+        // The restarts must fit into the window, which ends half a rollout after the height.
+        SimDuration around = variant.Transition.Before + variant.Transition.After;
+        yield return Of(CompressionLimit.Rollout, ("the rollout", rollout), 3,
+            ("the real time around the height", around));
+        // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
+        (string Input, SimDuration? Between)[] stops =
+        [
+            ("restarts-every", study.Restarts is { For: null, Every: var every } ? every : null),
+            ("restores-every", study.RestoreRate?.MeanBetween),
+        ];
+        foreach ((string input, SimDuration? between) in stops.Where(one => one.Between is not null)
+            .OrderBy(one => one.Between))
+        {
+            yield return Of(input, ("the time between a node's stops", between!.Value), 100,
+                ("a restart", Downtime + world.LoadState));
+        }
+    }
+
+    private IEnumerable<CompressionLimit> InRealTime()
+    {
+        if (study is { SwapsVerifiers: true, IsRealAroundHeight: false })
+        {
+            // Each simulated chunk in the verifiers' restart period would stand for several real ones.
+            string key = study switch
+            {
+                { Drain: not null } => "drain",
+                { OwnAtHeight: not null } => "procedure",
+                _ => "verifier-restarts",
+            };
+            yield return new CompressionLimit(1, $"'{key}' is in real time (see 'real-time: around-height')")
+            { Remedy = "write 'real-time: around-height'" };
+        }
+
+        if (study.OwnWaves is not null)
+            yield return new CompressionLimit(1, "'procedure' is in real time") { Remedy = "remove 'procedure'" };
+
+        // No compression: with it, early-upgraded nodes would execute most affected chunks during catch-up, where
+        // divergence causes no fork.
+        if (study.HasEarlyNodes)
+        {
+            yield return new CompressionLimit(1, "whether 'early' nodes cause a fork depends on real time")
+            { Remedy = "remove 'early'" };
+        }
+    }
+
+    private IEnumerable<CompressionLimit> OfIntervals()
+    {
+        (string, SimDuration Length) slowest = ((ValueTuple<string, SimDuration>[])
+        [
+            ("detection", SimDuration.Max(world.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
+            ("a restart", Downtime + world.LoadState),
+            ("a swap", SwapDelay + world.LoadState),
+        ]).MaxBy(one => one.Item2);
+        if (waves.Slot > SimDuration.Zero)
+        {
+            yield return CompressionLimit.Of(("a wave", waves.Slot), Separation, slowest) with
+            {
+                Needs = (CompressionLimit.Rollout, slowest.Length.Times(Separation * study.Rollout.Due.Count)),
+            };
+        }
+
+        foreach ((InputPath input, YamlNode value) in Intervals(variant))
+        {
+            if (RestoreFormat.Ages.Read(value).Oldest is { Nanoseconds: > 0 } length)
+                yield return Of(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
+        }
+    }
+
+    /// <summary>A wave must be long enough for its batches of restarts. This limits the factor only once downtimes have
+    /// stopped shrinking with it. With 'wait-for', a batch also has time to catch up, which does not shrink.</summary>
+    private CompressionLimit? OfBatches()
+    {
+        SimDuration batches = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
+        if (batches == SimDuration.Zero) return null;
+        long inStep = world.StartUp + waves.CatchUp > SimDuration.Zero ? 1
+            : StudyClock.Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;
+        return CompressionLimit.Of(long.Max(inStep, waves.Slot.Nanoseconds / batches.Nanoseconds),
+            $"a wave ({StudyText.Interval(waves.Slot)})",
+            $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts") with
+        {
+            Needs = (CompressionLimit.Rollout, batches.Times(study.Rollout.Due.Count)),
+        };
+    }
+
+    private static CompressionLimit Of(
+        string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) other) =>
+        CompressionLimit.Of(interval, multiple, other) with { Needs = (input, other.Length.Times(multiple)) };
+}

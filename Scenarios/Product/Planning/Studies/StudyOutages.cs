@@ -1,0 +1,189 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>How the time offline of a study's <c>restarts</c> enters its compression and schedule, and is described.
+/// </summary>
+/// <remarks>The time offline is divided exactly, without a floor, so that a node replays the chunks that stand for it.
+/// </remarks>
+internal static class StudyOutages
+{
+    /// <summary>A shorter time offline does not lower the compression factor any further.</summary>
+    private static readonly SimDuration Resolution = SimDuration.FromSeconds(60);
+
+    /// <summary>With this share of the consensus nodes offline on average, finalization stalls often.</summary>
+    private const double StallingShare = 0.2;
+
+    /// <summary>Below this chance per run of an outage across the activation, a study seldom sees one.</summary>
+    private const double Seldom = 0.1;
+
+    /// <summary>The longest time offline; zero without one.</summary>
+    public static SimDuration Longest(IEnumerable<StudyVariant> variants) =>
+        variants.Max(one => one.Study.Restarts?.For) ?? SimDuration.Zero;
+
+    /// <summary>Rejects restarts that are incomplete, or that seed screening cannot predict.</summary>
+    public static void RefuseConflicts(WrittenStudy study)
+    {
+        if (study.Restarts is not { IsOrdinary: false } restarts) return;
+        if (restarts is { Every: null } and ({ For: null } or { Of: null }))
+            throw restarts.At.Error($"'every: {RestartFormat.OncePerUpgrade}' needs 'for' and 'of', the time and the "
+                + $"nodes; write for instance '{RestartFormat.Example}'");
+        if (study.RareCause is { Event: not Analysis.Measures.CaseKind.Restore, At: var at })
+            throw at.Error("'rare-cause' predicts when each node restarts, and cannot with 'for' or 'of' under "
+                + $"'restarts'; remove it, and write 'every: {RestartFormat.OncePerUpgrade}' for an outage in every "
+                + "run");
+    }
+
+    /// <summary>Whether no divergence depends on the rollout's real length. Under <c>hcu</c>, waves leave out the
+    /// execution and verification nodes, so that holds unless something else is timed by the rollout.</summary>
+    public static bool IsRolloutIncidental(StudyVariant variant)
+    {
+        (_, WrittenStudy study, StudyWorld world) = variant;
+        bool upgradesScripts = world.PipelineSpec.Workload.ScriptsPerMillion > 0
+            && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
+        return study.Strategies.All(one => one == StrategySetup.Hcu) && !upgradesScripts
+            && study is { Restores: null, Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
+            && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, Never: 0 }
+            && study.Change.Costs == ReleaseCosts.None;
+    }
+
+    /// <summary>The limit at which an outage up to the activation still misses a whole block; null without one.
+    /// </summary>
+    /// <remarks>With less, most nodes would miss nothing, and the others far more than their time offline.</remarks>
+    public static CompressionLimit? OneBlock(StudyVariant variant)
+    {
+        if (variant.Study.Restarts is not { Every: null, For: { } offline }) return null;
+        SimDuration resolved = SimDuration.Max(offline, Resolution);
+        return CompressionLimit.Of(resolved.Nanoseconds / variant.World.TargetView.Nanoseconds,
+            $"a time offline of {StudyText.Interval(resolved)}", "as long as a block");
+    }
+
+    /// <summary>How much earlier a run must begin, so that the chain exists when a node goes offline.</summary>
+    /// <param name="variant">The study in simulated time.</param>
+    /// <param name="history">How long before the activation the network works without that.</param>
+    public static SimDuration HeadStart(StudyVariant variant, SimDuration history) => variant.Study.Restarts switch
+    {
+        { Every: null, For: { } offline } => SimDuration.Max(SimDuration.Zero, offline - history),
+        // Any start in the window may end an outage.
+        { For: { } offline } => offline,
+        _ => SimDuration.Zero,
+    };
+
+    /// <summary>How long the window stays open after the last node has gone offline: for its return, for catching up,
+    /// which takes up to a quarter of the time offline, and for its upgrade at the height.</summary>
+    /// <param name="variant">The study in simulated time.</param>
+    public static SimDuration Overtime(StudyVariant variant) =>
+        variant.Study.Restarts is not { For: { } offline, Every: var every } ? SimDuration.Zero
+        : StudySchedule.Seconds((every is null ? SimDuration.Zero : offline) + offline.Times(1, 4)
+            + variant.World.SwapDelay + variant.World.LoadState.Times(2) + DivergenceWindow.FollowUp);
+
+    /// <summary>How long a consensus node is offline on average within a period, apart from its upgrade.</summary>
+    public static SimDuration ConsensusOffline(StudyVariant variant, SimDuration period)
+    {
+        (_, WrittenStudy study, StudyWorld world) = variant;
+        SimDuration ofSelected = study.Restarts switch
+        {
+            { Every: { } every, For: { } offline } => period.Times(offline.Nanoseconds, (every + offline).Nanoseconds),
+            { Every: { } every } =>
+                period.Times(long.Min(world.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds),
+            var once => once?.For ?? SimDuration.Zero,
+        };
+        return ofSelected.Times(Selected(variant, Role.Consensus), CountOf(world, Role.Consensus));
+    }
+
+    /// <summary>The assumptions about restarts with <c>for</c> or <c>of</c>, as sentences.</summary>
+    public static IEnumerable<string> Assumptions(WrittenStudy study)
+    {
+        if (study.Restarts is not { IsOrdinary: false } restarts) yield break;
+        string offline = restarts.For is { } time ? StudyText.Interval(time) : "the downtime";
+        yield return $"Offline for {offline}: {Whom(restarts)}, {When(restarts)}.";
+        if (Image(study) is { } image) yield return $"Under hcu, a node that missed the height returns {image}.";
+    }
+
+    /// <summary>The same for all sets and conditions, as clauses.</summary>
+    public static IEnumerable<string> Premises(IReadOnlyList<WrittenStudy> all)
+    {
+        StudyRestarts[] own =
+            [.. all.Select(one => one.Restarts).OfType<StudyRestarts>().Where(one => !one.IsOrdinary)];
+        if (own.Length == 0) yield break;
+        string[] times = [.. own.Select(one => one.For).Distinct().Order()
+            .Select(one => one is { } time ? StudyText.Interval(time) : "a restart")];
+        string offline = times.Length > 2 ? $"{times[0]} to {times[^1]}" : Either(times);
+        yield return $"offline for {offline}: {Either(own.Select(Whom))}, {Either(own.Select(When))}"
+            + (own.Length < all.Count ? ", in some runs" : "");
+        if (Either(all.Select(Image).OfType<string>()) is [_, ..] images)
+            yield return $"under hcu, a node that missed the height returns {images}";
+    }
+
+    /// <summary>Warns of outages that stall the network, that seldom span the activation, or that are rounded.
+    /// </summary>
+    public static IEnumerable<Note> Notes(RealStudy real)
+    {
+        if (real.Study.Restarts is not { For: { } offline } restarts) yield break;
+        SimDuration block = real.Clock.Real(real.World.TargetView);
+        if (restarts.Every is null && offline < block)
+            yield return new Note("offline within a block", $"a simulated block stands for {StudyText.Span(block)}, so "
+                + $"a node that is offline for {StudyText.Interval(offline)} misses one block or none; its risk per "
+                + "exposed start is too high, so sweep such short times in a scenario of their own");
+        if (restarts.Every is not { } every) yield break;
+        double share = offline.TotalSeconds / (every + offline).TotalSeconds;
+        double ofConsensus = share * Selected(real.Variant, Role.Consensus) / CountOf(real.World, Role.Consensus);
+        if (ofConsensus >= StallingShare)
+            yield return new Note("consensus offline", Invariant($"{100 * ofConsensus:0}% of the consensus nodes are ")
+                + "offline on average, so finalization will stall; to take only execution nodes offline, write "
+                + "'of: { role: execution, count: 1 }' under 'restarts'");
+        double across = share * Selected(real.Variant, Role.Execution);
+        if (across is > 0 and < Seldom && real.Study is { Rollout.Staged: null, Change.Bug: null })
+            yield return new Note("seldom across", "an execution node is offline at the activation in only "
+                + Invariant($"1 of {1 / across:N0} runs; for the risk of such a return, write 'every: ")
+                + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");
+    }
+
+    /// <summary>Whether <c>returns-with</c> decides a returning node's image.</summary>
+    public static bool ChoosesImage(WrittenStudy study) => study.Strategies.Contains(StrategySetup.Hcu)
+        && study.Restarts is { For: not null } restarts
+        && restarts.Of?.Choice.Role is null or Role.Execution or Role.Verification;
+
+    /// <summary>The most nodes of a role that the selector can take.</summary>
+    private static int Selected(StudyVariant variant, Role role)
+    {
+        int all = CountOf(variant.World, role);
+        if (variant.Study.Restarts?.Of is not ({ } choice, _)) return all;
+        if (choice.Role is { } other && other != role) return 0;
+        int matching = choice.Names is not { } names ? all : variant.World.Nodes.Count(node =>
+            node.Role == role && names.Any(name => Reading.Nearest.IsSame(name.Text, node.Name)));
+        long? ofShare = choice.SharePerMillion * (choice.Role is null ? variant.World.Nodes.Count : matching)
+            / StudyFormat.Everything;
+        return (int)long.Min(matching, choice.Count ?? ofShare ?? matching);
+    }
+
+    private static int CountOf(StudyWorld world, Role role) => world.Nodes.Count(node => node.Role == role);
+
+    private static string Either(IEnumerable<string> values) =>
+        string.Join(" or ", values.Distinct(StringComparer.Ordinal));
+
+    private static string When(StudyRestarts restarts) => restarts.Every is { } every
+        ? $"after {StudyText.Interval(every)} online on average"
+        : "once, until the activation";
+
+    private static string Whom(StudyRestarts restarts)
+    {
+        if (restarts.Of is not ({ } choice, { } text)) return "every node";
+        if (choice is not { Names: null, Region: null, Operator: null, Except: [] })
+            return $"the nodes {Reading.FlowText.Of(text)}";
+        string node = choice.Role is { } role ? $"{NodesFormat.NameOf(role)} node" : "node";
+        return choice switch
+        {
+            { Count: { } count } => Words.Count((int)count, node),
+            { SharePerMillion: { } share } => $"{Reading.Scalars.Percent.TextOf(share)} of the {node}s",
+            _ => $"every {node}",
+        };
+    }
+
+    private static string? Image(WrittenStudy study) => !ChoosesImage(study) ? null
+        : study.Restarts!.ReturnsWithNewImage ? "with the new image"
+        : study.Rollout.Staged is null ? "with the old image"
+        : "with the staged image";
+}

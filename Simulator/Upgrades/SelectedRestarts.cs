@@ -1,0 +1,127 @@
+using FlowSim.Faults;
+
+namespace FlowSim.Upgrades;
+
+/// <summary>The restarts of selected nodes, which may keep them offline for a set time.</summary>
+internal sealed record RestartPlan(NodeSet Nodes)
+{
+    /// <summary>A node's mean time online between two restarts; null if it goes offline once, so that it returns at
+    /// the upgrade.</summary>
+    public SimDuration? MeanUptime { get; init; }
+
+    /// <summary>The time offline; null for an ordinary downtime.</summary>
+    public SimDuration? Lasting { get; init; }
+
+    /// <summary>Random restarts that would begin outside this period are skipped; the others keep their
+    /// times.</summary>
+    public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
+
+    /// <summary>The first height under the new rules; null if only the upgrade's time is known.</summary>
+    public Height? UpgradeHeight { get; init; }
+
+    /// <summary>When the upgrade is planned, if it has no height.</summary>
+    public SimTime UpgradeTime { get; init; }
+
+    /// <summary>The image that operators install on an execution or verification node before it returns at or after
+    /// the upgrade; null to start the one on its disk.</summary>
+    public int? Image { get; init; }
+}
+
+/// <summary>Carries out a <see cref="RestartPlan"/>.</summary>
+/// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A
+/// restart is skipped if its node is down.</remarks>
+/// <param name="blockTime">The target time between two blocks.</param>
+/// <param name="isSpared">Whether to skip a role's random restart at a given time.</param>
+internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, Luck luck,
+    Func<Role, SimTime, bool> isSpared)
+{
+    private readonly ulong[] keys = NodeSpec.Keys(context.Nodes);
+
+    /// <summary>The height after which each node goes offline; null if it does not wait for one.</summary>
+    private readonly Height?[] lastHeights = new Height?[context.Nodes.Count];
+
+    private SimDuration Lasting => plan.Lasting ?? SimDuration.Zero;
+
+    public void Begin()
+    {
+        foreach (int node in plan.Nodes.Members)
+        {
+            if (plan.MeanUptime is { } uptime) Await(EventTimes.OfCrashes(uptime), node, FirstReturn(node, uptime), 0);
+            else if (plan.UpgradeHeight is { } height) lastHeights[node] = LastHeight(node, height);
+            else context.Attend(RestoreRate.Before(plan.UpgradeTime, Lasting), node, now => Stop(now, node));
+        }
+    }
+
+    /// <summary>Takes a node offline once it has processed its last height.</summary>
+    public void On(in TraceEvent entry)
+    {
+        int node = entry.Node.Index;
+        if (lastHeights[node] is not { } last) return;
+        Height? processed = entry.Notice switch
+        {
+            Notice.Executed { Result.Height: var height } => height,
+            Notice.Finalized { Block.Height: var height } when context.Nodes[node].Role != Role.Execution => height,
+            _ => null,
+        };
+        if (!(processed >= last)) return;
+        lastHeights[node] = null;
+        context.Attend(entry.At, node, now => Stop(now, node));
+    }
+
+    /// <summary>The last height that a node processes before it misses the blocks up to the upgrade.</summary>
+    /// <remarks>A height is exact where a time is not: in a compressed run, the time offline may span a single block.
+    /// A fraction of a block is rounded at random, which preserves the mean.</remarks>
+    private Height LastHeight(int node, Height upgrade)
+    {
+        long rounding = Luck.Below(luck.For("blocks missed in an outage").Draw(keys[node]), blockTime.Nanoseconds);
+        ulong missed = (ulong)((Lasting.Nanoseconds + rounding) / blockTime.Nanoseconds);
+        return new Height(upgrade.Value - ulong.Min(missed + 1, upgrade.Value));
+    }
+
+    /// <summary>When a node would return from an outage that began before the run; zero if it was online.</summary>
+    /// <remarks>The first uptime counts from then. Outages are thus stationary: the chance that one spans the upgrade
+    /// does not depend on how long before it the run begins.</remarks>
+    private SimTime FirstReturn(int node, SimDuration uptime)
+    {
+        long phase = Luck.Below(luck.For("phase of the outages").Draw(keys[node]), (uptime + Lasting).Nanoseconds);
+        return phase < Lasting.Nanoseconds ? new SimTime(phase) : SimTime.Zero;
+    }
+
+    /// <summary>Schedules a node's next random restart, which in turn schedules the one after it.</summary>
+    private void Await(EventTimes times, int node, SimTime online, ulong count)
+    {
+        SimTime at = times.Next(luck, keys[node], online, count);
+        if (at >= plan.During.Until) return;
+        context.Attend(at, node, now =>
+        {
+            Await(times, node, now + Lasting, count + 1);
+            if (now >= plan.During.From && !isSpared(context.Nodes[node].Role, now)) Stop(now, node);
+        });
+    }
+
+    private void Stop(SimTime now, int node)
+    {
+        if (!context.Restarts.IsUp(node)) return;
+        if (plan.Lasting is not { } lasting)
+        {
+            context.Give(now, node, new Order.Stop(StopCause.Crash));
+            context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
+            return;
+        }
+
+        context.Give(now, node, new Order.Stop(StopCause.Outage));
+        context.Attend(now + lasting, node, back => Upgrade(back, node));
+        context.Restarts.KeepOffline(lasting, now, node);
+    }
+
+    /// <summary>Installs the new image on a returning node, if its operator takes the upgrade for done.</summary>
+    private void Upgrade(SimTime now, int node)
+    {
+        if (plan.Image is not { } image) return;
+        if (context.Nodes[node].Role is not (Role.Execution or Role.Verification)) return;
+        bool isDue = plan.MeanUptime is null || context.Chain.Final >= plan.UpgradeHeight;
+        if (!isDue || context.Late.IsAbsent(node) || context.Installations.OnDisk(node) == image) return;
+        if (context.Announcements.TryFollow(node, image, SimTime.Zero))
+            context.Give(now, node, new Order.Install(image));
+    }
+}
