@@ -122,7 +122,8 @@ public sealed class OperatedNode
     public SimEvent Upgrade(TimeSpan? downtime = null) => Rework(downtime, isPaused: false, now =>
     {
         HasOrder = true;
-        if (!context.Announcements.TryFollow(Index, run.Rollout.Image, run.Rollout.From))
+        if (context.Succession.HasEnded(run.Index, Index, now)
+            || !context.Announcements.TryFollow(Index, run.Rollout.Image, run.Rollout.From))
         {
             action.Skip(now, SkipReason.Superseded);
             return null;

@@ -158,6 +158,11 @@ internal sealed record OperatorContext(
     /// state.</summary>
     public Func<int, Height?> ExecutedBy { get; init; } = _ => null;
 
+    /// <summary>An execution node's database; null until it has one, and for other roles.</summary>
+    public Func<int, IExecutionDatabase?> DatabaseOf { get; init; } = _ => null;
+
+    public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
+
     public NodeStatus Status => field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy);
 
     public LateOperators Late => field ??= new LateOperators(this, Spec.Late);

@@ -38,7 +38,23 @@ internal static class RolloutRules
             if (rollout.NotBefore is { } height) plan.PlannedLength.Refuse(text.FromAt, "height", height.Value);
             RefuseTooLowLimit(plan.Nodes, text, rollout);
             if (plan.IsDue(text.Of)) RefuseLoneOperators(plan.Nodes, text, rollout);
+            if (plan.IsSettled(text.Of)) RefuseIdleComparison(plan.Nodes, text, rollout);
         }
+
+        foreach ((int index, Rollout rollout) in plan.Spec.Rollouts.Index())
+        {
+            if (rollout.AwaitsPrevious && (index == 0 || plan.Spec.Rollouts[index - 1].Procedure is not null))
+                throw plan.Text.Rollouts[index].FromAt.Error("'after-previous' needs a rollout without a procedure "
+                    + "just before this one in the list; reorder them, or remove the key");
+        }
+    }
+
+    private static void RefuseIdleComparison(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
+    {
+        bool executes = rollout.Nodes.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
+        if (rollout.Check is GateCheck.OwnResult && !executes)
+            throw text.Image.At.Error("only execution nodes have results for 'gate: own-result' to compare, and this "
+                + "rollout has none; write 'gate: shared'");
     }
 
     private static void RefuseTooLowLimit(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
@@ -127,9 +143,8 @@ internal static class RolloutRules
             + "; write a larger share or 'canaries: 1', or remove it";
     }
 
-    /// <summary>Two rollouts must not give one node different images in overlapping periods.</summary>
-    /// <remarks>Only certain overlaps count: a rollout paced by operator habits has no fixed end, and downtimes delay
-    /// the end of waves.</remarks>
+    /// <summary>Two rollouts that begin together must not give one node different images. Otherwise the later one ends
+    /// the earlier.</summary>
     public static void Overlaps(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
@@ -146,18 +161,21 @@ internal static class RolloutRules
     private static void RefuseOverlap(
         WrittenRollout text, Rollout rollout, WrittenRollout earlier, Rollout other, PlannedUpgrade plan)
     {
-        if (!Collide(rollout, other)) return;
+        if (rollout.Image == other.Image || rollout.From != other.From) return;
         foreach (int node in rollout.Nodes.Members)
         {
             if (!other.Nodes.Contains(node)) continue;
             string time = $"{PlannedLength.Format(other.From)} to {PlannedLength.Format(EndOf(other))}";
             throw text.FromAt.Error(FormattableString.Invariant($"{plan.Nodes[node].Name} gets image ")
                 + FormattableString.Invariant($"'{earlier.Image.Text}' in the same period from the rollout in line ")
-                + FormattableString.Invariant($"{earlier.FromAt.Line}, {time}; start after it, or exclude the node"));
+                + FormattableString.Invariant($"{earlier.FromAt.Line}, {time}; start later, or exclude the node"));
         }
     }
 
-    /// <summary>Whether two rollouts overlap in time with different images, and so must not share a node.</summary>
+    /// <summary>Whether two rollouts overlap in time with different images, so that they draw different nodes.
+    /// </summary>
+    /// <remarks>Only certain overlaps count: a rollout paced by operator habits has no fixed end, and downtimes delay
+    /// the end of waves.</remarks>
     public static bool Collide(Rollout rollout, Rollout other) =>
         rollout.Image != other.Image && rollout.From <= EndOf(other) && other.From <= EndOf(rollout);
 

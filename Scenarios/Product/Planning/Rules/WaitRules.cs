@@ -97,7 +97,9 @@ internal static class WaitRules
             if (rollout.MaxOfflinePerMillion is { } limit
                 && together.Aggregate(UInt128.Zero, (sum, one) => sum + one.Weight)
                     > OfflineLimit.WeightOf(Role.Execution, nodes, limit)) return "'max-offline'";
-            if (rollout.IsGated && together.Exists(other => other.Wave < wave)) return "the health gate";
+            // A comparison of results waits for the node by itself.
+            if (rollout is { IsGated: true, Check: not GateCheck.OwnResult }
+                && together.Exists(other => other.Wave < wave)) return "the health gate";
         }
 
         return null;

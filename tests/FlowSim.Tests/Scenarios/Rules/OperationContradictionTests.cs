@@ -32,9 +32,9 @@ public sealed class OperationContradictionTests
         + "waves include; write a larger share or 'canaries: 1', or remove it")]
     [TestCase("{ share: 50%,", "{ role: verification,",
         "s.yaml:37:83: no verification node is left for this wave, as earlier waves include them all; remove it")]
-    [TestCase("of: { role: consensus }, from: 200s", "of: { role: verification }, from: 70s",
+    [TestCase("of: { role: consensus }, from: 200s", "of: { role: verification }, from: 40s",
         "s.yaml:40:61: verification-001 gets image 'new' in the same period from the rollout in line 35, 40s to 1m30s; "
-        + "start after it, or exclude the node")]
+        + "start later, or exclude the node")]
     [TestCase("of: { role: consensus }, from: 200s, never: 10%, wrong: { share: 10%, image: new }",
         "of: { nodes: [access-001] }, from: 20s",
         "s.yaml:40:20: all these nodes already have image 'newer'; there is nothing to roll out")]

@@ -70,7 +70,7 @@ public sealed class PlanRuleTests
             "no database is ever migrated"),
         ["RolloutRules.Rollouts"] = (AtHeight("lead: 20s", "max-offline: 1%"), "would never let it restart"),
         ["RolloutRules.Waves"] = (AtHeight("canaries: 1,", "canaries: 7,"), "no role has 7 nodes"),
-        ["RolloutRules.Overlaps"] = (AtHeight("{ role: consensus }, from: 200s", "{ role: verification }, from: 70s"),
+        ["RolloutRules.Overlaps"] = (AtHeight("{ role: consensus }, from: 200s", "{ role: verification }, from: 40s"),
             "in the same period from the rollout in line 35"),
         ["OperatorRules.Acts"] = (AtHeight("backup: 60s", "backup: 0s"), "nothing on disk to back up"),
         ["OperatorRules.AbsentNodes"] = (AtHeight("at: 160s", "at: 260s"), "access-002 leaves after epoch 0"),

@@ -1,0 +1,81 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>What a rollout's gate looks at, besides upgraded nodes that have exited or stay offline.</summary>
+internal enum GateCheck : byte
+{
+    /// <summary>The chain's receipts and sealing lag, and the upgraded verifiers' chunk faults.</summary>
+    Health,
+
+    /// <summary>Nothing else.</summary>
+    Exit,
+
+    /// <summary>As <see cref="Health"/>, and each upgraded execution node's own result.</summary>
+    OwnResult,
+}
+
+/// <summary>The health check of a gated rollout. Operators can see all that it checks on the node or the chain.
+/// </summary>
+/// <remarks>Receipts do not show a node that diverged while it caught up: it sends none for a sealed block (flow-go
+/// engine/execution/provider), and its later ones extend a result that no block has. Its own check compares only the
+/// state (engine/execution/checker). The admin command <c>read-results</c> returns its own result, whose ID covers the
+/// events and all earlier results.</remarks>
+/// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
+internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<int, int> faultsOf)
+{
+    /// <summary>The upgraded nodes, with the chunk faults that each had reported before.</summary>
+    private readonly SortedList<int, int> changed = [];
+
+    private readonly SortedSet<int> ended = [];
+
+    /// <summary>The upgraded execution nodes that have not been compared yet, with the finalized height at their
+    /// upgrade.</summary>
+    private readonly SortedList<int, Height> uncompared = [];
+
+    private Height? from;
+
+    /// <summary>Whether an upgraded node has exited by itself.</summary>
+    public bool HasEnded => ended.Count > 0;
+
+    /// <summary>Records a node's upgrade.</summary>
+    public void Changed(int node)
+    {
+        changed[node] = faultsOf(node);
+        from ??= context.Chain.Final;
+        if (check is GateCheck.OwnResult && context.DatabaseOf(node) is not null)
+            uncompared[node] = context.Chain.Final;
+    }
+
+    public void Ended(int node)
+    {
+        if (changed.ContainsKey(node)) ended.Add(node);
+    }
+
+    public bool HasExited(int node) => ended.Contains(node);
+
+    public bool HasFailed() => HasEnded || check switch
+    {
+        GateCheck.Exit => false,
+        GateCheck.Health => IsUnhealthy(),
+        GateCheck.OwnResult => IsUnhealthy() || changed.Keys.Any(ContradictsSeal),
+        _ => throw new InvalidOperationException(),
+    };
+
+    /// <summary>Compares the nodes that have caught up, and have executed a sealed block since their upgrade.</summary>
+    /// <returns>Whether every upgraded execution node has matched a seal.</returns>
+    public bool CompareResults()
+    {
+        foreach ((int node, Height upgradedAt) in uncompared.ToArray())
+        {
+            if (context.Status.HasCaughtUp(node) && context.DatabaseOf(node)?.LastMatching > upgradedAt)
+                uncompared.Remove(node);
+        }
+
+        return uncompared.Count == 0;
+    }
+
+    private bool ContradictsSeal(int node) => context.DatabaseOf(node) is { ContradictsSeal: true };
+
+    private bool IsUnhealthy() => changed.Any(one => faultsOf(one.Key) > one.Value)
+        || context.Chain.IsSealingLate
+        || (from is { } since && context.Chain.Contradicts(changed.ContainsKey, since));
+}

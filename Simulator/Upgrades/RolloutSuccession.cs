@@ -1,0 +1,32 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>Lets a later rollout end an earlier one with another image, on the nodes that they share.</summary>
+/// <remarks>It schedules nothing, so a run in which no rollouts overlap does not depend on it.</remarks>
+internal sealed class RolloutSuccession(IReadOnlyList<Rollout> all)
+{
+    /// <summary>When each rollout's first wave begins; null while that is not known.</summary>
+    private readonly SimTime?[] begins = new SimTime?[all.Count];
+
+    /// <summary>The nodes that rollouts have restarted.</summary>
+    private readonly List<(int Rollout, int Node, SimTime At)> restarts = [];
+
+    public void Begins(int rollout, SimTime at) => begins[rollout] = at;
+
+    public void Restarted(int rollout, int node, SimTime at) => restarts.Add((rollout, node, at));
+
+    /// <summary>Whether a later rollout has taken a node over.</summary>
+    public bool HasEnded(int rollout, int node, SimTime now) => Enumerable.Range(0, all.Count)
+        .Any(later => begins[later] <= now && Replaces(later, rollout) && all[later].Nodes.Contains(node));
+
+    /// <summary>The restarts by the rollouts that a rollout replaces, of nodes that it has not restarted itself.
+    /// </summary>
+    public IEnumerable<(int Node, SimTime At)> InheritedBy(int rollout) =>
+        from one in restarts
+        where Replaces(rollout, one.Rollout) && all[rollout].Nodes.Contains(one.Node)
+        where !restarts.Exists(own => own.Rollout == rollout && own.Node == one.Node)
+        group one.At by one.Node into same
+        select (same.Key, same.Max());
+
+    private bool Replaces(int later, int earlier) =>
+        all[later].From > all[earlier].From && all[later].Image != all[earlier].Image;
+}
