@@ -17,6 +17,7 @@ internal sealed class CauseObserver : IMeter
     private const int MostKept = 8;
 
     private readonly List<Disruption> found = [];
+    private readonly RepairStops repairs = new();
     private readonly NodeDirectory directory;
     private readonly NodeConditions nodes;
     private readonly EpochObstacles epochs;
@@ -37,11 +38,10 @@ internal sealed class CauseObserver : IMeter
         finality = new FinalityObstacles(directory, nodes, epochs, Course);
         seals = new SealingObstacles(spec, nodes);
         collections = new CollectionObstacles(spec, nodes, finality, found);
-        finalization = new StallTracker(Progression.Finalization, at => finality.At(at, seals.Fork), found);
+        finalization = new StallTracker(Progression.Finalization, FinalityObstacle, found);
         if (spec.Pipeline is null) return;
         backlog = new ExecutionBacklog(finality, found);
-        sealing = new StallTracker(Progression.Sealing,
-            at => at - finalization.Since < StallTracker.Onset ? seals.At(at, backlog.Obstacle) : null, found);
+        sealing = new StallTracker(Progression.Sealing, SealingObstacle, found);
     }
 
     public CourseRecorder Course { get; }
@@ -102,8 +102,20 @@ internal sealed class CauseObserver : IMeter
             .OrderBy(one => one.During.From)];
     }
 
+    private Obstacle FinalityObstacle(SimTime at) =>
+        repairs.Attributed(finality.At(at, seals.Fork), finalization.Since);
+
+    /// <summary>Null while finalization stalls, which accounts for the missing seals.</summary>
+    private Obstacle? SealingObstacle(SimTime at) => at - finalization.Since < StallTracker.Onset
+        ? repairs.Attributed(seals.At(at, backlog!.Obstacle), sealing!.Since)
+        : null;
+
+    private bool IsWorking(int node, SimTime at) => nodes.Absence(node, at) is null
+        && (directory.Spec.Nodes[node].Role is not Role.Execution || seals.HasSealedResult(node));
+
     private void OnRare(int node, Notice notice, SimTime at)
     {
+        if (notice is Notice.StepTaken && IsWorking(node, at)) repairs.Add(directory.Spec.Nodes[node].Name, at);
         directory.On(notice);
         Course.On(node, notice, at);
         nodes.On(node, notice);

@@ -41,6 +41,9 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
     /// <summary>The heights at which nodes have crashed with their current image.</summary>
     private readonly HashSet<(int Node, Height Height)> crashes = [];
 
+    /// <summary>The work on the last sealed block; null for none.</summary>
+    private List<Work>? sealedWork;
+
     private SimTime windowEnd;
     private Seal? lastSeal;
     private Obstacle? fork;
@@ -65,8 +68,13 @@ internal sealed class SealingObstacles(RunSpec spec, NodeConditions nodes)
         if (block.Payload is not Payload.Main payload) return;
         unsealed.Enqueue(block);
         lastSeal = payload.LastSeal;
-        while (unsealed.TryPeek(out Block? lowest) && lowest.Height <= Sealed) work.Remove(unsealed.Dequeue().Id);
+        while (unsealed.TryPeek(out Block? lowest) && lowest.Height <= Sealed)
+            work.Remove(unsealed.Dequeue().Id, out sealedWork);
     }
+
+    /// <summary>Whether an execution node had computed the last sealed result by the time of its seal.</summary>
+    public bool HasSealedResult(int node) =>
+        sealedWork?.Exists(one => one.Node == node && one.Result?.Id == lastSeal!.Result.Id) is true;
 
     public void Executed(int node, Notice.Executed executed)
     {

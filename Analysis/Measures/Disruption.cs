@@ -94,6 +94,9 @@ internal enum StallCause : byte
 
     /// <summary>Views time out although their leaders and a quorum are available, and no fault disturbs them.</summary>
     ShortTimeout,
+
+    /// <summary>A step of the runbook stopped nodes that a live stage needed.</summary>
+    Repair,
 }
 
 /// <summary>What a node contributed to a disruption. Run records store the name.</summary>

@@ -69,6 +69,7 @@ internal static class StallCauses
                 + Invariant($"the timeout backed off to {found.Timeout.TotalSeconds:0.#} s"),
                 CauseTrait.LacksLeaders),
             StallCause.ShortTimeout => new("a timeout that is too short", "the timeout was too short for a view"),
+            StallCause.Repair => new("a repair", "a repair stopped nodes that were working", CauseTrait.LacksNodes),
             StallCause.OversizedProposal => new("oversized proposals", "proposals were too large for gossip"),
             StallCause.MessageFormat =>
                 new("a message format", $"the receipts or approvals of {block} were unreadable"),

@@ -30,8 +30,7 @@ internal sealed class IncidentDiagnosis(
     /// <summary>The nodes whose logs are read and that can be repaired: all but those of late operators.</summary>
     private IEnumerable<int> All => Enumerable.Range(0, context.Nodes.Count).Where(one => !context.Late.IsAbsent(one));
 
-    /// <summary>Whether a node has exited for a reason that alerts its operator.</summary>
-    public bool HasFailedNodes => All.Any(node => logs[node].HasFailed);
+    public bool HasFailedNodes => All.Any(HasFailed);
 
     /// <summary>Whether a consensus node has found an execution fork, which takes the network down.</summary>
     public bool HasFork => All.Any(node => logs[node].HasForkEvidence);
@@ -41,6 +40,9 @@ internal sealed class IncidentDiagnosis(
 
     /// <summary>Whether the previous version is known to be faulty too, and gets a fix.</summary>
     public bool IsPreviousFaulty => logs.IsPreviousUnstable && context.Spec.Runbook!.PreviousFix is not null;
+
+    /// <summary>Whether a node has exited for a reason that alerts its operator.</summary>
+    public bool HasFailed(int node) => logs[node].HasFailed;
 
     public IEnumerable<int> Of(Role role) => All.Where(node => context.Nodes[node].Role == role);
 
@@ -61,17 +63,24 @@ internal sealed class IncidentDiagnosis(
         return IncidentCause.RepairFailed;
     }
 
-    /// <summary>Whether an execution node needs a rollback: it has failed, contradicts a seal, or executed unsealed
-    /// blocks with the wrong version.</summary>
+    /// <summary>Whether an execution node has failed, contradicts a seal, or executed unsealed blocks with a version
+    /// that the upgrade does not allow for them.</summary>
+    public bool NeedsRollBack(int node) => databaseOf(node) is { } database
+        && (logs[node].HasFailed || logs[node].WithWrongVersion > context.Chain.Sealed || database.ContradictsSeal);
+
+    /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators
+    /// have given up.</summary>
     public bool IsSuspect(int node)
     {
         (NodeLogs.Log log, Height lastSealed) = (logs[node], context.Chain.Sealed);
-        return databaseOf(node) is { } database && (log.HasFailed || log.WithWrongVersion > lastSealed
-            || (plan.IsWithdrawn && log.WithRelease > lastSealed)
-            || (RunsFaultyPrevious(node) && log.WithPrevious > lastSealed)
-            || (plan is { IsForced: true, IsCalledOff: false } && log.WithPrevious > lastSealed)
-            || database.ContradictsSeal);
+        bool isPreviousGivenUp = RunsFaultyPrevious(node) || plan is { IsForced: true, IsCalledOff: false };
+        if (databaseOf(node) is null) return false;
+        return NeedsRollBack(node) || (plan.IsWithdrawn && log.WithRelease > lastSealed)
+            || (isPreviousGivenUp && log.WithPrevious > lastSealed);
     }
+
+    /// <summary>Whether an execution node's results agree with the seals.</summary>
+    public bool Matches(int node) => !logs[node].HasDiverged && databaseOf(node) is { ContradictsSeal: false };
 
     /// <summary>The first block that an execution node executes after a rollback.</summary>
     public Height AfterRollBack(int node) => databaseOf(node)!.LastMatching.Next;
@@ -92,8 +101,6 @@ internal sealed class IncidentDiagnosis(
         logs[node].IsOutdated && plan.KindOf(context.Installations.Running(node)) < ImageKind.Release);
 
     private bool RunsFaultyPrevious(int node) => IsPreviousFaulty && context.Installations.Running(node) == 0;
-
-    private bool Matches(int node) => !logs[node].HasDiverged && databaseOf(node) is { ContradictsSeal: false };
 
     private IncidentCause Examine(bool isDown)
     {

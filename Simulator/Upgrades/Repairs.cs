@@ -2,9 +2,12 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Carries out the steps of the runbook at the nodes.</summary>
 /// <remarks>Each operator acts after a response time. From then on the node follows no rollout.</remarks>
-internal sealed class Repairs(
-    OperatorContext context, VersionPlan plan, NodeLogs logs, IncidentDiagnosis diagnosis)
+internal sealed partial class Repairs(
+    OperatorContext context, VersionPlan plan, NodeLogs logs, IncidentDiagnosis diagnosis, RepairTurns turns)
 {
+    /// <summary>The time that operators allow for installing a fix on all nodes, one at a time.</summary>
+    private static readonly SimDuration FixRollout = SimDuration.FromSeconds(3_600);
+
     /// <summary>When the operator acts on each node that is being repaired; null once the node is back.</summary>
     private readonly SimTime?[] actsAt = new SimTime?[context.Nodes.Count];
 
@@ -49,16 +52,25 @@ internal sealed class Repairs(
             if (actsAt[node] is { } at && at < now && HasEnded(node, at, now)) actsAt[node] = null;
         }
 
-        return now < busyUntil || Array.Exists(actsAt, at => at is not null);
+        return now < busyUntil || IsInTurn || Array.Exists(actsAt, at => at is not null);
     }
 
-    public void Begin(SimTime now, RunbookStep step, IncidentCause cause)
+    /// <summary>Whether a release that may process the old blocks could activate before its fix is installed, so that
+    /// nodes without it would stop.</summary>
+    public bool IsActivationNear(SimTime now) => plan is { IsRolling: false, HasOldRules: true }
+        && plan.MayActivateWithin(context.Spec.Runbook!.FixAfter + FixRollout, now, context.Chain);
+
+    /// <param name="isSealing">Whether sealing goes on, and must be kept going.</param>
+    public void Begin(SimTime now, RunbookStep step, IncidentCause cause, bool isSealing)
     {
         occasion++;
         switch (step)
         {
             case RunbookStep.WithdrawRelease:
-                Withdraw(now);
+                Withdraw(now, isSealing);
+                break;
+            case RunbookStep.RepairInTurn:
+                BeginTurns(now, cause);
                 break;
             case RunbookStep.RollBack:
                 foreach (int node in diagnosis.Of(Role.Execution))
@@ -103,8 +115,10 @@ internal sealed class Repairs(
 
     /// <summary>Takes the steps that need no diagnosis: copies state after a failed rollback, and starts further nodes
     /// that stop as outdated.</summary>
-    public void Watch(SimTime now)
+    /// <param name="isStalled">Whether nothing was sealed since the last check.</param>
+    public void Watch(SimTime now, bool isStalled)
     {
+        turns.Look(now);
         foreach (int node in diagnosis.Outdated().Where(node => startsOutdated && actsAt[node] is null).ToList())
         {
             if (Install(now, node).Image != context.Installations.OnDisk(node)) Start(now, node);
@@ -112,22 +126,23 @@ internal sealed class Repairs(
 
         behind.RemoveWhere(node => actsAt[node] is null && logs[node].Executed >= context.Chain.Sealed);
         foreach (int node in rolledBack.Where(node => actsAt[node] is null && logs[node].HasDiverged).ToList())
-        {
-            rolledBack.Remove(node);
-            behind.Add(node);
-            Act(now, node, due => diagnosis.BestMatch(except: node) is { } from
-                ? [new Order.CopyDisk(from), .. RollBack(due, from)]
-                : null);
-        }
+            CopyState(now, node);
+        if (IsInTurn) TakeTurns(now, isStalled);
     }
 
     /// <summary>Upgrades the repaired nodes that are now allowed to run the release or its fix.</summary>
-    public void FinishUpgrade(SimTime now)
+    /// <param name="isSealing">Whether sealing goes on.</param>
+    public void FinishUpgrade(SimTime now, bool isSealing)
     {
         if (!finishes || now < plan.FixAt) return;
         if (hasEmergencySealer && plan.IsActive(context.Chain.Sealed))
             managed.UnionWith(diagnosis.Of(Role.Verification).Where(node => IsDue(now, node)));
-        foreach (int node in managed.Where(node => IsDue(now, node)).ToList())
+        int[] due = [.. managed.Where(node => IsDue(now, node))];
+        // From the activation on, a node without the release is of no use to sealing.
+        bool takesTurns = isSealing && plan.HasOldRules && !plan.IsActive(context.Chain.Final);
+        int[] chosen = takesTurns ? NextToFinish(now, due) : due;
+        IsFinishingInTurn = chosen.Length < due.Length;
+        foreach (int node in chosen)
         {
             if (context.Nodes[node].Role == Role.Verification) Reverify(now, node);
             else Align(now, node);
@@ -158,13 +173,15 @@ internal sealed class Repairs(
         return (plan.HasOldRules || !stops) && context.Installations.OnDisk(node) != Install(now, node).Image;
     }
 
-    private void Withdraw(SimTime now)
+    private void Withdraw(SimTime now, bool isSealing)
     {
-        foreach (int node in Executing.Where(_ => !plan.HasDeadline)) Manage(node);
+        bool keepsRelease =
+            plan.HasDeadline || (isSealing && (plan.IsActive(context.Chain.Final) || IsActivationNear(now)));
+        foreach (int node in Executing.Where(_ => !keepsRelease)) Manage(node);
         if (plan.IsRolling && !plan.IsCalledOff) CallOff(now);
         if (plan.IsCalledOff && !diagnosis.IsPreviousFaulty) return;
         plan.Withdraw(now);
-        if (plan.HasDeadline || plan.IsActive(context.Chain.Final) || diagnosis.IsPreviousFaulty)
+        if (keepsRelease || plan.IsActive(context.Chain.Final) || diagnosis.IsPreviousFaulty)
             busyUntil = plan.FixAt!.Value;
     }
 
@@ -175,6 +192,17 @@ internal sealed class Repairs(
         context.Spork(now, context.Spec.Runbook!.SporkAfter,
             node => managed.Contains(node) ? image : context.Installations.OnDisk(node));
         Array.Fill(actsAt, now);
+    }
+
+    /// <summary>Gives a node that diverged again after its rollback the state of a node that matches the seals.
+    /// </summary>
+    private void CopyState(SimTime now, int node)
+    {
+        rolledBack.Remove(node);
+        behind.Add(node);
+        Act(now, node, due => diagnosis.BestMatch(except: node) is { } from
+            ? [new Order.CopyDisk(from), .. RollBack(due, from)]
+            : null);
     }
 
     /// <summary>Starts a node once its operator responds, unless it is already back or cannot start.</summary>
@@ -205,16 +233,24 @@ internal sealed class Repairs(
 
     /// <summary>The operations that roll back a node's database (or a copy of it) and install the image for its next
     /// block.</summary>
-    private Order[] RollBack(SimTime now, int node) =>
-        [new Order.Mend(Remedy.RollBack), new Order.Install(plan.ImageFor(diagnosis.AfterRollBack(node), now))];
+    private Order[] RollBack(SimTime now, int node)
+    {
+        bool keepsRelease = IsInTurn && now < busyUntil && plan is { IsRolling: false, HasOldRules: true };
+        int image = keepsRelease ? context.Spec.Runbook!.Release : plan.ImageFor(diagnosis.AfterRollBack(node), now);
+        return [new Order.Mend(Remedy.RollBack), new Order.Install(image)];
+    }
 
     /// <summary>After the operator's response time, stops a node, applies the operations that <c>orders</c> returns at
     /// that time, and restarts it unless <c>isHeld</c>. If <c>orders</c> returns null, the node is left
     /// untouched.</summary>
-    private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false)
+    private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false) =>
+        ActAt(now + context.Reactions.Response(node, occasion), node, orders, isHeld);
+
+    /// <param name="keepsLog">Whether the node keeps its results, so that what its log says of them stays true.</param>
+    private void ActAt(SimTime at, int node, Func<SimTime, Order[]?> orders, bool isHeld = false, bool keepsLog = false)
     {
-        SimTime at = now + context.Reactions.Response(node, occasion);
         actsAt[node] = at;
+        turns.Stops(node, at);
         if (isHeld) held.Add(node);
         if (context.Nodes[node].Role is Role.Execution or Role.Verification) Manage(node);
         context.Attend(at, node, due =>
@@ -229,7 +265,7 @@ internal sealed class Repairs(
             if (isHeld) context.Restarts.Hold(due, node, chosen);
             else context.Restarts.Rework(due, node, chosen);
             // Clear the log after the orders, as the old process runs until then.
-            context.Attend(due, node, _ => logs.Clear(node));
+            if (!keepsLog) context.Attend(due, node, _ => logs.Clear(node));
         });
     }
 

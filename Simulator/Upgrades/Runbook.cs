@@ -45,6 +45,13 @@ public sealed record Runbook(int Release)
         IncidentCause.RepairFailed => [RunbookStep.Spork, RunbookStep.FinishUpgrade],
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
+
+    /// <summary>The steps that replace those of <see cref="StepsFor"/> where these would stop a chain that is still
+    /// sealing. Only a faulty release and diverged nodes are diagnosed on such a chain.</summary>
+    internal static IReadOnlyList<RunbookStep> StepsWhileSealing(IncidentCause cause) =>
+        cause is IncidentCause.FaultyRelease
+            ? [RunbookStep.WithdrawRelease, RunbookStep.RepairInTurn, RunbookStep.FinishUpgrade]
+            : [RunbookStep.RepairInTurn, RunbookStep.FinishUpgrade];
 }
 
 /// <summary>A step of the runbook. It ends on all nodes before the next begins.</summary>
@@ -52,7 +59,7 @@ public enum RunbookStep : byte
 {
     /// <summary>Withdraws a faulty release: a rolling upgrade is called off, and any other upgrade continues with a
     /// fixed release. Recovery waits for that fix if the upgrade has already activated, or if its activation is
-    /// compiled in.</summary>
+    /// compiled in. While sealing goes on, it also waits if the activation may come before the fix.</summary>
     WithdrawRelease,
 
     /// <summary>Execution nodes that diverged or ran a wrong version stop, roll back to the last height at which their
@@ -88,4 +95,9 @@ public enum RunbookStep : byte
 
     /// <summary>One consensus node restarts with emergency sealing, and keeps it for the rest of the run.</summary>
     EmergencySeal,
+
+    /// <summary>While sealing goes on, execution nodes that have diverged are rolled back and started at once. The
+    /// other execution and verification nodes get the right version one at a time, each after the one before has
+    /// caught up.</summary>
+    RepairInTurn,
 }

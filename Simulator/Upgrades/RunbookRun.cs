@@ -12,11 +12,15 @@ internal sealed class RunbookRun
     /// </summary>
     private static readonly SimDuration Settling = SimDuration.FromSeconds(3_600);
 
+    /// <summary>Sealing counts as going on for this long after the last seal.</summary>
+    private static readonly SimDuration LongestGap = SimDuration.FromSeconds(60);
+
     private readonly OperatorContext context;
     private readonly SimTime end;
     private readonly Height? awaited;
     private readonly NodeLogs logs;
     private readonly IncidentDiagnosis diagnosis;
+    private readonly RepairTurns turns;
     private readonly Repairs repairs;
     private readonly Queue<RunbookStep> steps = new();
 
@@ -25,6 +29,9 @@ internal sealed class RunbookRun
 
     /// <summary>Null until the open incident is diagnosed.</summary>
     private IncidentCause? cause;
+
+    /// <summary>When operators last saw a new seal.</summary>
+    private SimTime sealedAt;
 
     private bool wasDown;
     private bool mayHaveLostCalls;
@@ -44,14 +51,14 @@ internal sealed class RunbookRun
     /// <summary>Sets up the runbook's logs, diagnosis and repairs.</summary>
     /// <param name="end">When the run is planned to end.</param>
     /// <param name="awaited">The last block that the run waits for; null for none.</param>
-    /// <param name="databaseOf">An execution node's database; null until it has one.</param>
-    public RunbookRun(OperatorContext context, VersionPlan plan, SimTime end, Height? awaited,
-        Func<int, IExecutionDatabase?> databaseOf)
+    /// <param name="receipts">How many execution nodes must agree on a result for its seal.</param>
+    public RunbookRun(OperatorContext context, VersionPlan plan, SimTime end, Height? awaited, int receipts)
     {
         (this.context, Plan, this.end, this.awaited) = (context, plan, end, awaited);
         logs = new NodeLogs(Plan, context.Installations, context.Nodes.Count);
-        diagnosis = new IncidentDiagnosis(context, Plan, logs, databaseOf);
-        repairs = new Repairs(context, Plan, logs, diagnosis);
+        diagnosis = new IncidentDiagnosis(context, Plan, logs, context.DatabaseOf);
+        turns = new RepairTurns(context, diagnosis, receipts);
+        repairs = new Repairs(context, Plan, logs, diagnosis, turns);
     }
 
     public VersionPlan Plan { get; }
@@ -100,10 +107,7 @@ internal sealed class RunbookRun
         }
 
         context.Report(now, 0, new Notice.Diagnosed(found, wasDown));
-        IReadOnlyList<RunbookStep> remedy = found is IncidentCause.RefusingVerifiers && repairs.MayEmergencySeal
-            ? [RunbookStep.EmergencySeal, RunbookStep.FinishUpgrade]
-            : Runbook.StepsFor(found);
-        foreach (RunbookStep step in remedy) steps.Enqueue(step);
+        foreach (RunbookStep step in RemedyFor(now, found)) steps.Enqueue(step);
         GoOn(now);
     }
 
@@ -114,20 +118,23 @@ internal sealed class RunbookRun
     {
         logs.Prune(context.Chain.Sealed);
         wasDown |= isAlerted || diagnosis.HasFork;
-        repairs.Watch(now);
+        if (!isStalled) sealedAt = now;
+        if (repairs.IsInTurn && (diagnosis.HasFork || (isAlerted && !turns.IsStallExpected(now)))) Escalate(now);
+        repairs.Watch(now, isStalled);
         if (cause is not null) GoOn(now);
-        else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now);
+        else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now, IsSealing(now));
         // An incident pauses rollouts, unless the activation is compiled in. Under a height-coordinated upgrade or a
         // spork, only a network outage pauses them. Pausing for one failed node would delay the verification nodes'
         // restarts, which would itself halt sealing.
-        if (IsOpen && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
-        else if (!IsOpen && !isStalled) Resume(now);
+        bool goesOn = IsOpen && MustRollOut(now);
+        if (IsOpen && !goesOn && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
+        else if ((!IsOpen || goesOn) && !isStalled) Resume(now);
 
         bool isSettled = !repairs.IsCatchingUp && !context.Chain.IsSealingLate && IsUpgradeOver;
         if (!IsOpen && lost > SimDuration.Zero && now >= settlesBy && !isStalled && !IsInEffect) repairs.CallOff(now);
         if (isHopeless && isStalled) return;
         if (IsOpen || isStalled || diagnosis.HasFailedNodes || repairs.IsBusy(now) || now <= Plan.FixAt
-            || (now < settlesBy && !isSettled))
+            || repairs.IsFinishingInTurn || (now < settlesBy && !isSettled))
             Until = SimTime.Min(now + FollowUp, end + Runbook.LongestExtension);
     }
 
@@ -135,6 +142,30 @@ internal sealed class RunbookRun
 
     private bool IsUpgradeOver =>
         IsInEffect && !context.Pause.HasSteps && !(context.Chain.Sealed < awaited);
+
+    private bool IsSealing(SimTime now) => now - sealedAt < LongestGap && !(IsOpen && wasDown);
+
+    /// <summary>Whether rollouts continue during an incident, since a pause would leave a live chain's nodes without
+    /// the release at its activation. A withdrawn release no longer reaches the nodes that were reverted.</summary>
+    private bool MustRollOut(SimTime now) => IsSealing(now) && Plan is { IsRolling: false, HasOldRules: true }
+        && (Plan.IsWithdrawn || repairs.IsActivationNear(now));
+
+    private IReadOnlyList<RunbookStep> RemedyFor(SimTime now, IncidentCause found)
+    {
+        if (IsSealing(now) && repairs.WouldStopSealing(found)) return Runbook.StepsWhileSealing(found);
+        return found is IncidentCause.RefusingVerifiers && repairs.MayEmergencySeal
+            ? [RunbookStep.EmergencySeal, RunbookStep.FinishUpgrade]
+            : Runbook.StepsFor(found);
+    }
+
+    /// <summary>Turns to the steps for an outage. Operators are at work already, so this diagnosis takes no time.
+    /// </summary>
+    private void Escalate(SimTime now)
+    {
+        repairs.EndTurns(now);
+        steps.Clear();
+        Diagnose(now, isAlerted: true);
+    }
 
     private void JudgeProspects(SimTime now)
     {
@@ -160,7 +191,8 @@ internal sealed class RunbookRun
 
     private void GoOn(SimTime now)
     {
-        while (!repairs.IsBusy(now))
+        // The turns begin while a fix is awaited, as diverged nodes need none to be repaired.
+        while (!repairs.IsBusy(now) || (steps.TryPeek(out RunbookStep next) && next is RunbookStep.RepairInTurn))
         {
             if (!steps.TryDequeue(out RunbookStep step))
             {
@@ -168,7 +200,7 @@ internal sealed class RunbookRun
                 return;
             }
 
-            repairs.Begin(now, step, cause!.Value);
+            repairs.Begin(now, step, cause!.Value, steps.Contains(RunbookStep.RepairInTurn));
         }
     }
 

@@ -17,6 +17,10 @@ internal sealed class VersionPlan
     private readonly UpgradeSpec upgrade;
     private readonly Runbook runbook;
     private readonly SpecifiedChange? change;
+
+    /// <summary>The view for which governance schedules the upgrade; null if it schedules none.</summary>
+    private readonly View? scheduled;
+
     private Height? sporked;
     private Height? activation;
 
@@ -28,6 +32,8 @@ internal sealed class VersionPlan
         (this.upgrade, runbook) = (upgrade, upgrade.Runbook!);
         change = IsRolling ? null
             : upgrade.Strategy.Changes(upgrade.Images, asked).FirstOrDefault(one => one.Image > 0);
+        scheduled = asked.OfType<ContractCall.Emit>().Select(call => call.Event).OfType<ServiceEvent.Activation>()
+            .FirstOrDefault(one => change?.IsAnnouncedBy(one) == true)?.ActiveView;
         IsAnnounced = upgrade.Strategy.Awaits == AwaitedEvent.Nothing;
     }
 
@@ -77,6 +83,16 @@ internal sealed class VersionPlan
 
     /// <summary>Whether the new rules apply at a height, which must be finalized or the next one.</summary>
     public bool IsActive(Height height) => height >= activation;
+
+    /// <summary>Whether the activation may come within some time, at the chain's mean block rate so far. True if it has
+    /// no known height or view.</summary>
+    public bool MayActivateWithin(SimDuration time, SimTime now, ChainView chain)
+    {
+        if (IsActive(chain.Final)) return true;
+        ulong blocks = (ulong)((Int128)chain.Final.Value * time.Nanoseconds / long.Max(1, now.Nanoseconds));
+        return change?.First(sporked) is { } height ? height.Value <= chain.Final.Value + blocks
+            : scheduled is not { } view || view.Value <= chain.FinalView.Value + blocks;
+    }
 
     public ImageKind KindOf(int image)
     {

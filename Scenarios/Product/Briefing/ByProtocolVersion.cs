@@ -93,7 +93,8 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
 
     public override string InsteadOfFaulty(BriefOrder order) =>
         $"Before the activation, execution and verification nodes revert to {order.Inventory.Usual}. After it, wait "
-            + "for a fixed release.";
+            + "for a fixed release. Also wait, and continue the rollout, if sealing goes on and the activation may "
+            + "come before the fix is installed.";
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {

@@ -75,7 +75,8 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
     public override string Remedy(BriefOrder order) =>
-        $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)}{StepText.Then(Diagnosis)}";
+        $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)} While sealing goes on: "
+            + $"{StepText.NamesWhileSealing(Diagnosis)}. After a stall: {StepText.Names(Diagnosis)}.";
 }
 
 /// <summary>All verifiers of a correct chunk run the wrong version for its height, and reject it.</summary>
@@ -151,5 +152,6 @@ internal sealed class DivergedNode() : Cause("diverged-node")
     public override string Seen(BriefOrder order) =>
         "Sealing goes on, but an execution node exits repeatedly because its state differs from the seal.";
 
-    public override string Remedy(BriefOrder order) => $"Leave all other nodes running.{StepText.Then(Diagnosis)}";
+    public override string Remedy(BriefOrder order) => $"Leave all other nodes running.{StepText.Then(Diagnosis)} If "
+        + $"that would stop an execution node that sealing needs: {StepText.NamesWhileSealing(Diagnosis)}.";
 }

@@ -25,14 +25,19 @@ internal static class StepText
         OffersEmergency(order) || !term.Name.Equals($"To {Emergency}", StringComparison.Ordinal))];
 
     /// <summary>Lists a cause's recovery steps by name, as in <c>re-verify, and finish</c>.</summary>
-    public static string Names(IncidentCause cause) =>
-        Words.List([.. Runbook.StepsFor(cause).Select(step => Of(step)?.Name).OfType<string>()]);
+    public static string Names(IncidentCause cause) => Names(Runbook.StepsFor(cause));
+
+    /// <summary>Lists by name the steps for a cause that keep a live chain sealing.</summary>
+    public static string NamesWhileSealing(IncidentCause cause) => Names(Runbook.StepsWhileSealing(cause));
 
     /// <summary>
     /// A sentence that lists a cause's named recovery steps, with a leading space; empty if there are none.
     /// </summary>
     public static string Then(IncidentCause cause) =>
         Runbook.StepsFor(cause).Any(step => Of(step) is not null) ? $" Steps: {Names(cause)}." : "";
+
+    private static string Names(IEnumerable<RunbookStep> steps) =>
+        Words.List([.. steps.Select(step => Of(step)?.Name).OfType<string>()]);
 
     /// <summary>
     /// A recovery step's name and instructions. Null if they depend on the versions; the cause's remedy then describes
@@ -59,16 +64,21 @@ internal static class StepText
         RunbookStep.Spork =>
             ("spork", "Restart the network from the last sealed block, with a new epoch and new keys."),
         RunbookStep.FinishUpgrade => ("finish", "Unless the upgrade is called off, give the nodes that you reverted "
-            + "the new or fixed version. Under an HCU, a verification node re-verifies with it, from the same copy, "
-            + "once the block before the height is sealed. An execution node gets it when it stops at the height, but "
-            + "in a drain only on the coordinator's signal: until then, start it with the old version and "
-            + "--pause-execution."),
+            + "the new or fixed version; before the activation of a protocol version, do so in turn. Under an HCU, a "
+            + "verification node re-verifies with it, from the same copy, once the block before the height is sealed. "
+            + "An execution node gets it when it stops at the height, but in a drain only on the coordinator's signal: "
+            + "until then, start it with the old version and --pause-execution."),
         RunbookStep.EmergencySeal => (Emergency, "First confirm that no execution node ran the wrong version for an "
             + "unsealed block, that two have results, and that all results agree. Otherwise this seals an incorrect "
             + "result for good. "
             + "Restart one consensus node with --emergency-sealing-active. Once the height is sealed, upgrade the "
             + "remaining verification nodes. Remove the flag when the lag is back to normal. During the DKG, restart "
             + "only that node: it gets no random beacon key for the next epoch, and too many such nodes cause EFM."),
+        RunbookStep.RepairInTurn => ("repair in turn", "Roll back and re-execute each diverged execution node at once, "
+            + "also while you wait for a fix. Restart the other execution and verification nodes that need another "
+            + "version or a rollback one at a time in each role, each after the one before has caught up. Keep two "
+            + "execution nodes that match the seal running, and leave consensus nodes alone. If sealing stops all the "
+            + "same, take the steps for a stall."),
         _ => throw new ArgumentOutOfRangeException(nameof(step)),
     };
 }

@@ -1,0 +1,113 @@
+namespace FlowSim.Upgrades;
+
+/// <content>The repairs that keep a live chain sealing: <see cref="RunbookStep.RepairInTurn"/>, and the end of the
+/// upgrade.</content>
+internal sealed partial class Repairs
+{
+    /// <summary>How often the step repairs a node with the right version: by a rollback, and then by a copy.</summary>
+    private const int MostRepairs = 2;
+
+    /// <summary>The nodes that have had their turn in the step.</summary>
+    private readonly SortedSet<int> served = [];
+
+    /// <summary>How often the step has repaired each node since the right version became available.</summary>
+    private readonly int[] repairs = new int[context.Nodes.Count];
+
+    /// <summary>The cause that is being repaired in turn; null for none.</summary>
+    private IncidentCause? inTurn;
+
+    /// <summary>When operators are told which version to install.</summary>
+    private SimTime calledAt;
+
+    /// <summary>Whether nodes are being repaired in turn.</summary>
+    public bool IsInTurn => inTurn is not null;
+
+    /// <summary>Whether repaired nodes still await their turn to finish the upgrade.</summary>
+    public bool IsFinishingInTurn { get; private set; }
+
+    /// <summary>Whether the usual steps for a cause would stop a chain that is still sealing.</summary>
+    public bool WouldStopSealing(IncidentCause cause) => cause is IncidentCause.FaultyRelease
+        || !turns.CanSpare([.. diagnosis.Of(Role.Execution).Where(diagnosis.IsSuspect)]);
+
+    /// <summary>Gives the turns up, because the network is down.</summary>
+    public void EndTurns(SimTime now) => (inTurn, busyUntil) = (null, now);
+
+    private void BeginTurns(SimTime now, IncidentCause cause)
+    {
+        (inTurn, calledAt) = (cause, SimTime.Max(now, busyUntil));
+        served.Clear();
+        Array.Clear(repairs);
+        TakeTurns(now, isStalled: false);
+    }
+
+    /// <summary>Repairs the diverged nodes, also while a fix is awaited, and gives the next nodes their turn. No node
+    /// gets a turn while sealing stalls.</summary>
+    private void TakeTurns(SimTime now, bool isStalled)
+    {
+        bool awaitsFix = now < calledAt;
+        foreach (int node in diagnosis.Of(Role.Execution).Where(IsBroken).ToList())
+        {
+            if (awaitsFix || repairs[node]++ < MostRepairs) Repair(now, node);
+        }
+
+        if (awaitsFix || isStalled) return;
+        int[] due = [.. Executing.Where(node => actsAt[node] is null && AwaitsTurn(now, node))];
+        foreach (Role role in (Role[])[Role.Execution, Role.Verification])
+        {
+            int[] ready = Array.FindAll(due, node =>
+                context.Nodes[node].Role == role && calledAt + context.Reactions.Response(node, occasion) <= now);
+            foreach (int node in turns.Next(now, role, ready)) TakeTurn(now, node);
+        }
+
+        if (inTurn is IncidentCause.FaultyRelease) ReplaceStagedImages(now);
+        if (due.Length == 0 && !turns.IsAnyAway) inTurn = null;
+    }
+
+    private bool IsBroken(int node) =>
+        actsAt[node] is null && diagnosis.NeedsRollBack(node) && !turns.Contributes(node);
+
+    private void Repair(SimTime now, int node)
+    {
+        if (rolledBack.Add(node)) Act(now, node, due => RollBack(due, node));
+        else CopyState(now, node);
+    }
+
+    private bool AwaitsTurn(SimTime now, int node)
+    {
+        if (served.Contains(node)) return false;
+        if (inTurn is not IncidentCause.FaultyRelease) return diagnosis.IsSuspect(node) && turns.Contributes(node);
+        return context.Installations.Running(node) != Install(now, node).Image || context.Restarts.IsAbandoned(node)
+            || diagnosis.HasFailed(node);
+    }
+
+    private void TakeTurn(SimTime now, int node)
+    {
+        served.Add(node);
+        bool rollsBack = inTurn is not IncidentCause.FaultyRelease || diagnosis.NeedsRollBack(node);
+        if (rollsBack) rolledBack.Add(node);
+        ActAt(now, node, due => rollsBack ? RollBack(due, node) : [Install(due, node)],
+            keepsLog: !rollsBack && !diagnosis.HasFailed(node));
+    }
+
+    /// <summary>Takes a faulty release off the disks of nodes that run the right version, which needs no restart.
+    /// </summary>
+    private void ReplaceStagedImages(SimTime now)
+    {
+        foreach (int node in Executing.Where(node => actsAt[node] is null))
+        {
+            Order.Install install = Install(now, node);
+            bool isRunning = context.Installations.Running(node) == install.Image;
+            if (isRunning && context.Installations.OnDisk(node) != install.Image) context.Give(now, node, install);
+        }
+    }
+
+    /// <summary>Which of the due nodes may finish the upgrade now. Execution nodes go together if sealing can spare
+    /// them all from the start.</summary>
+    private int[] NextToFinish(SimTime now, int[] due)
+    {
+        int[] executors = Array.FindAll(due, node => context.Nodes[node].Role == Role.Execution);
+        bool goTogether = !IsFinishingInTurn && turns.CanSpare(executors);
+        IEnumerable<int> next = goTogether ? executors : turns.Next(now, Role.Execution, executors);
+        return [.. next.Concat(due.Except(executors).Take(1)).Order()];
+    }
+}
