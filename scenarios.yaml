@@ -40,11 +40,9 @@ scenarios:
     sets:
       - { name: hcu }
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
-      - name: protocol-version+bug                    # `flowsim new bugs` has more bugs and plans
-        upgrade-study:
-          strategies: [protocol-version]
-          change: { bug: { chunks-affected: 2%, when: cold, memory: 20 } }
       - { name: rolling, upgrade-study: { strategies: [rolling] } }
+    conditions:                                       # every strategy meets the same bug; `flowsim new bugs` has more
+      - { name: bug, upgrade-study: { change: { bug: { chunks-affected: 2%, when: cold, memory: 20 } } } }
 
   # One run of mainnet's 409 nodes of 2025. The release changes results, and applies as soon as a node runs it.
   - name: whole-network

@@ -12,14 +12,20 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 {
     public bool HasDiverged => Cases.Any(one => one.DivergedInWindow);
 
-    public static CountedRun Of(Measurement run, IReadOnlyList<WindowedCase> cases, DivergenceWindow window)
+    /// <summary>Tells which of the cases are exposed starts.</summary>
+    public ExposureRule Rule { get; private init; } = ExposureRule.Unknown;
+
+    public static CountedRun Of(
+        Measurement run, IReadOnlyList<WindowedCase> cases, DivergenceWindow window, ExposureRule rule)
     {
         RunHalt? halt = RunHalt.Of(run, window);
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, halt is { CutsWindowShort: true },
-            run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence));
+            run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
+        { Rule = rule };
     }
 
-    public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) => Cases.Where(one => rate.Counts(one.Case));
+    public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
+        Cases.Where(one => rate.IsOfExposed ? Rule.Exposes(one.Case) : rate.Counts(one.Case));
 
     public RateCount Count(RatePerCase rate)
     {

@@ -57,6 +57,9 @@ public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int P
 
     /// <summary>The inputs of the runs. Without them, no rate is reported as zero by construction.</summary>
     public IReadOnlyList<RunSpec> Plans { get; init; } = [];
+
+    /// <summary>What the formula for an exposed start's risk needs; null where that formula does not hold.</summary>
+    internal RealChange? Change { get; init; }
 }
 
 /// <summary>How often nodes diverged under one strategy, grid cell or parameter set.</summary>
@@ -93,6 +96,9 @@ public sealed record DivergenceArm
 
     /// <summary>The divergence rates of each role in the network.</summary>
     public required IReadOnlyList<RoleDivergence> Roles { get; init; }
+
+    /// <summary>Null without execution nodes, or without a counted run.</summary>
+    internal ArmExposure? Exposure { get; init; }
 
     /// <summary>Runs in which any node diverged in the observation window.</summary>
     public required Frequency RunsWithDivergence { get; init; }
@@ -208,6 +214,9 @@ public sealed record DivergenceArm
     /// <summary>A role's rates; null if the network lacks the role.</summary>
     public RoleDivergence? Of(Role role) => Roles.FirstOrDefault(one => one.Role == role);
 
+    /// <summary>The rate of some cases; null if there were none.</summary>
+    internal KindRate? Of(RatePerCase rate) => rate.IsOfExposed ? Exposure?.Risk : Of(rate.Role)?.Of(rate);
+
     internal static DivergenceArm Of(
         ArmRuns arm, DivergenceWindow window, (Role Role, int Nodes)[] roles, IReadOnlySet<Role> needFirstStarts)
     {
@@ -215,9 +224,12 @@ public sealed record DivergenceArm
         WindowedCase[][] cases = [.. runs.Select(run => WindowedCase.Of(run, window)
             .Where(one => one.Case.Kind != CaseKind.FirstStart || needFirstStarts.Contains(one.Case.Role)).ToArray())];
         RunHalt?[] halts = [.. runs.Select(run => RunHalt.Of(run, window))];
-        CountedRun[] counted = [.. runs.Select((run, i) => CountedRun.Of(run, cases[i], window))];
+        ExposureRule rule = arm.Plans is [var plan, ..] ? ExposureRule.Of(plan) : ExposureRule.Unknown;
+        CountedRun[] counted = [.. runs.Select((run, i) => CountedRun.Of(run, cases[i], window, rule))];
         bool[] halted = [.. counted.Select(run => run.IsCutShort)];
         IReadOnlyList<RunSpec> plans = runs.All(WindowValues.TookEffect) ? arm.Plans : [];
+        RoleDivergence[] byRole =
+            [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, halted, window, plans))];
         return new DivergenceArm
         {
             Name = arm.Name,
@@ -229,7 +241,9 @@ public sealed record DivergenceArm
             Drawback = arm.Drawback,
             Cases = [.. cases.SelectMany(run => run)],
             Counted = counted,
-            Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, halted, window, plans))],
+            Roles = byRole,
+            Exposure = ArmExposure.Of(arm, runs, counted, Array.Find(byRole, one => one.Role is Role.Execution),
+                window),
             RunsWithDivergence = Frequency.OfRuns(counted.Select(run => run.HasDiverged), halted),
             Halts = [.. halts.OfType<RunHalt>()],
             RunsHalted = Frequency.OfRuns(counted.Select(run => run.IsHalted)),

@@ -11,6 +11,7 @@ namespace FlowSim.Analysis.Comparison;
 internal static class HaltCensoring
 {
     private static readonly Dictionary<string, MetricDefinition> OfWindow = WindowMetrics.All
+        .Concat(ExposureMetrics.Counts)
         .Where(metric => metric != WindowMetrics.Halted && metric != WindowMetrics.HaltRisk)
         .Where(metric => metric != WindowMetrics.MissedEpoch)
         .Where(metric => metric.Criterion.Good is not Good.Neither)
@@ -41,7 +42,10 @@ internal static class HaltCensoring
         Bound BoundOf(MetricValue value) => !OfWindow.TryGetValue(value.Name, out MetricDefinition? metric)
             ? isHaltedAtEnd ? OfRun.GetValueOrDefault(value.Name, Bound.None) : Bound.None
             : run.RuledOut?.Contains(value.Name, StringComparer.Ordinal) is true
-                || (metric.Unit is "share" && value.Value >= 1) ? Bound.None : Bound.AtLeast;
+                || (metric.Unit is "share" && value.Value >= 1)
+                || (metric == ExposureMetrics.Diverged && value.Value >= run.Extent?.ExecutionNodes)
+                ? Bound.None
+                : Bound.AtLeast;
     }
 
     /// <summary>
@@ -57,6 +61,7 @@ internal static class HaltCensoring
             _ when known == WindowMetrics.Downtime => null,
             _ when known == WindowMetrics.Actions => value.Value + run.Extent?.Nodes,
             _ when known == WindowMetrics.FinalizationStall => LivenessValues.WorstStall(run),
+            _ when ExposureMetrics.IsCount(metric) => run.Extent?.ExecutionNodes,
             { Unit: "s" } => run.Extent?.Seconds,
             _ => run.Extent?.Nodes,
         };

@@ -359,7 +359,8 @@ public sealed record Study(
         return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
             runs.Select(run => run.Key.Seed).Distinct().Count(),
             [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)
-                .Where(metric => !RateMetrics.Has(metric.Name) || runs[0].Counts?.ContainsKey(metric.Name) is true)
+                .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name)
+                    || runs[0].Counts?.ContainsKey(metric.Name) is true)
                 .Select(metric => new MetricComparison(metric, [.. sets.Select(set => SetFigure.Of(set, metric))]))]);
     }
 }

@@ -1,44 +1,12 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Measures and estimates the <see cref="RateMetrics"/>.</summary>
+/// <summary>Estimates the <see cref="RateMetrics"/>.</summary>
 internal static class RatioOfSums
 {
-    /// <summary>Adds some rates to a run that has its window metrics. Without a case, a run's own rate is 0, and has
-    /// no weight in its set's rate.</summary>
-    public static Measurement Measured(
-        Measurement run, RunSpec plan, DivergenceWindow window, IReadOnlyList<MetricDefinition> metrics)
-    {
-        if (metrics.Count == 0) return run;
-        var counts = metrics.ToDictionary(metric => metric.Name, _ => default(RateCount), StringComparer.Ordinal);
-        if (run is { Divergence: null } or { ForkedSince: not null }) return run with { Counts = counts };
-        var counted = CountedRun.Of(run, [.. WindowedCase.Of(run, window)], window);
-        string[] ruledOut = [.. metrics.Select(metric => metric.Name).Where(IsRuledOut)];
-        foreach (MetricDefinition metric in metrics) counts[metric.Name] = counted.Count(metric, plan);
-        return run with
-        {
-            Values = [.. run.Values, .. metrics.Select(metric => new MetricValue(metric.Name,
-                (double)counts[metric.Name].Events / Math.Max(1, counts[metric.Name].Total)))],
-            Counts = counts,
-            RuledOut = [.. run.RuledOut!, .. ruledOut],
-        };
-
-        bool IsRuledOut(string metric) => RateMetrics.Find(metric) is { } rate
-            ? counted.CasesOf(rate).GroupBy(one => one.Case.Kind)
-                .Where(kind => kind.Any(one => one.Outcome is not CaseOutcome.OutsideWindow))
-                .All(kind => HasReason(rate.Role, kind.Key, rate.Group, kind))
-            : RateMetrics.RoleOfShare(metric) is { } role
-                && HasReason(role, null, null, counted.Cases.Where(one => one.Case.Role == role));
-
-        bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases) =>
-            KindRate.Confirmed(StructuralZeros.Of(WindowValues.TookEffect(run) ? [plan] : [], role, kind, group), cases)
-                is not null;
-    }
-
     /// <summary>Whether a run's own rate is only a lower bound.</summary>
     public static bool IsCensored(Measurement run, string metric) =>
         run.Counts?.GetValueOrDefault(metric).Censored > 0 && !IsZero(run, metric);

@@ -86,6 +86,8 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
         if (RateMetrics.Has(metric.Name)) return RatioOfSums.Of(set.Runs, metric.Name);
         IReadOnlyList<Bounded> runs = set.Values(metric.Name);
         double ceiling = set.Ceiling(metric);
+        if (ExposureMetrics.IsCount(metric.Name) && set.ExecutionNodes is { } nodes)
+            return UpgradeCounts.Mean(runs, metric, nodes, isZero: ceiling == 0);
         Estimate? observed = Of([.. runs.Select(one => one.Value)]);
         int censored = runs.Count(run => run.Bound is not Bound.None);
         if (censored == 0) return observed;
@@ -218,8 +220,12 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
             [.. Values(metric.Name).Select(one => one.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
         : Values(metric.Name).Select(one => one.Value).Append(LeastCeiling(metric)).Max();
 
+    /// <summary>The number of execution nodes; null if it is not stored.</summary>
+    internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
+
     private double LeastCeiling(MetricDefinition metric)
     {
+        if (ExposureMetrics.IsCount(metric.Name)) return ExecutionNodes ?? 1;
         if (metric == WindowMetrics.Paused) return Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds;
         if (metric != WindowMetrics.FinalizationStall) return 1;
         return Runs.Max(LivenessValues.WorstStall) ?? UsualPauseSeconds;

@@ -54,7 +54,8 @@ public static class WindowValues
             Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)],
             RuledOut = ruledOut,
             Risk = risk,
-            Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count),
+            Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count,
+                plan.Nodes.Count(node => node.Role == Role.Execution)),
             PlannedPause = plan.Upgrade?.Operators is { } operators
                 ? Math.Max(Layer.Tolerance.TotalSeconds,
                     MedianSeconds(operators.SwapDelay) + MedianSeconds(operators.DowntimeOf(Role.Execution)))

@@ -33,7 +33,11 @@ public static class MetricCatalogue
 
     /// <summary>The metrics that a scenario can name: per-run metrics, <see cref="WindowMetrics"/> and rates.
     /// </summary>
-    public static readonly IReadOnlyList<MetricDefinition> Known = [.. All, .. WindowMetrics.All, .. RateMetrics.All];
+    public static readonly IReadOnlyList<MetricDefinition> Known =
+        [.. All, .. WindowMetrics.All, .. RateMetrics.All, .. ExposureMetrics.Counts];
+
+    /// <summary>Whether runs have a metric only if their scenario names it.</summary>
+    internal static bool IsOnRequest(string metric) => RateMetrics.Has(metric) || ExposureMetrics.IsCount(metric);
 
     /// <summary>The metrics that release 0.4.0 lacks. A new metric goes at the end, so that it changes neither the
     /// positions of released columns nor the p-values of released metrics.</summary>
@@ -48,7 +52,7 @@ public static class MetricCatalogue
     /// <summary>How many releases after 0.4.0 a metric was added: 0, 1 for 0.5.0, or 2.</summary>
     internal static int ReleasesAfter040(MetricDefinition metric) =>
         metric == HealthObserver.Symptoms || metric == WindowMetrics.HaltOrIncorrectSeal
-            || RateMetrics.Has(metric.Name) || WindowMetrics.OfLiveness.Contains(metric)
+            || IsOnRequest(metric.Name) || WindowMetrics.OfLiveness.Contains(metric)
             || ProcedureObserver.Kind.Metrics.Contains(metric) ? 2
         : After040.Count(one => one == metric);
 

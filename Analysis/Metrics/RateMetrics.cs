@@ -15,7 +15,14 @@ internal sealed record RatePerCase(
     /// <summary>The heading of its cases in all-runs.csv.</summary>
     public string Cases => Slug($"{RateMetrics.NameOf(Role)} {Column} {Group?.Label}");
 
-    public MetricDefinition Metric { get; } = WindowMetrics.Share(
+    /// <summary>Whether it counts only the exposed starts among its cases.</summary>
+    public bool IsOfExposed { get; init; }
+
+    /// <summary>Whether it pools harmless cases that recur with risky ones, so that a longer window lowers it.
+    /// </summary>
+    public bool DependsOnWindow => !IsOfExposed && Group is null && Kinds.Any(kind => kind.Traits().Recurs);
+
+    public MetricDefinition Metric { get; init; } = WindowMetrics.Share(
         Slug($"{(Role is Role.Execution ? "" : RateMetrics.NameOf(Role))} diverged per {Noun} {Group?.Label}"),
         $"divergence {HeadingOf(Noun, Role, Group)}",
         $"The share of the {RateMetrics.NameOf(Role)} nodes' {Named(Kinds)} cases{Among(Group)} in which the node "
@@ -46,7 +53,16 @@ internal static class RateMetrics
 
     public static readonly RatePerCase Outdated = new("outdated node", "outdated", [CaseKind.OldVersion]);
 
-    /// <summary>The rates that have a column in the answer.</summary>
+    public static readonly RatePerCase ExposedStart =
+        new("exposed start", "exposed-starts", [.. Enum.GetValues<CaseKind>().Where(kind => kind.Traits().IsStart)])
+        {
+            IsOfExposed = true,
+            Metric = WindowMetrics.Share("diverged-per-exposed-start", "risk per exposed start",
+                "The share of the execution nodes' exposed starts in which the node diverged. Under a cold bug, every "
+                + "start of the faulty image is exposed. It is not measured under `rolling`, or with another bug."),
+        };
+
+    /// <summary>The rates that all-runs.csv always has the counts of.</summary>
     public static readonly IReadOnlyList<RatePerCase> Main = [Rejoin, Upgrade, Outdated];
 
     /// <summary>The execution nodes' rates, whatever their image and state.</summary>
@@ -90,12 +106,13 @@ internal static class RateMetrics
     public static readonly IReadOnlyList<MetricDefinition> Listed =
         [.. PerCase.Select(rate => rate.Metric), DivergedRun, FallbackRun, .. OfNodes.Select(one => one.Metric)];
 
-    public static readonly IReadOnlyList<MetricDefinition> All = [.. OfCases.Select(rate => rate.Metric).Union(Listed)];
+    public static readonly IReadOnlyList<MetricDefinition> All =
+        [.. OfCases.Select(rate => rate.Metric).Union(Listed), ExposedStart.Metric];
 
     private static readonly HashSet<string> Names = new(All.Select(metric => metric.Name), StringComparer.Ordinal);
 
     private static readonly Dictionary<string, RatePerCase> ByName =
-        OfCases.ToDictionary(rate => rate.Metric.Name, StringComparer.Ordinal);
+        OfCases.Append(ExposedStart).ToDictionary(rate => rate.Metric.Name, StringComparer.Ordinal);
 
     public static bool Has(string metric) => Names.Contains(metric);
 

@@ -105,7 +105,7 @@ public static class WindowMetrics
     internal static MetricDefinition Share(string name, string label, string meaning) =>
         Of(name, "share", label, meaning, Absolute(Good.Lower, ShareMargin, OneInHundred));
 
-    private static MetricDefinition Of(string name, string unit, string label, string meaning, Criterion criterion) =>
+    internal static MetricDefinition Of(string name, string unit, string label, string meaning, Criterion criterion) =>
         new(name, unit, meaning, criterion, Unfinished.Nothing, unit is "share" ? 3 : 1)
         { IsOfWindow = true, IsOccasional = true, Label = label, Needs = Requirement.Upgrade };
 }

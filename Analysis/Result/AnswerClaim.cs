@@ -28,6 +28,10 @@ internal enum Topic : byte
     Estimates,
 
     Divergence,
+
+    /// <summary>What exposes execution nodes to a divergence, and the risk if they are.</summary>
+    Exposure,
+
     Expectations,
 
     /// <summary>How many runs had a random node outage.</summary>

@@ -101,6 +101,30 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     private int Sign => IsHigherBetter switch { null => 0, true => 1, false => -1 };
 
+    /// <summary>This comparison in a metric that is a multiple of its own, such as a count for a share.</summary>
+    internal Contrast Times(int factor, Measures.MetricDefinition metric)
+    {
+        return this with
+        {
+            Metric = metric.Name,
+            Unit = metric.Unit,
+            SetValue = factor * SetValue,
+            ReferenceValue = factor * ReferenceValue,
+            Difference = Scaled(Difference),
+            MeanDifference = factor * MeanDifference,
+            Margin = factor * Margin,
+            Compared = (Scaled(Compared.Set), Scaled(Compared.Reference)),
+        };
+
+        IntervalEstimate? Scaled(IntervalEstimate? one) => one is null ? null : one with
+        {
+            Statistic = Statistic.Mean,
+            Value = factor * one.Value,
+            Low = factor * one.Low,
+            High = factor * one.High,
+        };
+    }
+
     /// <summary>This comparison with set and reference swapped.</summary>
     internal Contrast Reversed => this with
     {

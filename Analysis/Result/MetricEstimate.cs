@@ -142,6 +142,11 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
             ? share with { Censoring = frequency.Censored > 0 ? Bound.AtLeast : Bound.None }
             : null)
         { Censored = frequency.Censored };
+
+    /// <summary>A rate of cases as reports print it; null for none.</summary>
+    internal static RateResult? Of(KindRate? rate) => rate is null ? null
+        : new(rate.Diverged.Events, rate.Diverged.Total, IntervalEstimate.OfShare(RatioOfSums.Of(rate)))
+        { Censored = rate.Censored };
 }
 
 /// <summary>How a set relates to a limit.</summary>

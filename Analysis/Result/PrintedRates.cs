@@ -20,14 +20,12 @@ internal static class PrintedRates
         return result.Divergence is { Arms: var arms } ? ByName.Find(arms, (scenario, set)).FirstOrDefault() : null;
     }
 
-    /// <summary>The estimate of one of the <see cref="RateMetrics"/>; null if nothing was counted.</summary>
+    /// <summary>The estimate of a metric that runs have only on request; null if nothing was counted.</summary>
     public static MetricEstimate? Find(ScenarioResult result, string metric, string set, string? condition)
     {
-        if (!RateMetrics.Has(metric) || ArmOf(result, set, condition) is not { } arm) return null;
+        if (!MetricCatalogue.IsOnRequest(metric) || ArmOf(result, set, condition) is not { } arm) return null;
         MetricDefinition known = MetricCatalogue.Named(metric);
-        IntervalEstimate? estimate = IntervalEstimate.OfShare(RateMetrics.Find(metric) is { } rate
-            ? RatioOfSums.Of(arm.Of(rate.Role)?.Of(rate))
-            : ShareOf(arm, metric));
+        var estimate = IntervalEstimate.Of(EstimateOf(arm, known), known);
         return estimate is null ? null
             : new MetricEstimate(metric, known.Unit, set, condition ?? result.Conditions[0], estimate);
     }
@@ -36,12 +34,7 @@ internal static class PrintedRates
     public static Frequency? CountOf(DivergenceArm arm, string metric)
     {
         if (RateMetrics.Find(metric) is { } rate)
-        {
-            return arm.Of(rate.Role)?.Of(rate) is { } cases
-                ? cases.Diverged with { Censored = cases.Censored }
-                : null;
-        }
-
+            return arm.Of(rate) is { } cases ? cases.Diverged with { Censored = cases.Censored } : null;
         if (RateMetrics.RoleOfShare(metric) is { } role) return arm.Of(role)?.Nodes;
         (MetricDefinition Metric, Frequency? Count)[] shares =
         [
@@ -51,6 +44,13 @@ internal static class PrintedRates
             (RateMetrics.FallbackRun, arm.RunsInFallback),
         ];
         return Array.Find(shares, one => one.Metric.Name.Equals(metric, StringComparison.Ordinal)).Count;
+    }
+
+    private static Estimate? EstimateOf(DivergenceArm arm, MetricDefinition metric)
+    {
+        if (metric == ExposureMetrics.Diverged) return arm.Exposure?.Diverged;
+        if (metric == ExposureMetrics.Starts) return arm.Exposure?.Starts;
+        return RateMetrics.Find(metric.Name) is { } rate ? RatioOfSums.Of(arm.Of(rate)) : ShareOf(arm, metric.Name);
     }
 
     private static Estimate? ShareOf(DivergenceArm arm, string metric) => CountOf(arm, metric) is not { } count ? null

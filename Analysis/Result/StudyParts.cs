@@ -69,6 +69,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
                 Drawback = arm.Drawback,
                 Recovery = RecoveryResult.Of(arm.Recovery),
                 Impact = ImpactResult.Of(arm.Impact),
+                Exposure = ExposureResult.Of(arm.Exposure),
             }),
         ])
     { LastHeight = result.Window.LastHeight };
@@ -124,6 +125,10 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 
     /// <summary>The outcome of the operators' recoveries; null without a recovery runbook.</summary>
     public RecoveryResult? Recovery { get; init; }
+
+    /// <summary>The diverged execution nodes per upgrade, with exposure and risk; null without such nodes.</summary>
+    [System.Text.Json.Serialization.JsonInclude]
+    internal ExposureResult? Exposure { get; init; }
 }
 
 /// <summary>The divergence rates of one node role.</summary>
@@ -151,11 +156,7 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
     {
         Stuck = role.Stuck is { } stuck ? RateResult.Of(stuck) : null,
         ByConstruction = role.ByConstruction,
-        PerRejoin = role.Rejoins is { } rejoins
-            ? new RateResult(rejoins.Diverged.Events, rejoins.Diverged.Total,
-                IntervalEstimate.OfShare(RatioOfSums.Of(rejoins)))
-            { Censored = rejoins.Censored }
-            : null,
+        PerRejoin = RateResult.Of(role.Rejoins),
     };
 }
 

@@ -27,7 +27,7 @@ internal static class FilesPage
             seconds and in shares from 0 to 1. A column that is empty in every row is left out, so select columns by
             name. Under time compression, factors and `finalization-stall` are real times, and the other metrics are
             simulated ones.
-            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.Last]);
+            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.Last, .. AllRunsCsv.OfExposure]);
         page.Line("These columns depend on the scenario:");
         page.Table(["columns", "meaning"],
         [
@@ -49,7 +49,8 @@ internal static class FilesPage
         ]);
         Write(EstimatesCsv.File, "One row per set, condition and metric, with the confidence interval that reports "
             + "print. It has the answer's metrics, the share of runs with each symptom, the execution nodes' "
-            + "[divergence rates](../divergence.md#cases), and every other rate that has a divergence. "
+            + "[exposure and risk](../divergence.md#exposure-and-risk) and [rates](../divergence.md#cases), and every "
+            + "other rate that has a divergence. "
             + "The factors follow `set`, as in `all-runs.csv`.",
             [.. EstimatesCsv.First, .. EstimatesCsv.Last]);
         Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "

@@ -259,6 +259,8 @@ internal static class MetricsPage
         ("Recovery", [.. RecoveryMetrics.All, ScriptedRecoveries.Count]),
         ("Halt risk", CriticalChunks.Kind.Metrics),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
+        ("Exposure and risk: in every answer on an upgrade, and compared if the scenario names them",
+            ExposureMetrics.All),
         ("Divergence rates: pooled over runs, and compared if the scenario names them", RateMetrics.Listed),
     ];
 

@@ -30,6 +30,7 @@ internal static class TopicCatalogue
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
+            ExposureText.Of(result),
             new(Topic.Expectations) { Details = ExpectationText.Tally(result) },
             OutageText.Of(result),
             ModelText.Of(result),

@@ -111,6 +111,15 @@ internal static class AllRunsCsv
         new("digest", "The hash of the run's trace: equal digests mean equal runs.", row => row.Run?.Digest),
     ];
 
+    /// <summary>The columns after those, in a scenario with a risk per exposed start.</summary>
+    public static readonly IReadOnlyList<Column<RunRow>> OfExposure =
+    [
+        new(ExposureMetrics.Risk.Cases, "The execution nodes' [exposed starts](../divergence.md#exposure-and-risk); "
+            + "empty where they have no meaning.", row => Exposed(row)?.Total),
+        new($"{ExposureMetrics.Risk.Cases}-diverged", "Those that diverged.", row => Exposed(row)?.Events),
+        new($"{ExposureMetrics.Risk.Cases}-censored", "Those that still might have.", row => Exposed(row)?.Censored),
+    ];
+
     private const string Assumed = "assumed";
 
     public static void Write(TextWriter text, IReadOnlyList<RunRow> rows)
@@ -121,7 +130,8 @@ internal static class AllRunsCsv
         Column<RunRow>[] rest =
         [
             .. OfRun.Where(IsUsed).Concat(Counts(rows, swept)).Concat(SymptomsOf(rows)).Concat(Metrics(rows))
-                .Concat(Last).DistinctBy(column => column.Name, StringComparer.Ordinal),
+                .Concat(Last).Concat(OfExposure.Where(IsUsed))
+                .DistinctBy(column => column.Name, StringComparer.Ordinal),
         ];
         CsvFormat.Write(text,
             [.. first, .. FactorColumns.Of(rows, row => row.Factors, [.. first.Concat(rest).Select(one => one.Name)]),
@@ -129,6 +139,9 @@ internal static class AllRunsCsv
 
         bool IsUsed(Column<RunRow> column) => rows.Any(row => column.Text(row).Length > 0);
     }
+
+    private static RateCount? Exposed(RunRow row) =>
+        row.Counted is { Rule.HasRiskPerStart: true } run ? run.Count(ExposureMetrics.Risk) : null;
 
     private static string? Flag(bool? isSo) => isSo switch { true => "1", false => "0", null => null };
 

@@ -62,17 +62,10 @@ internal static class EstimatesCsv
     {
         ILookup<string, MetricEstimate> named = result.Estimates.ToLookup(one => one.Metric, StringComparer.Ordinal);
         IEnumerable<MetricEstimate?> rates =
-            from metric in RateMetrics.All
-            where !named.Contains(metric.Name) && IsWorthRows(result, metric)
-            from condition in result.Conditions
-            from set in result.Sets
-            select result.Find(metric.Name, set, condition);
+            Unnamed(RateMetrics.All.Except(ExposureMetrics.All).Where(metric => IsWorthRows(result, metric)));
         return
         [
-            .. from one in result.Estimates.Concat(rates)
-               where one?.Estimate is not null
-               let arm = PrintedRates.ArmOf(result, one.Set, one.Condition)
-               select new Row(result, one, arm is null ? null : PrintedRates.CountOf(arm, one.Metric)),
+            .. Rows(result.Estimates.Concat(rates)),
             .. from kind in result.Samples.SelectMany(one => one.Symptoms).Select(one => one.Kind).Distinct().Order()
                from sample in result.Samples
                let condition = sample.Scope.Condition ?? result.Conditions[0]
@@ -83,7 +76,21 @@ internal static class EstimatesCsv
                select new Row(result, new MetricEstimate($"symptom-{DivergenceText.NameOf(kind)}", "share",
                    sample.Scope.Set!, condition, IntervalEstimate.OfShare(count.Rate)), count)
                { IsSymptom = true },
+            .. Rows(Unnamed(ExposureMetrics.All)),
         ];
+
+        IEnumerable<MetricEstimate?> Unnamed(IEnumerable<MetricDefinition> metrics) =>
+            from metric in metrics
+            where !named.Contains(metric.Name)
+            from condition in result.Conditions
+            from set in result.Sets
+            select result.Find(metric.Name, set, condition);
+
+        IEnumerable<Row> Rows(IEnumerable<MetricEstimate?> estimates) =>
+            from one in estimates
+            where one?.Estimate is not null
+            let arm = PrintedRates.ArmOf(result, one.Set, one.Condition)
+            select new Row(result, one, arm is null ? null : PrintedRates.CountOf(arm, one.Metric));
     }
 
     internal sealed record Row(ScenarioResult Result, MetricEstimate Of, Frequency? Count)

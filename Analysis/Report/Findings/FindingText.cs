@@ -15,6 +15,11 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
+    /// <summary>Whether one arm has the finding about equally often under each of several conditions.</summary>
+    private bool IsOfOneSetThroughout => result is { Arms.Count: > 0, Conditions.Count: > 1, RareCause: null }
+        && all.Count == result.Conditions.Count && all.All(one => Same(one.Scope.Set, all[0].Scope.Set))
+        && all.Max(one => one.Evidence.Runs) - all.Min(one => one.Evidence.Runs) <= 1;
+
     public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
 
     /// <summary>
@@ -27,7 +32,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public string Places()
     {
         bool isShared = all.Select(one => one.Detail).Distinct(StringComparer.Ordinal).Count() == 1;
-        if (!isShort || all.Count < MostNamed || all.DistinctBy(one => one.Scope).Count() < all.Count)
+        bool isFew = all.Count < MostNamed && !(isShared && IsOfOneSetThroughout);
+        if (!isShort || isFew || all.DistinctBy(one => one.Scope).Count() < all.Count)
         {
             Occurrence[] named = [.. all.Take(isShort ? MostNamed : all.Count)];
             return Joined(named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))
@@ -44,6 +50,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
                 + Invariant($" and in {all.Count - 1} more sets or strata") + When();
         }
 
+        // A number of nodes or blocks holds for each occurrence, and not for their sum.
+        if (isShared && worst.Detail is [>= '0' and <= '9', ..]) return Pooled() + When();
         return Pooled() + When() + Parenthesized(isShared || worst.Detail is null ? worst.Detail
             : $"{(NameOf(result, worst) + Where(result, worst.Scope)).TrimStart()}: {worst.Detail}");
     }

@@ -178,6 +178,8 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {
+        shown = ExposureFigures.Shown(result, shown);
+        if (change is not null) change = ExposureFigures.Shown(result, change);
         string called = MetricCatalogue.Named(shown).Called;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
@@ -213,9 +215,10 @@ internal sealed class ArmOverview(ScenarioResult result)
             .. from shown in metrics
                let contrasts = result.Estimates.Where(one => one.Metric.Equals(shown, StringComparison.Ordinal))
                    .Select(one => one.VersusBaseline).OfType<Contrast>().Where(one => one.Difference is not null)
-                   .ToArray()
+                   .Select(one => ExposureFigures.Shown(result, one)).ToArray()
                where contrasts.Length > 0
-               select new Facet("", new Digits(shown, []).DifferenceAxis, [.. contrasts.Select(Row)])
+               let axis = new Digits(contrasts[0].Metric, []).DifferenceAxis + PeriodText.Over(result, shown)
+               select new Facet("", axis, [.. contrasts.Select(Row)])
                { IsDifference = true },
         ]);
 

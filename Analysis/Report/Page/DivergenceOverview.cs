@@ -35,7 +35,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             (arm.RunsWithDivergence.Events + arm.RunsHalted.Events > 0, AtWorst(RoleOf(arm).Nodes), arm.Halts.Count))];
         KeyNumber[] arms = ranked.Length <= Overview.MostNumbers ? [.. Measured.Select(arm => Number(arm, ""))]
             : [Number(ranked[0], "Fewest, "), Number(ranked[^1], "Most, ")];
-        foreach (KeyNumber number in arms) yield return number;
+        foreach (KeyNumber number in arms.Concat(ExposureNumbers())) yield return number;
         if (result.Arms is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
         {
             yield return new KeyNumber(result.Compression is null ? "Time to detection" : "Simulated time to detection",
@@ -53,14 +53,16 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         RoleDivergence role = RoleOf(arm);
         bool isLone = result.Arms.Count == 1;
-        (string least, string what) = (role.Nodes.Censored > 0 ? "≥ " : "", $"{NodesOf(role.Role)} that diverged");
-        int unharmed = UpgradeFindings.Unharmed(arm);
-        return new KeyNumber(isLone ? what : which + Qualified(arm), isLone ? null : what, least + Counts(role.Nodes),
-            (unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules · " : "")
-                + (Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}"), startsWithName: !isLone)
+        string what = $"{NodesOf(role.Role)} that diverged{Per(result, [arm])}";
+        string value = (role.Nodes.Censored > 0 ? "≥ " : "") + PerUpgrade(arm, role);
+        int unharmed = UpgradeFindings.Unharmed(arm), nodes = role.Nodes.Total / arm.Runs;
+        string basis = HasRates && role.Nodes.Shown is { } share
+            ? Interval(nodes * share.Low, nodes * share.High)
+            : $"in {Count(arm.Runs, "run")}";
+        return new KeyNumber(isLone ? what : which + Qualified(arm), isLone ? null : what, value,
+            (unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules · " : "") + basis, startsWithName: !isLone)
         {
             Set = arm.Set,
-            Change = HasRates && role.Nodes.Rate is { } rate ? $"{least}{DivergenceTable.Percent(rate.Value)}%" : "",
             Tone = (role.Nodes.Events, unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated) switch
             {
                 ( > 0, _) => Tone.Bad,
@@ -69,6 +71,26 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             },
         };
     }
+
+    /// <summary>The exposure and the risk of a single arm with several runs.</summary>
+    private IEnumerable<KeyNumber> ExposureNumbers()
+    {
+        if (result.Arms is not [{ Runs: > 1, Exposure: { HasRisk: true, IsZero: false } own }]) yield break;
+        if (own is { IsSplit: true, Starts: { } starts })
+        {
+            yield return new KeyNumber(ExposureTable.StartsHeading + PeriodText.Over(result, result.Arms), null,
+                (starts.Bound is Bound.None ? "" : "≥ ") + ExposureFigures.Number(starts.Value),
+                HasRates ? Interval(starts.Low, starts.High) : "");
+        }
+
+        if (own.Risk is not { Diverged: var risk, Censored: var censored }) yield break;
+        yield return new KeyNumber(ExposureTable.RiskHeading, null,
+            $"{(censored > 0 ? "≥ " : "")}{DivergenceTable.Percent(risk.Rate!.Value)}%",
+            Interval(risk) ?? Counts(risk));
+    }
+
+    private static string Interval(double low, double high) =>
+        $"95% CI {ExposureFigures.Number(low)} to {ExposureFigures.Number(high)}";
 
     /// <summary>
     /// The key numbers on performance after the rollout, for the arm that the report's conclusion names.
@@ -98,7 +120,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         bool isByArm = result.Arms.Count > MostColumns;
         string nodes = Digits.Capitalized(NodesOf(result.MainRole));
-        string level = HasRates ? " (95% CI)" : "";
+        string level = $" in a window of {PeriodText.Length(result.Window)}{(HasRates ? " (95% CI)" : "")}";
         Facet[] facets = !isByArm ? [.. result.Arms.Select((arm, i) => new Facet(
             result.Arms.Count > 1 ? Qualified(arm) : "", RateAxis, [.. Rows(arm, i)]))]
             :
@@ -114,7 +136,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
     /// <summary>A compact chart: each arm's diverged nodes.</summary>
     public Intervals Summary() =>
-        OfRates($"Diverged {NodesOf(result.MainRole)}{(HasRates ? ", 95% CI" : "")}", [ByArm("", Nodes)]);
+        OfRates($"Diverged {NodesOf(result.MainRole)}{PeriodText.Over(result, result.Arms)}"
+            + (HasRates ? ", 95% CI" : ""), [ByArm("", Nodes)]);
 
     private Intervals OfRates(string title, Facet[] facets)
     {

@@ -112,6 +112,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             own = new ArmOverview(result).About(subject, own, judged);
         // Each of these has a tab, unless the overview shows it already.
         Panel?[] others = [rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
+        own = own.WithRisk(result);
         own = own with { More = [.. own.More.Concat(others.OfType<Panel>()).Except(own.Charts)] };
         return new SymptomOverview(result, leading ?? result.Sets).AddedTo(own.WithHaltRisk(result), result.Sets);
     }
@@ -122,6 +123,17 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         {
             More = [.. charts.OfType<Panel>().Skip(MostCharts)],
         };
+
+    /// <summary>Adds the chart of the risk per exposed start: beside the first chart if the answer is about divergence,
+    /// and otherwise in a tab.</summary>
+    private Overview WithRisk(ScenarioResult result)
+    {
+        if (result.RareCause is not null || RiskChart.Of(result.Divergence) is not { } risk) return this;
+        bool isShown = ResultText.AsksForDivergence(result) && ExposureText.IsAsked(result) && result.Runs > 1;
+        return isShown && Charts.Count > 0
+            ? this with { Charts = [Charts[0], risk], More = [.. Charts.Skip(1), .. More] }
+            : this with { More = [.. More, risk] };
+    }
 
     /// <summary>The overview of an upgrade. If no node could diverge, it shows what was measured instead.</summary>
     private static Overview Upgrade(ScenarioResult result, DivergenceOverview rates, SetOverview sets) => result switch

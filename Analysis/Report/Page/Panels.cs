@@ -22,6 +22,7 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(Margins))]
 [JsonDerivedType(typeof(Mechanisms))]
 [JsonDerivedType(typeof(Overlay))]
+[JsonDerivedType(typeof(RiskChart))]
 [JsonDerivedType(typeof(SeedPools))]
 [JsonDerivedType(typeof(Settings))]
 [JsonDerivedType(typeof(Sliders))]

@@ -1,13 +1,21 @@
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the period that a latency covers if a fault ends within it. A longer run would dilute the fault.
-/// </summary>
+/// <summary>Names the period that a value covers, if it depends on that: a latency under a fault that ends, a rate that
+/// pools harmless rejoins, or the harm of an exposure that never ends.</summary>
 internal static partial class PeriodText
 {
+    private static readonly string[] Growing =
+    [
+        WindowMetrics.Diverged.Name, WindowMetrics.Verifiers.Name, RateMetrics.DivergedRun.Name,
+        RateMetrics.Upgrade.Metric.Name, RateMetrics.Outdated.Metric.Name,
+    ];
+
     /// <summary>The periods behind a metric; none unless it is a latency.</summary>
     /// <param name="condition">Null for all conditions.</param>
     public static FaultPeriod[] Of(ScenarioResult result, string metric, string? condition = null) =>
@@ -16,8 +24,23 @@ internal static partial class PeriodText
             : [];
 
     /// <summary>For instance <c> over 380 s</c>; empty without a period.</summary>
-    public static string Over(ScenarioResult result, string metric, string? condition = null) =>
-        Of(result, metric, condition) is [_, ..] some ? $" over {Length(some)}" : "";
+    public static string Over(ScenarioResult result, string metric, string? condition = null)
+    {
+        if (Of(result, metric, condition) is [_, ..] some) return $" over {Length(some)}";
+        if (result.Divergence is not { } rates) return "";
+        if (RateMetrics.Find(metric) is { DependsOnWindow: true }) return $" in a window of {Length(rates.Window)}";
+        if (!CountsDivergedNodes(metric)) return "";
+        return Over(rates, condition is null ? rates.Arms
+            : result.Sets.Select(set => PrintedRates.ArmOf(result, set, condition)));
+    }
+
+    /// <summary>The period behind some arms' diverged nodes; empty unless a longer one would give more.</summary>
+    public static string Over(DivergenceResult rates, IEnumerable<DivergenceArm?> arms) =>
+        arms.Any(arm => arm?.Exposure is { GrowsWithWindow: true }) ? $" over {Length(rates.Window)}" : "";
+
+    /// <summary>The real length of a divergence window.</summary>
+    public static string Length(DivergenceWindow window) =>
+        HaltFindings.Length((window.Until - window.From).TotalSeconds);
 
     /// <summary>The runs' length, such as <c>380 s</c> or <c>380 to 440 s</c>.</summary>
     public static string Length(FaultPeriod[] periods) =>
@@ -30,6 +53,9 @@ internal static partial class PeriodText
         metrics.SelectMany(metric => Of(result, metric, condition)).Distinct().Select(one =>
             $"Latencies{Digits.Under(one.Condition, result)} cover runs of {Length([one])}, with a fault from "
             + $"{Range(one.FromSeconds, one.UntilSeconds)}; longer runs would dilute it.");
+
+    private static bool CountsDivergedNodes(string metric) => ExposureMetrics.IsCount(metric)
+        || RateMetrics.RoleOfShare(metric) is not null || Growing.Contains(metric, StringComparer.Ordinal);
 
     private static string Range(double from, double until) =>
         Math.Round(from) == Math.Round(until) ? Invariant($"{until:0} s") : Invariant($"{from:0} to {until:0} s");

@@ -33,7 +33,9 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
     private string[] Metrics =>
     [
         .. (Result.Arms.Count > 0 ? SweepText.Metrics(Result) : []).Union(
-            Result.PrimaryMetrics.Concat(Result.Limits.Select(limit => limit.Metric))
+            Result.PrimaryMetrics
+                .Select(metric => Result.Arms.Count > 0 ? ExposureFigures.Shown(Result, metric) : metric)
+                .Concat(Result.Limits.Select(limit => limit.Metric))
                 .Where(metric => Result.Arms.Count == 0 || MetricCatalogue.Named(metric) != WindowMetrics.Halted),
             StringComparer.Ordinal)
             .DefaultIfEmpty(Result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name)),
@@ -137,8 +139,10 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
 
         if (marks.Any(mark => mark.Estimate is { Level: not null } and ({ Low: null } or { High: null })))
             yield return "A bar without a cap is open-ended.";
-        if (marks.Any(mark => mark.Estimate is { Statistic: Statistic.Share, High: 0 }))
-            yield return $"A rate of 0 without a bar is 0 {DivergenceRows.ByConstruction}.";
+        bool hasZeroCount = Metrics.Any(ExposureMetrics.IsCount)
+            && Result.Divergence?.Arms.Any(arm => arm.Exposure is { IsZero: true }) is true;
+        if (hasZeroCount || marks.Any(mark => mark.Estimate is { Statistic: Statistic.Share, High: 0 }))
+            yield return $"A value of 0 without a bar is 0 {DivergenceRows.ByConstruction}.";
         foreach (string signs in SignsOf(panels).Caption) yield return signs;
         string[] proposed = [.. Arms.Where(arm => !arm.IsInFlowGo && IsInFlowGo(arm.Series))
             .Select(arm => SweepLabels.Named(arm.Factors)).Distinct(StringComparer.Ordinal)];

@@ -1,4 +1,6 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -23,7 +25,8 @@ internal static class BugTable
     {
         if (!Applies(result)) return null;
         return new SummaryTable(Invariant($"If the release has this bug: how many of {result.Seeds} runs halt, ")
-                + "how many seal an incorrect result, and the share of execution nodes that diverge",
+                + "how many seal an incorrect result, and how many execution nodes diverge per upgrade"
+                + PeriodText.Over(result, ExposureMetrics.Diverged.Name),
             ["", .. Headings(result)],
             [.. result.Sets.Select(set => (string[])
             [
@@ -41,9 +44,8 @@ internal static class BugTable
     private static string Cell(ScenarioResult result, string set, string condition)
     {
         if (result.IsCancelled(set, condition)) return OverrideText.NotTested;
-        if (ArmTable.ArmOf(result, set, condition) is not { } arm
-            || arm.Of(Role.Execution)?.Nodes is not { Shown: { } share } nodes) return "-";
+        if (ArmTable.ArmOf(result, set, condition) is not { Exposure.Diverged: var nodes } arm) return "-";
         return Invariant($"{arm.RunsHalted.Events}, {arm.RunsWithWrongSeal.Events}, ")
-            + $"{(nodes.Censored > 0 ? "≥" : "")}{DivergenceTable.Percent(share.Value)}%";
+            + ExposureFigures.Least(nodes.Bound is not Bound.None) + ExposureFigures.Number(nodes.Value);
     }
 }

@@ -61,8 +61,10 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
 
     /// <summary>Puts the values between the columns that all such tables have.</summary>
     /// <param name="overall">The values that hold under all conditions.</param>
+    /// <param name="isWide">Whether the ranks give way to the values, if they only repeat the conclusion and the
+    /// symptoms.</param>
     public KeyTable Table(string caption, Func<string, KeyRow> rowOf, IEnumerable<KeyColumn> overall,
-        IReadOnlyList<KeyColumn> values)
+        IReadOnlyList<KeyColumn> values, bool isWide = false)
     {
         KeyColumn[] columns =
         [
@@ -70,7 +72,10 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
             Column("", (set, condition) => new KeyCell(Label(set, condition))) with { IsLabel = true },
             .. values,
             SymptomColumn.Of(result, new RowSamples("", [.. All.Select(row => ((string, string?)[])[row])])),
-            Column("", (set, condition) => Same(condition, RankedAt(set)) ? Standing(set) : new KeyCell("")),
+            Column("", (set, condition) => Same(condition, RankedAt(set)) ? Standing(set) : new KeyCell("")) with
+            {
+                IsOptional = isWide && result.Limits.Count == 0 && result.Conditions.Count > 1,
+            },
         ];
         return new KeyTable(caption, [.. All.Select(row => rowOf(row.Set) with
             {
@@ -122,7 +127,9 @@ internal sealed class KeyRows(ScenarioResult result, Statement statement, IReadO
     {
         if (result.Conditions is [JudgedThere.Calm]) return "";
         if (result.IsCancelled(set, condition)) return $"{Digits.Heading(condition)} ({OverrideText.NotTested})";
-        return Digits.Heading(condition)
+        bool isWithoutBug = condition is JudgedThere.Calm
+            && BugTable.Bugs(result).Length == result.Conditions.Count - 1;
+        return (isWithoutBug ? BugTable.Headings(result)[0] : Digits.Heading(condition))
             + (result.Downtime?.Chances.FirstOrDefault(one => Same(one.Condition, condition)) is { } weight
                 ? $" (chance {DowntimeText.Percent(weight.Chance)})"
                 : "");

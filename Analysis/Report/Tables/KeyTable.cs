@@ -19,9 +19,6 @@ internal sealed record KeyColumn(string Heading, IReadOnlyList<KeyCell> Cells)
     /// <summary>Whether a narrow layout may leave it out.</summary>
     public bool IsOptional { get; init; }
 
-    /// <summary>The line that replaces it then; null for none.</summary>
-    public string? Substitute { get; init; }
-
     /// <summary>Whether it completes the rows' labels.</summary>
     public bool IsLabel { get; init; }
 }

@@ -9,7 +9,7 @@ using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The key table of an upgrade: its primary metrics, and how often upgraded and rejoining nodes diverge.
+/// <summary>The key table of an upgrade: its primary metrics, and how often execution nodes diverge.
 /// </summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
@@ -19,15 +19,22 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     private readonly KeyRows rows = new(result, statement,
         [.. result.Divergence!.Arms.Select(arm => arm.Set).Distinct(StringComparer.Ordinal)]);
 
+    private readonly ExposureTable exposure = new(result);
+
     public KeyTable Table(SetDescriptions descriptions)
     {
         bool isMain = result.PrimaryMetrics is not [var first, ..]
-            || MetricCatalogue.Named(first) == WindowMetrics.Diverged;
+            || MetricCatalogue.Named(first) == WindowMetrics.Diverged
+            || ExposureMetrics.All.Contains(MetricCatalogue.Named(first));
+        MetricDefinition[] covered =
+        [
+            WindowMetrics.Diverged, WindowMetrics.Halted, .. isMain ? ExposureMetrics.All : [ExposureMetrics.Diverged],
+        ];
         ILookup<bool, MetricDefinition> weighted = result.PrimaryMetrics
             .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal).Select(MetricCatalogue.Named)
-            .Except([WindowMetrics.Diverged, WindowMetrics.Halted])
+            .Except(covered)
             .ToLookup(metric => Digits.IsWeighted(result, metric.Name));
-        KeyColumn nodes = Column($"diverged {NodesOf(rates.MainRole)}", arm => Nodes(arm, hasBar: isMain));
+        KeyColumn nodes = Nodes(hasBar: isMain);
         string caption = $"{Count(rates.Nodes, "node")}, {Count(result.Seeds, "seed")}{CompressionText.Size(rates)}"
             + (HasRates(rates) ? " (95% CI)" : "");
         KeyColumn[] overall =
@@ -37,9 +44,8 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         KeyTable table =
             result is { PrimaryMetrics: [var only], Limits.Count: 0 } && Digits.IsWeighted(result, only)
                 ? rows.Overall(caption, RowOf, diverged.Length == 0 ? overall : [.. overall, Runs()])
-                : rows.Table(caption, RowOf, overall, isMain
-                    ? [nodes, .. Causes().Where(cause => !named.Any(one => Same(one.Heading, cause.Heading))), .. named]
-                    : [.. named, nodes with { IsOptional = diverged.Length == 0 }]);
+            : isMain ? WithKinds(rows.Table(caption, RowOf, overall, [nodes, .. Causes(), .. named], isWide: true))
+            : rows.Table(caption, RowOf, overall, [.. named, nodes with { IsOptional = diverged.Length == 0 }]);
         return table with { OmitsDivergence = diverged.Intersect(rows.Omitted, StringComparer.Ordinal).Any() };
 
         KeyRow RowOf(string set) => new(
@@ -56,12 +62,31 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         result.Conditions.Select(condition => ArmTable.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs
             && !result.IsCancelled(set, condition) ? (runs.Censored > 0 ? "≥" : "") + Counts(runs) : "-"))));
 
+    /// <summary>The diverged nodes of the main role: per upgrade for execution nodes, and otherwise as a share.
+    /// </summary>
+    private KeyColumn Nodes(bool hasBar)
+    {
+        if (ExposureTable.Applies(result))
+        {
+            return Column(exposure.DivergedHeading, arm =>
+                new KeyCell(exposure.Total(arm).Diverged) { Bar = hasBar ? arm.Exposure?.Diverged.Value : null });
+        }
+
+        return Column($"diverged {NodesOf(rates.MainRole)}", arm => arm.Of(rates.MainRole) is not { } role
+            ? new KeyCell("-")
+            : new KeyCell(Rate(role.Nodes, role.Nodes.Censored, role.ByConstruction))
+            { Bar = hasBar ? role.Nodes.Rate?.Value : null });
+    }
+
     private IEnumerable<KeyColumn> Causes()
     {
-        yield return Cases(rates.MainRole, RateMetrics.Rejoin);
-        yield return Cases(rates.MainRole, RateMetrics.Upgrade);
-        if (rates.Arms.Any(arm => arm.Of(rates.MainRole)?.Of(RateMetrics.Outdated)?.Diverged.Events > 0))
-            yield return Cases(rates.MainRole, RateMetrics.Outdated);
+        if (ExposureTable.Applies(result))
+        {
+            bool isNarrow = rates.Arms.Count > 1 && !IsMain(ExposureMetrics.Starts);
+            yield return Column(ExposureTable.StartsHeading, arm => new KeyCell(exposure.Total(arm, isNarrow).Starts));
+            yield return Column(ExposureTable.RiskHeading, arm => new KeyCell(exposure.Total(arm).Risk));
+        }
+
         // Without this column, a row of zeros would read as no divergence.
         if (rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0 && Leading(rates, arm).Role != rates.MainRole))
         {
@@ -70,32 +95,36 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
         }
     }
 
-    /// <summary>The rate of some kinds of case. If the column does not fit, its highest rate is still given.</summary>
-    private KeyColumn Cases(Role role, RatePerCase kinds, bool hasBar = false)
+    /// <summary>Adds a row for each kind of start to the table of a single arm.</summary>
+    private KeyTable WithKinds(KeyTable table)
     {
-        DivergenceArm? worst = rates.Arms.Where(arm => In(arm)?.Diverged.Events > 0)
-            .MaxBy(arm => In(arm)!.Diverged.Rate!.Value);
-        return Column(kinds.Heading,
-            arm => new KeyCell(Text(arm)) { Bar = hasBar ? In(arm)?.Diverged.Rate?.Value : null }) with
+        if (rates.Arms is not [var only] || !ExposureTable.Applies(result)) return table;
+        ExposureRow[] kinds = [.. exposure.ByKind(only)];
+        return table with
         {
-            IsOptional = true,
-            Substitute = worst is null ? null : $"Highest {kinds.Heading}: {Text(worst)}, {worst.Name}.",
+            Rows = [.. table.Rows, .. kinds.Select(kind => new KeyRow($"  {kind.Label}", null))],
+            Columns = [.. table.Columns.Select(column => column with
+            {
+                Cells = [.. column.Cells, .. kinds.Select(kind => new KeyCell(TextOf(kind, column.Heading)))],
+            })],
         };
 
-        KindRate? In(DivergenceArm arm) => arm.Of(role)?.Of(kinds);
-
-        string Text(DivergenceArm arm) => In(arm) is not { } rate ? ""
-            : rate is { ByConstruction: not null, Diverged.Total: > 0 } ? DivergenceRows.Zero
-            : Rate(rate.Diverged, rate.Censored);
+        string TextOf(ExposureRow kind, string heading)
+        {
+            if (Same(heading, exposure.DivergedHeading)) return kind.Diverged;
+            if (Same(heading, ExposureTable.StartsHeading)) return kind.Starts;
+            return Same(heading, ExposureTable.RiskHeading) ? kind.Risk : "";
+        }
     }
 
-    private KeyCell Nodes(DivergenceArm arm, bool hasBar) => arm.Of(rates.MainRole) is not { } role ? new KeyCell("-")
-        : new KeyCell(role is { ByConstruction: not null, Nodes.Total: > 0 } ? DivergenceRows.Zero
-            : Rate(role.Nodes, role.Nodes.Censored))
-        { Bar = hasBar ? role.Nodes.Rate?.Value : null };
+    /// <summary>The column of a rate that the scenario names.</summary>
+    private KeyColumn Cases(RatePerCase cases) => Column(cases.Heading + PeriodText.Over(result, cases.Metric.Name),
+        arm => arm.Of(cases) is not { } rate ? new KeyCell("")
+            : new KeyCell(Rate(rate.Diverged, rate.Censored, rate.ByConstruction))
+            { Bar = IsMain(cases.Metric) ? rate.Diverged.Rate?.Value : null });
 
-    private string Rate(Frequency count, int censored) => count.Shown is not { } rate ? "" : (censored > 0 ? "≥" : "")
-        + (HasRates(rates) ? $"{Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})" : Counts(count));
+    private string Rate(Frequency count, int censored, StructuralZero? reason) =>
+        reason is not null && count.Total > 0 ? DivergenceRows.Zero : ExposureFigures.Cell(rates, count, censored);
 
     private KeyColumn Column(string heading, Func<DivergenceArm, KeyCell> cell) => rows.Column(heading,
         (set, condition) => ArmTable.ArmOf(result, set, condition) is { } arm ? cell(arm) : new KeyCell("-"));
@@ -104,9 +133,9 @@ internal sealed class UpgradeColumns(ScenarioResult result, Statement statement)
     {
         if (!metric.IsOfWindow && MetricColumns.Of(result, rows, metric.Name, IsMain(metric)) is var median)
             return median with { Heading = median.Heading + PeriodText.Over(result, metric.Name) };
-        if (RateMetrics.Find(metric.Name) is { } rate)
-            return Cases(rate.Role, rate, IsMain(metric)) with { IsOptional = false };
-        return rows.Column(metric.Called + CompressionText.ClockOf(result, metric.Name),
+        if (RateMetrics.Find(metric.Name) is { } rate) return Cases(rate);
+        return rows.Column(
+            metric.Called + CompressionText.ClockOf(result, metric.Name) + PeriodText.Over(result, metric.Name),
             (set, condition) => Mean(metric, set, condition));
     }
 

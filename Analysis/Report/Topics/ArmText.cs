@@ -124,6 +124,7 @@ internal sealed class ArmText(ScenarioResult result)
         var known when known == WindowMetrics.Downtime => Invariant($"{RecoveryText.Minutes(value)} min"),
         var known when known == WindowMetrics.FinalizationStall => HaltFindings.Length(value),
         { Unit: "s" } => Invariant($"{value:F0} s"),
+        _ when ExposureMetrics.IsCount(metric) => ExposureFigures.Number(value),
         _ => Invariant($"{value:F1}"),
     };
 
@@ -135,6 +136,8 @@ internal sealed class ArmText(ScenarioResult result)
     public static string Value(ScenarioResult result, string metric, string set, string? condition = null) =>
         result.Find(metric, set, condition)?.Estimate is { } mean
             ? mean is { Value: 0, Statistic: Statistic.Share, Censoring: Bound.AtLeast } ? "an unknown share"
+                : mean is { Value: 0, Censoring: Bound.AtLeast } && ExposureMetrics.IsCount(metric)
+                    ? "an unknown number"
                 : Digits.InWords(Value(metric, mean.Value), mean.Censoring)
             : "no result";
 
@@ -167,10 +170,16 @@ internal sealed class ArmText(ScenarioResult result)
             > 1 when decision.NotRuledOut.Count == 0 && result.MayBeBest(leader) => "ties for best",
             _ => "leads",
         };
-        string where = Digits.Under(gain, result);
+        gain = ExposureFigures.Shown(result, gain);
+        string where = !ExposureMetrics.IsCount(gain.Metric) ? Digits.Under(gain, result)
+            : PeriodText.Over(divergence, [ArmTable.ArmOf(result, leader, gain.Condition)])
+                + Digits.Under(gain.Condition, result);
         string? what = gain.Metric switch
         {
             "diverged-execution-share" => "of execution nodes diverge",
+            "diverged-per-upgrade" => $"{OfNodes()}execution nodes diverge per upgrade",
+            "exposed-starts" => "exposed starts per upgrade",
+            "diverged-per-exposed-start" => "of exposed starts diverge",
             "halted" => "of runs halt",
             "halt-or-incorrect-seal" => "of runs halt or seal an incorrect result",
             "halt-risk" => "of upgrades halt",
@@ -195,8 +204,13 @@ internal sealed class ArmText(ScenarioResult result)
                 $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}.",
             ]);
 
-        string Under(string set) =>
-            $"{Value(result, gain.Metric, set, gain.Condition)} {(IsOfStrategies ? "under" : "with")} {set}";
+        string OfNodes() => ExposureFigures.CommonNodes(divergence) is { } nodes ? Invariant($"of {nodes} ") : "";
+
+        string Under(string set) => Value(result, gain.Metric, set, gain.Condition)
+            + (ExposureMetrics.IsCount(gain.Metric)
+                ? PeriodText.Over(divergence, [ArmTable.ArmOf(result, set, gain.Condition)])
+                : "")
+            + $" {(IsOfStrategies ? "under" : "with")} {set}";
     }
 
     private string Inconclusive(Decision decision)
@@ -206,11 +220,11 @@ internal sealed class ArmText(ScenarioResult result)
         if (IsCensored(decision)) return $"No winner: {InconclusiveText.Reasons(result, decision)[0]}.";
         if (AsksForRates) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
-        string called = MetricCatalogue.Named(metric).Called;
+        string shown = ExposureFigures.Shown(result, metric), called = MetricCatalogue.Named(shown).Called;
         return result.Find(metric, leader)?.VersusBaseline
             is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
-            ? $"Inconclusive with {seeds}: {leader} is ahead in {called}, at {Value(result, metric, leader)} vs "
-                + $"{Value(result, metric, result.Sets[0])} with {result.Sets[0]}"
+            ? $"Inconclusive with {seeds}: {leader} is ahead in {called}, at {Value(result, shown, leader)} vs "
+                + $"{Value(result, shown, result.Sets[0])} with {result.Sets[0]}"
                 + $"{Digits.Under(result.Conditions[0], result, metric)}."
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
@@ -250,6 +264,22 @@ internal sealed class ArmText(ScenarioResult result)
                 + $"{decision.Ranking[0].Set} from {Joined(others, "or")}"
             : null;
 
+    /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
+    /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>
+    private string? SealsOrWorse(Decision decision)
+    {
+        string leader = decision.Ranking[0].Set;
+        IReadOnlyList<string> ruledOut = decision.At(SetPlace.SealsIncorrectly);
+        Contrast? loss = result.Contrasts.Concat(result.Contrasts.Select(one => one.Reversed))
+            .Where(one => Same(one.Set, leader) && ruledOut.Contains(one.Reference, StringComparer.Ordinal))
+            .Where(one => one.IsCost && result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal))
+            .MaxBy(one => one.Size);
+        if (loss is null) return null;
+        string harm = Same(loss.Metric, WindowMetrics.Halted.Name) ? "halts more often"
+            : $"is worse in {MetricCatalogue.Named(loss.Metric).Called}";
+        return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
+    }
+
     private IEnumerable<string> InFlowGo()
     {
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
@@ -260,6 +290,7 @@ internal sealed class ArmText(ScenarioResult result)
         {
             _ when place > SetPlace.Unbeaten => $"{Start} no set is eligible.",
             { Ranking.Count: 1 } => $"{Start} only {named} remains.",
+            _ when SealsOrWorse(decision) is { } choice => $"{Start} {choice}.",
             { Outcome: DecisionOutcome.TradeOff } =>
                 $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric.",
             _ when Tied(decision) is { } tied => $"{Start} {named} leads, but {tied}.",

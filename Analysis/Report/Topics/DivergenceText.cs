@@ -84,7 +84,7 @@ public static class DivergenceText
                     $"{start}; the median time to detection is {after}.");
             }
 
-            return $"{Digits.Capitalized(Share(role, isNamed: true))} diverged{Cause(role)}"
+            return $"{Digits.Capitalized(Share(only, role, isNamed: true))} {Diverge(result, [only])}{Cause(role)}"
                 + (only.Runs > 1
                     ? Invariant($". {only.RunsWithDivergence.Events} of {Count(only.Runs, "run")} had a divergence.")
                     : ".");
@@ -94,13 +94,15 @@ public static class DivergenceText
             Qualified(arm) + (lucky.Contains(arm) ? " (by chance)" : "")), "or") + ". ";
         DivergenceArm worst = diverged.MaxBy(arm =>
             (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
-        return ((string[])
+        string ofWorst = $"Worst: {Qualified(worst)}, with {Share(worst, Leading(result, worst), isNamed: true)}"
+            + $"{Per(result, [worst])}.";
+        return Statement.Fitting(
         [
             first + Clauses(result, diverged, hasCauses: true),
             first + Clauses(result, diverged, hasCauses: false),
-        ]).FirstOrDefault(Statement.Fits)
-            ?? Invariant($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. Worst: ")
-                + $"{Qualified(worst)}, with {Share(Leading(result, worst), isNamed: true)}.";
+            .. clean.Length > 0 ? [first + ofWorst] : (string[])[],
+            Invariant($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. {ofWorst}"),
+        ]);
     }
 
     /// <summary>
@@ -248,20 +250,33 @@ public static class DivergenceText
             : null;
 
     /// <summary>
-    /// One clause per arm: <c>Under hcu, 17 of 160 execution nodes diverged (all restores); under rolling, 94 of 160
-    /// (mostly upgrades).</c>
+    /// One clause per arm: <c>Under hcu, 0.85 of 8 execution nodes diverged per upgrade (after restores); under
+    /// rolling, 4.7 of 8 (mostly after upgrades).</c>
     /// </summary>
     private static string Clauses(DivergenceResult result, DivergenceArm[] arms, bool hasCauses)
     {
         RoleDivergence[] roles = [.. arms.Select(arm => Leading(result, arm))];
         return string.Join("; ", arms.Select((arm, i) => $"{(i == 0 ? "Under" : "under")} {Qualified(arm)}, "
-            + Share(roles[i], isNamed: i == 0 || roles[i].Role != roles[i - 1].Role)
-            + (i == 0 ? " diverged" : "") + (hasCauses ? Cause(roles[i]) : ""))) + ".";
+            + Share(arm, roles[i], isNamed: i == 0 || roles[i].Role != roles[i - 1].Role)
+            + (i == 0 ? $" {Diverge(result, [arm])}" : PeriodText.Over(result, [arm]))
+            + (hasCauses ? Cause(roles[i]) : ""))) + ".";
     }
 
-    private static string Share(RoleDivergence role, bool isNamed) =>
-        (role.Nodes.Censored > 0 ? "at least " : "") + Invariant($"{role.Nodes.Events} of {role.Nodes.Total}")
+    private static string Share(DivergenceArm arm, RoleDivergence role, bool isNamed) =>
+        (role.Nodes.Censored > 0 ? "at least " : "") + PerUpgrade(arm, role)
         + (isNamed ? $" {NodesOf(role.Role)}" : "");
+
+    /// <summary>The nodes of a role that diverge in one upgrade, such as <c>0.73 of 7</c>.</summary>
+    internal static string PerUpgrade(DivergenceArm arm, RoleDivergence role) =>
+        (arm.Runs == 1 ? Invariant($"{role.Nodes.Events}")
+            : ExposureFigures.Number((double)role.Nodes.Events / arm.Runs))
+        + Invariant($" of {role.Nodes.Total / arm.Runs}");
+
+    private static string Diverge(DivergenceResult result, DivergenceArm[] arms) => $"diverged{Per(result, arms)}";
+
+    /// <summary>What the diverged nodes of some arms are counted in.</summary>
+    internal static string Per(DivergenceResult result, DivergenceArm[] arms) =>
+        (arms.Any(arm => arm.Runs > 1) ? " per upgrade" : "") + PeriodText.Over(result, arms);
 
     /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
     internal static string Qualified(DivergenceArm arm) =>

@@ -15,7 +15,10 @@ internal sealed class SweepText(ScenarioResult result)
 
     private string Factor => result.Arms[0].Factors[0].Factor;
 
-    private string Called => MetricCatalogue.Named(metric).Called;
+    /// <summary>The metric in which the sentences give the primary one.</summary>
+    private string Told => ExposureFigures.Shown(result, metric);
+
+    private string Called => MetricCatalogue.Named(Told).Called;
 
     private IEnumerable<StudyArm[]> BySeries =>
         lines.GroupBy(line => line[0].Series, StringComparer.Ordinal).SelectMany(same => same);
@@ -26,21 +29,26 @@ internal sealed class SweepText(ScenarioResult result)
             ? (Math.Abs(known.Value), !ends.IsEqual)
             : (-1, false))!;
 
-    /// <summary>The metrics that a sweep's tables and plots show: the primary one, the rate per rejoin beside the
-    /// share of diverged nodes, and halts if there are any.</summary>
+    /// <summary>The metrics that a sweep's tables and plots show: the primary one, exposure and risk beside a
+    /// divergence, and halts if there are any.</summary>
     public static string[] Metrics(ScenarioResult result) =>
     [
-        .. ((string[])[ArmText.MainMetric(result), .. Rates(result, [RateMetrics.Rejoin])]).Union(
+        .. Explained(result).Union(
             Any(result, WindowMetrics.Halted.Name, one => one.Value > 0) ? [WindowMetrics.Halted.Name] : [],
             StringComparer.Ordinal),
     ];
 
-    /// <summary>The rates per case that explain the share of diverged nodes, unless they are zero by construction.
-    /// </summary>
-    private static IEnumerable<string> Rates(ScenarioResult result, IEnumerable<RatePerCase> rates) =>
-        rates.Select(rate => rate.Metric.Name).Where(rate =>
-            MetricCatalogue.Named(ArmText.MainMetric(result)) == WindowMetrics.Diverged
-            && Any(result, rate, one => one.High > 0));
+    /// <summary>The primary metric. If it counts diverged execution nodes, their exposure and risk follow, unless
+    /// those have no values or are zero by construction.</summary>
+    private static string[] Explained(ScenarioResult result)
+    {
+        string main = ExposureFigures.Shown(result, ArmText.MainMetric(result));
+        MetricDefinition known = MetricCatalogue.Named(main);
+        if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
+        IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
+            .Where(part => Any(result, part, one => one.High > 0));
+        return [.. parts.Prepend(main).Distinct(StringComparer.Ordinal)];
+    }
 
     private static bool Any(ScenarioResult result, string metric, Func<IntervalEstimate, bool> isSo) =>
         result.Conditions.Any(condition => result.Sets.Any(set =>
@@ -55,11 +63,8 @@ internal sealed class SweepText(ScenarioResult result)
             && line.All(arm => arm.IsInFlowGo == line[0].IsInFlowGo));
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
-    public bool HasLowerBounds => Tabled.Any(shown =>
+    public bool HasLowerBounds => Metrics(result).Any(shown =>
         MetricCatalogue.Named(shown).IsOfWindow && Any(result, shown, one => one.Censoring is Bound.AtLeast));
-
-    private IEnumerable<string> Tabled =>
-        Metrics(result).Union(Rates(result, RateMetrics.Main), StringComparer.Ordinal);
 
     /// <summary>The sets that the answer makes look good: those that it compares or calls the same, or the better end
     /// of a significant trend.</summary>
@@ -82,16 +87,16 @@ internal sealed class SweepText(ScenarioResult result)
            select gap).FirstOrDefault();
 
     public string Answer() => OfSets is not { } gap ? Trend()
-        : $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(metric)))} "
-            + $"{ArmText.Value(result, metric, gap.Set, gap.Condition)} with {gap.Set}, vs "
-            + $"{ArmText.Value(result, metric, gap.Reference, gap.Condition)} with {gap.Reference}"
+        : $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(Told)))} "
+            + $"{ArmText.Value(result, Told, gap.Set, gap.Condition)} with {gap.Set}, vs "
+            + $"{ArmText.Value(result, Told, gap.Reference, gap.Condition)} with {gap.Reference}"
             + Digits.Under(gap, result) + (gap.IsSignificant ? "." : " (not significant).");
 
     private string Trend()
     {
         StudyArm[] line = Steepest;
-        string subject = Digits.SubjectOf(MetricCatalogue.Named(metric));
-        bool isPlural = Digits.IsPlural(MetricCatalogue.Named(metric));
+        string subject = Digits.SubjectOf(MetricCatalogue.Named(Told));
+        bool isPlural = Digits.IsPlural(MetricCatalogue.Named(Told));
         if (Ends(line) is not { SetValue: not null, ReferenceValue: not null, Difference.Value: not 0 } ends)
         {
             if (Ends(line)?.Difference?.Censoring is not (null or Bound.None))
@@ -109,8 +114,8 @@ internal sealed class SweepText(ScenarioResult result)
         }
 
         string change = $"{Called} {(isPlural ? "go" : "goes")} from "
-            + $"{ArmText.Value(result, metric, ends.Reference, ends.Condition)} at {Factor} {line[0].Factors[0].Text}"
-            + $" to {ArmText.Value(result, metric, ends.Set, ends.Condition)} at {line[^1].Factors[0].Text}"
+            + $"{ArmText.Value(result, Told, ends.Reference, ends.Condition)} at {Factor} {line[0].Factors[0].Text}"
+            + $" to {ArmText.Value(result, Told, ends.Set, ends.Condition)} at {line[^1].Factors[0].Text}"
             + Digits.Under(ends, result) + (ends.IsSignificant ? "" : " (not significant)");
         return $"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, {change}.";
     }
@@ -126,7 +131,8 @@ internal sealed class SweepText(ScenarioResult result)
             && ends is not { IsEqual: true, Difference.Value: 0 })
         {
             yield return FormattableString.Invariant($"Largest change across the sweep (paired, {level * 100:0}% CI): ")
-                + $"{ArmTable.Difference(ends with { Verdict = Claim.Undecided })}." + ends switch
+                + $"{ArmTable.Difference(ExposureFigures.Shown(result, ends) with { Verdict = Claim.Undecided })}."
+                + ends switch
                 {
                     { IsSignificant: true } => "",
                     { IsOpenOffZero: true } =>
@@ -138,19 +144,19 @@ internal sealed class SweepText(ScenarioResult result)
 
     /// <summary>A table per metric and condition.</summary>
     public IEnumerable<SummaryTable> Tables() =>
-        from shown in Tabled
+        from shown in Metrics(result)
         from condition in result.Conditions
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
         select Table([shown], [condition], BySeries);
 
-    /// <summary>The primary metric and the rate per rejoin under all conditions; null if the metric is weighted by
+    /// <summary>The primary metric and what explains it, under all conditions; null if the metric is weighted by
     /// their chances.</summary>
     /// <remarks>If rows must be left out, the series of the conclusion come first, and then the ends of the second
     /// factor.</remarks>
     public SummaryTable? Key()
     {
         if (result.Conditions.Count > 1 && Digits.IsWeighted(result, metric)) return null;
-        string[] shown = [metric, .. Rates(result, [RateMetrics.Rejoin])];
+        string[] shown = Explained(result);
         int each = shown.Length * result.Conditions.Count;
         if (lines.Length * each <= KeyTable.MostRows) return Table(shown, result.Conditions, BySeries);
         StudyArm[][] first = [.. Compared.Concat(SweepLabels.Ends(result, result.Sets, factors: 1..)).SelectMany(set =>
@@ -170,6 +176,7 @@ internal sealed class SweepText(ScenarioResult result)
             .. from line in series
                from condition in conditions
                from own in metrics
+               where IsFirst(own) || line.Any(arm => result.Find(own, arm.Set, condition)?.Estimate?.High > 0)
                select (line[0], condition, own, levels.Select(level => line.FirstOrDefault(arm =>
                    arm.Factors[0].Text.Equals(level, StringComparison.Ordinal))?.Set ?? "").ToArray()),
         ];
@@ -182,8 +189,7 @@ internal sealed class SweepText(ScenarioResult result)
             [
                 row.First.Series + (row.First.IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
                     + (row.First.Panel is "" ? "" : PlainTable.GroupMark + row.First.Panel),
-                .. Labels(IsFirst(row.Metric) ? Digits.Heading(row.Condition) : "",
-                    RateMetrics.Find(row.Metric)?.Heading ?? "of all nodes"),
+                .. Labels(IsFirst(row.Metric) ? Digits.Heading(row.Condition) : "", RowLabel(row.Metric)),
                 .. row.Sets.Select(set => Cell(row.Metric, set, row.Condition)),
             ])],
             rows.Any(row => row.Sets.Any(set => Cell(row.Metric, set, row.Condition) is DivergenceRows.Zero))
@@ -204,14 +210,24 @@ internal sealed class SweepText(ScenarioResult result)
             [.. conditions.Count > 1 ? [condition] : (string[])[], .. metrics.Length > 1 ? [rate] : (string[])[]];
     }
 
+    /// <summary>Names a metric among those that explain a divergence, in few words.</summary>
+    private static string RowLabel(string shown) => MetricCatalogue.Named(shown) switch
+    {
+        var known when known == ExposureMetrics.Diverged => "diverged nodes",
+        var known when known == ExposureMetrics.Starts => "exposed starts",
+        var known when known == ExposureMetrics.Risk.Metric => "risk of each",
+        _ => "of all nodes",
+    };
+
     private string Cell(string shown, string set, string condition) =>
         result.Find(shown, set, condition) is not { Estimate: { } mean } one ? "-"
         : result.IsCancelled(set, condition) ? OverrideText.NotTested
-        : mean is { Statistic: Statistic.Share, High: 0 } ? DivergenceRows.Zero
+        : mean.High == 0 && (mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(shown)) ? DivergenceRows.Zero
         : (ArmTable.Mark(one) is "" ? "" : "≥ ") + Cell(shown, mean);
 
     private static string Cell(string shown, IntervalEstimate mean) =>
-        mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
+        ExposureMetrics.IsCount(shown) ? ExposureFigures.WithInterval(mean.Value, mean.Low!.Value, mean.High!.Value)
+        : mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
             ? new Digits(shown, [mean.Value]).CellWithInterval(mean with
             {
                 Statistic = Statistic.Median,

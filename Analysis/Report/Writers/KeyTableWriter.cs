@@ -31,11 +31,8 @@ internal static class KeyTableWriter
         foreach (KeyRow row in table.Rows.Distinct().Where(row => !layout.IsDescribed && row.Description is not null))
             Line($"{row.Label}: {row.Description}");
         bool hasZero = layout.Table.Columns.Any(column => column.Cells.Any(cell => cell.Text is DivergenceRows.Zero));
-        string[] legend = [.. table.Columns.Where(one => one.IsOptional)
-            .Skip(layout.Table.Columns.Count(one => one.IsOptional))
-            .Select(one => one.Substitute).Prepend(hasZero ? DivergenceRows.ZeroNote : null).OfType<string>()];
-        if (legend.Length > 0) Line(string.Join(' ', legend));
-        foreach (string note in table.Notes.Except(legend, StringComparer.Ordinal)) Line(note);
+        string[] legend = hasZero ? [DivergenceRows.ZeroNote] : [];
+        foreach (string note in legend.Union(table.Notes, StringComparer.Ordinal)) Line(note);
 
         void Line(string line) => StatementWriter.WriteLine(text, $"  {line}", Tone.Plain, width, "  ");
     }

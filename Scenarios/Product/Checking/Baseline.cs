@@ -41,7 +41,7 @@ public sealed record Baseline(IReadOnlyList<Acceptance> Accepted, string Files, 
             Files = others.Length == 0 ? tonight.Files : Files,
             Runs = [.. others, .. tonight.Runs],
             Metrics = others.Length == 0 ? tonight.Metrics
-                : [.. Metrics.Union(tonight.Metrics.Where(RateMetrics.Has), StringComparer.Ordinal)],
+                : [.. Metrics.Union(tonight.Metrics.Where(MetricCatalogue.IsOnRequest), StringComparer.Ordinal)],
         };
     }
 }

@@ -45,7 +45,8 @@ internal sealed class Tonight(
     public Baseline AsBaseline => new([], files, [.. turned.Select(one => one.Key)],
         [.. asked.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
         [.. MetricCatalogue.Known.Select(metric => metric.Name)
-            .Where(metric => !RateMetrics.Has(metric) || made.Values.Any(run => run.Figures.ContainsKey(metric)))]);
+            .Where(metric => !MetricCatalogue.IsOnRequest(metric)
+                || made.Values.Any(run => run.Figures.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
     public IEnumerable<string> Notes => string.Equals(files, baseline.Files, StringComparison.Ordinal) ? [] :

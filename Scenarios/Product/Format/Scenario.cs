@@ -309,8 +309,8 @@ public sealed record Scenario
     /// </summary>
     internal Measurement InWindow(Measurement run, RunSpec plan, DivergenceWindow window)
     {
-        Measurement measured = RatioOfSums.Measured(WindowValues.Of(run, plan, window, Compression), plan, window,
-            [.. NamedMetrics.Where(metric => RateMetrics.Has(metric.Name)).Distinct()]);
+        Measurement measured = RequestedValues.Measured(WindowValues.Of(run, plan, window, Compression), plan, window,
+            [.. NamedMetrics.Where(metric => MetricCatalogue.IsOnRequest(metric.Name)).Distinct()]);
         return !IsWeighted && (HasRunbook || MeasuresDowntime) ? WindowValues.WithDowntime(measured, plan) : measured;
     }
 

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -31,7 +32,11 @@ internal static class DivergenceEvaluation
             .. sets.Select(set => new ArmRuns(
                 scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => ScenarioGrid.PartsOf(set.Key)[i])),
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
-            { Nodes = set.First().Run.Met.Nodes, Plans = [.. set.Select(run => run.Run.Spec)] }),
+            {
+                Nodes = set.First().Run.Met.Nodes,
+                Plans = [.. set.Select(run => run.Run.Spec)],
+                Change = ChangeOf(set.First().Run),
+            }),
         ];
         var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
         {
@@ -39,13 +44,27 @@ internal static class DivergenceEvaluation
             ComparesStrategies = parts is [0],
             PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
-                : AssumptionsOf([.. sets.SelectMany(set => set.First().Run is var run && scenario.Compression is null
-                        ? run.Spec.Upgrade!.Images
-                        : run.Met.Upgrade!.ImageTexts.Select(text => text.Image))],
+                : AssumptionsOf([.. sets.SelectMany(set => RealImages(set.First().Run))],
                     [.. sets.SelectMany(set => ConditionsOf(set.First().Run)).Distinct(StringComparer.Ordinal)]),
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
+    }
+
+    /// <summary>A run's images, with the shares of chunks that they affect in real time.</summary>
+    private static IEnumerable<Image> RealImages(PlannedRun run) => run.Scenario.Compression is null
+        ? run.Spec.Upgrade!.Images
+        : run.Met.Upgrade!.ImageTexts.Select(text => text.Image);
+
+    /// <summary>Null unless the run has one height-coordinated upgrade, whose new image lacks the old rules.</summary>
+    private static RealChange? ChangeOf(PlannedRun run)
+    {
+        if (run.Spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade) return null;
+        if (RealImages(run).Select(image => image.ForEveryBlock).Distinct().ToArray() is not [var old, var next])
+            return null;
+        return new RealChange(Sensitivity.Between(old, next),
+            Sensitivity.Between(old.OnChunk(isSystem: true), next.OnChunk(isSystem: true)),
+            run.Set.Epoch.TargetView.TotalSeconds, run.Spec.Pipeline?.Workload.CallsPerThousandSeconds ?? 0);
     }
 
     private static string VariantOf(PlannedRun run, Scenario scenario) =>

@@ -147,6 +147,9 @@ internal static class ReportFiles
             reports.Figure("sweep", () => new SweepPlot(outcome.Result) { Judged = outcome.Judged });
         else if (outcome.Rates.Result?.Divergence is { } rates)
             reports.Figure("divergence", () => new DivergencePlot(rates) { Runs = runs });
+        if (outcome.Rates.Result?.Divergence is { } starts && RiskCurve.Of(starts) is [_, ..] curves)
+            reports.Figure(RiskPlot.Name, () => new RiskPlot(outcome.Result.Scenario, curves));
+        else reports.Delete($"{RiskPlot.Name}.png", $"{RiskPlot.Name}.svg");
         if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
         if (outcome is { Map: null, On: not null } && SweepPlot.Of(outcome.Result) is { } sweep)
             reports.Figure("sweep", () => sweep with { Judged = judged });

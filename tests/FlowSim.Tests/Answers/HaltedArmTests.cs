@@ -152,7 +152,7 @@ public sealed class HaltedArmTests
             {
                 Key = run.Key with { Seed = (ulong)seed },
                 Values = [.. run.Values, new(Paused, HaltsAt > 0.5 ? Pause : 0)],
-                Extent = (WindowSeconds, Nodes),
+                Extent = (WindowSeconds, Nodes, Nodes),
             };
         }
     }

@@ -121,12 +121,12 @@ public sealed class KeyTableTests
     }
 
     [Test]
-    public void A_column_that_does_not_fit_leaves_its_substitute([Values(40, 100)] int width)
+    public void An_optional_column_that_does_not_fit_is_left_out([Values(40, 100)] int width)
     {
-        KeyColumn wide = new("b", [new(new string('9', 50))]) { IsOptional = true, Substitute = "Highest b." };
+        KeyColumn wide = new("b", [new(new string('9', 50))]) { IsOptional = true };
         using StringWriter text = new();
         KeyTableWriter.Write(text, new("", [new("x", null)], [new("a", [new("1")]), wide], []), width, hasBars: false);
-        Assert.That(text.ToString(), width < 50 ? Does.Contain("Highest b.") : Does.Not.Contain("Highest"));
+        Assert.That(text.ToString(), width < 50 ? Does.Not.Contain("99") : Does.Contain("99"));
     }
 
     [Test, Long]

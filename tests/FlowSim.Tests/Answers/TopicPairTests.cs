@@ -61,6 +61,14 @@ public sealed class TopicPairTests
                 [new(result.Sets[0], 0.1, 0.001, 100, []) { Inputs = [new("x", "x", [new("y", "at half", 0.01)])] }],
         }, "The estimated divergence"),
         [Topic.Divergence] = (result => result, "No node diverged"),
+        [Topic.Exposure] = (result => result with
+        {
+            Divergence = result.Divergence! with
+            {
+                Arms = [.. result.Divergence.Arms.Select(arm =>
+                    arm with { Exposure = new ArmExposure(ExposureSource.Bug, 3, new Estimate(1, 0, 2, "nodes", 2)) })],
+            },
+        }, "Exposure never ends"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
             "As expected"),
         [Topic.Outages] = (result => result with { SeedsWithOutage = 1 }, "had node outages"),

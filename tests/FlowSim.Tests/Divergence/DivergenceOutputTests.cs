@@ -161,7 +161,7 @@ public sealed class DivergenceOutputTests
                 decides: [diverged-nodes]
                 conditions: [ { name: crashy, faults: [ { crash: { nodes: [execution-003] }, during: 30s..35s } ] } ]
             """);
-        Assert.That(conditions.Run().Output, Does.Contain("Under base@crashy, 2 of 8 execution nodes diverged"));
+        Assert.That(conditions.Run().Output, Does.Contain("Under base@crashy, 1.0 of 4 execution nodes diverged"));
         Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
             Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));
     }

@@ -63,9 +63,9 @@ public sealed class RateMetricTests
 
         foreach (var line in groups.Where(all => all.Key is ("calm", "hcu", _, 0.01)))
         {
-            double rate = Sum(line, "execution-rejoins-diverged") / Sum(line, "execution-rejoins");
-            string first = output.Split('\n').First(text => text.Contains("per rejoin  ", StringComparison.Ordinal));
-            Assert.That(first, Does.Contain($" {DivergenceTable.Percent(rate)}% ("));
+            double nodes = line.Average(run => run.Number("execution-nodes-diverged"));
+            string first = output.Split('\n').First(text => text.Contains("nodes  ", StringComparison.Ordinal));
+            Assert.That(first, Does.Contain($" {ExposureFigures.Number(nodes)} ("));
         }
 
         foreach (CsvRow row in CsvRow.Read(tiny.Derived, EstimatesCsv.File)
@@ -79,7 +79,7 @@ public sealed class RateMetricTests
         File.AppendAllText(tiny.Scenario,
             $"    decides: [{string.Join(", ", RateMetrics.Main.Select(rate => rate.Metric.Name))}]\n");
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output,
-            Does.Contain("Divergence per rejoin by backup-age").And.Contain("0 runs simulated"));
+            Does.Match(@"Divergence per rejoin by backup-age\s+in\s+a\s+window\s+of").And.Contain("0 runs simulated"));
         Assert.That(Rates(tiny).Select(Cells), Is.EquivalentTo(printed.Select(Cells)));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("per rejoin (%)"));
 

@@ -10,9 +10,9 @@ public sealed class ShowcaseTests
     [Test]
     public void It_opens_with_the_main_questions_and_keeps_the_released_names()
     {
-        string[] names = [.. Written.Load(Text).Scenarios.Select(scenario => scenario.Name)];
-        Assert.That(Written.Load(Text).Scenarios.Where(one => one.Tags is ["main"]).Select(one => one.Name),
-            Is.EqualTo(names[..3]));
+        Scenario[] own = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.World is null)];
+        string[] names = [.. own.Select(scenario => scenario.Name)];
+        Assert.That(own.Where(one => one.Tags is ["main"]).Select(one => one.Name), Is.EqualTo(names[..3]));
         Assert.That(names, Is.SupersetOf((string[])
         [
             "procedures", "early-finality", "staged-upgrade", "integral-gain", "limitations",

@@ -49,7 +49,9 @@ internal static class StudyText
         ];
 
     /// <summary>The assumptions that set a study's rates, with the values of all its sets and conditions.</summary>
-    public static string Premise(IReadOnlyList<StudyVariant> variants)
+    /// <param name="joinLead">The real time from the first join to the activation. The study's other sets can lengthen
+    /// it, and with it the exposure of a joiner under <c>hcu</c>.</param>
+    public static string Premise(IReadOnlyList<StudyVariant> variants, SimDuration joinLead)
     {
         WrittenStudy[] all = [.. variants.Select(one => one.Study)];
         string?[] perNode =
@@ -57,6 +59,9 @@ internal static class StudyText
             Clause("restart every {0}", one => OrdinaryRestarts(one) is { } every ? Interval(every) : null),
             Clause("restore backups every {0}", one => one.RestoreRate is { } rate ? Interval(rate.MeanBetween) : null),
         ];
+        string early = joinLead > SimDuration.Zero && all.Any(one => one.Strategies.Contains(StrategySetup.Hcu))
+            ? $" up to {ExposureFigures.Time(joinLead.TotalSeconds)} before the activation"
+            : "";
         string?[] clauses =
         [
             Clause("{0} of chunks change", one => Share(one.Change.ChunksAffected)),
@@ -70,7 +75,7 @@ internal static class StudyText
             Clause("{0} lasts as long as the rollout",
                 one => one.Rollout.Phase == RolloutPhase.None ? null : "the epoch's phase"),
             Dkg(all),
-            Clause("{0} nodes join", one => one.Joiners is { Share: > 0 } ? "new" : null),
+            Clause($"{{0}} nodes join{early}", one => one.Joiners is { Share: > 0 } ? "new" : null),
             Clause("hcu's verifiers restart within {0}", one => one.TimesVerifiers
                 ? Interval(one.Procedure.Restarts.Before + one.Procedure.Restarts.After)
                 : null, [.. all.Where(one => one.Strategies.Contains(StrategySetup.Hcu))]),

@@ -1,0 +1,134 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>One kind of start in an arm, with its counts over all runs.</summary>
+/// <param name="Risk">The exposed starts, and those of them that diverged.</param>
+/// <param name="DivergedNodes">Nodes whose first divergence followed such a start.</param>
+internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNodes);
+
+/// <summary>The execution nodes that diverge per upgrade in one arm, split into exposure and risk where that holds.
+/// </summary>
+/// <param name="Nodes">The number of execution nodes.</param>
+/// <param name="Diverged">Diverged execution nodes per upgrade.</param>
+internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Diverged)
+{
+    /// <summary>The share of the exposure that the window may miss unremarked.</summary>
+    private const double NegligibleTail = 0.1;
+
+    /// <summary>Exposed starts per upgrade; null unless exposure ends by itself.</summary>
+    public Estimate? Starts { get; private init; }
+
+    /// <summary>The risk per exposed start; null without any.</summary>
+    public KindRate? Risk { get; private init; }
+
+    /// <summary>The kinds of start that were exposed.</summary>
+    public IReadOnlyList<KindExposure> Kinds { get; private init; } = [];
+
+    /// <summary>Whether the plan rules out that an execution node diverges.</summary>
+    public bool IsZero { get; private init; }
+
+    /// <summary>Whether execution nodes applied the old rules after the activation.</summary>
+    public bool HasOutdatedNodes { get; private init; }
+
+    /// <summary>Whether starts outside the window are exposed too, although exposure ends by itself.</summary>
+    public bool OutlastsWindow { get; private init; }
+
+    /// <summary>Whether nodes wait for the new image until even their oldest backups have no old block left.</summary>
+    public bool PauseOutlastsBackups { get; private init; }
+
+    /// <summary>Whether the diverged nodes are the product of exposed starts and their risk.</summary>
+    public bool IsSplit => Source is ExposureSource.OldBlocks && !HasOutdatedNodes;
+
+    /// <summary>Whether answers give the risk per exposed start.</summary>
+    public bool HasRisk => IsSplit || Source is ExposureSource.ColdBug;
+
+    /// <summary>Whether a longer window would count more divergences.</summary>
+    public bool GrowsWithWindow => !IsZero && (!IsSplit || OutlastsWindow);
+
+    /// <summary>The exposed starts with a known distance to the activation; null without a formula for them.</summary>
+    public RiskSample? Sample { get; private init; }
+
+    /// <summary>Evaluates an arm; null if it has no runs or no execution nodes.</summary>
+    /// <param name="runs">The runs behind <paramref name="counted"/>.</param>
+    /// <param name="role">The rates of the execution nodes.</param>
+    public static ArmExposure? Of(
+        ArmRuns arm, Measurement[] runs, CountedRun[] counted, RoleDivergence? role, DivergenceWindow window)
+    {
+        if (role is not { Nodes.Total: > 0 }) return null;
+        ExposureRule rule = counted[0].Rule;
+        (int nodes, bool isZero) = (role.Nodes.Total / counted.Length, role.ByConstruction is not null);
+        WindowedCase[] cases = [.. counted.SelectMany(run => run.Cases)];
+        WindowedCase[] exposed = [.. counted.SelectMany(run => run.CasesOf(ExposureMetrics.Risk))];
+        UpgradeSpec? upgrade = arm.Plans.FirstOrDefault()?.Upgrade;
+        SimDuration? oldestBackup = arm.Plans.Select(OldestBackup).FirstOrDefault();
+        return new ArmExposure(rule.Source, nodes, Mean(ExposureMetrics.Diverged)!)
+        {
+            Starts = Mean(ExposureMetrics.Starts),
+            Risk = RiskOf(exposed),
+            Kinds = KindsOf(exposed, cases),
+            IsZero = isZero,
+            HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
+            OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
+            PauseOutlastsBackups = upgrade?.Strategy is HeightCoordinatedUpgrade
+                && runs[0].PlannedPause >= oldestBackup?.TotalSeconds,
+            Sample = rule.EndsByItself && arm.Change is { } change ? RiskSample.Of(change, runs, counted) : null,
+        };
+
+        Estimate? Mean(MetricDefinition metric) => UpgradeCounts.Mean(
+            [.. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero)).OfType<Bounded>()],
+            metric, nodes, isZero);
+    }
+
+    private static KindRate? RiskOf(WindowedCase[] exposed) =>
+        exposed.Any(one => one.IsCounted) ? KindRate.Pooled(exposed[0].Case.Kind, exposed) : null;
+
+    private static KindExposure[] KindsOf(WindowedCase[] exposed, WindowedCase[] cases)
+    {
+        HashSet<WindowedCase> firstDivergences = new(cases.Where(one => one.DivergedInWindow)
+            .GroupBy(one => (one.Run, one.Case.Node))
+            .Select(node => node.MinBy(one => one.Case.Divergence!.At)!), ReferenceEqualityComparer.Instance);
+        return
+        [
+            .. from start in exposed
+               where start.IsCounted
+               group start by start.Case.Kind into kind
+               orderby kind.Key
+               select new KindExposure(kind.Key, RiskOf([.. kind])!, kind.Count(firstDivergences.Contains)),
+        ];
+    }
+
+    /// <summary>The age of the oldest backup that an execution node restores at random; null if none does.</summary>
+    private static SimDuration? OldestBackup(RunSpec plan)
+    {
+        if (plan.Upgrade!.Operators.Restores is not { } restores) return null;
+        foreach (int node in restores.Nodes.Members)
+        {
+            if (plan.Nodes[node].Role == Role.Execution) return restores.OldestBackup;
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether exposed starts lie outside the window. A node's repeated exposure adds no risk, and is ignored.
+    /// </summary>
+    private static bool MissesStarts(WindowedCase[] exposed)
+    {
+        WindowedCase[] first = [.. exposed.DistinctBy(one => (one.Run, one.Case.Node))];
+        return first.Count(one => one.Outcome is CaseOutcome.OutsideWindow) > NegligibleTail * first.Length;
+    }
+
+    /// <summary>Whether the window closes while backups from before the typical run's activation are in use.</summary>
+    private static bool MissesRestores(Measurement[] runs, SimDuration? oldestBackup, DivergenceWindow window)
+    {
+        SimTime[] activations =
+            [.. runs.Select(run => run.Upgrade!.Changes.Max(change => change.PassedAt)).OfType<SimTime>().Order()];
+        if (oldestBackup is not { } age || activations.Length == 0) return false;
+        double observed = window.LastEntry.TotalSeconds - activations[activations.Length / 2].TotalSeconds;
+        return observed < (1 - NegligibleTail) * age.TotalSeconds;
+    }
+}

@@ -1,0 +1,95 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>What exposes execution nodes to a divergence, and so whether that ever ends. result.json has the names.
+/// </summary>
+internal enum ExposureSource : byte
+{
+    /// <summary>The plan is not stored.</summary>
+    Unknown,
+
+    /// <summary>A new image on blocks from before the activation. This exposure ends by itself.</summary>
+    OldBlocks,
+
+    /// <summary>A bug that strikes just after a start, so that every start is exposed.</summary>
+    ColdBug,
+
+    /// <summary>Any other bug.</summary>
+    Bug,
+
+    /// <summary>Rules that change node by node, without an activation.</summary>
+    Rolling,
+}
+
+/// <summary>Tells from a run's plan which starts of execution nodes are exposed.</summary>
+internal sealed class ExposureRule
+{
+    public static readonly ExposureRule Unknown = new(ExposureSource.Unknown, null);
+
+    private readonly UpgradeSpec? upgrade;
+
+    private ExposureRule(ExposureSource source, UpgradeSpec? upgrade) => (Source, this.upgrade) = (source, upgrade);
+
+    public ExposureSource Source { get; }
+
+    /// <summary>Whether divergences follow from single starts, so that a risk per start has a meaning.</summary>
+    public bool HasRiskPerStart => Source is ExposureSource.OldBlocks or ExposureSource.ColdBug;
+
+    /// <summary>Whether an upgrade has a finite number of exposed starts.</summary>
+    public bool EndsByItself => Source is ExposureSource.OldBlocks;
+
+    public static ExposureRule Of(RunSpec plan) => new(SourceOf(plan), plan.Upgrade);
+
+    /// <summary>Whether a case is an exposed start of an execution node, whatever its kind.</summary>
+    /// <remarks>Under a cold bug, a start that also applies the wrong rules is left out. Its risk is another one, and
+    /// would weigh more in a short window than in a long one.</remarks>
+    public bool Exposes(DivergenceCase one)
+    {
+        if (one.Role != Role.Execution || !one.Kind.Traits().IsStart) return false;
+        bool appliesWrongRules = one.Exposure is not null && ChangesRules(upgrade);
+        return Source switch
+        {
+            ExposureSource.OldBlocks => appliesWrongRules && one.Group is { IsImageNew: true },
+            ExposureSource.ColdBug => !appliesWrongRules && StartsCold(one),
+            _ => false,
+        };
+    }
+
+    /// <summary>Whether an execution node applied the old rules after the activation, which it does until somebody
+    /// upgrades it.</summary>
+    public bool IsOutdated(DivergenceCase one) => ChangesRules(upgrade)
+        && one is { Role: Role.Execution, Exposure: not null }
+        && (one.Kind is CaseKind.OldVersion || one.Group is { IsImageNew: false });
+
+    private static ExposureSource SourceOf(RunSpec plan)
+    {
+        UpgradeSpec upgrade = plan.Upgrade!;
+        bool isRolling = upgrade.Strategy is RollingUpgrade && ChangesRules(upgrade);
+        if (isRolling || plan.MayDisputeLeaders) return ExposureSource.Rolling;
+        Bug[] bugs = [.. upgrade.Images.SelectMany(BugsOf)];
+        if (bugs.Length == 0) return ExposureSource.OldBlocks;
+        return bugs.All(IsCold) ? ExposureSource.ColdBug : ExposureSource.Bug;
+    }
+
+    private static bool ChangesRules(UpgradeSpec? upgrade) =>
+        upgrade?.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks)) is true;
+
+    private static IEnumerable<Bug> BugsOf(Image image) => image.Bugs.Where(bug => bug.ChancePerBillion > 0);
+
+    private static bool IsCold(Bug bug) =>
+        bug is { Conditions.When: ProcessAge.Cold, ProtocolVersion: null } and not Bug.Crash;
+
+    /// <summary>Whether a bug of the started image can strike in all the blocks for which the process is cold.
+    /// </summary>
+    private bool StartsCold(DivergenceCase one)
+    {
+        // The processes with which a run begins are warm.
+        if (one is { Kind: CaseKind.FirstStart } || one.StateHeight is not { } state) return false;
+        Image image = upgrade!.Images.First(image => image.Name.Equals(one.Image, StringComparison.Ordinal));
+        return BugsOf(image).Any(bug =>
+            state + 1 >= bug.From.Value && !(state + bug.Conditions!.Memory >= bug.Below?.Value));
+    }
+}

@@ -1,0 +1,60 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Measures the metrics that runs have only on request: the rates, and the counts per upgrade.</summary>
+internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceWindow window)
+{
+    private readonly CountedRun counted =
+        CountedRun.Of(run, [.. WindowedCase.Of(run, window)], window, ExposureRule.Of(plan));
+
+    /// <summary>Adds some metrics to a run that has its window metrics.</summary>
+    public static Measurement Measured(
+        Measurement run, RunSpec plan, DivergenceWindow window, IReadOnlyList<MetricDefinition> metrics)
+    {
+        if (metrics.Count == 0) return run;
+        var counts = metrics.ToDictionary(metric => metric.Name, _ => default(RateCount), StringComparer.Ordinal);
+        if (run is { Divergence: null } or { ForkedSince: not null }) return run with { Counts = counts };
+        RequestedValues own = new(run, plan, window);
+        foreach (MetricDefinition metric in metrics.Where(metric => RateMetrics.Has(metric.Name)))
+            counts[metric.Name] = own.counted.Count(metric, plan);
+        return run with
+        {
+            Values = [.. run.Values, .. metrics.SelectMany(metric => own.ValueOf(metric, counts[metric.Name]))],
+            Counts = counts,
+            RuledOut = [.. run.RuledOut!, .. metrics.Select(metric => metric.Name).Where(own.IsRuledOut)],
+        };
+    }
+
+    /// <summary>The run's value, unless the metric has no meaning under its plan. Without a case, a run's own rate is
+    /// 0, and has no weight in its set's rate.</summary>
+    private MetricValue[] ValueOf(MetricDefinition metric, RateCount count)
+    {
+        if (metric == ExposureMetrics.Risk.Metric && !counted.Rule.HasRiskPerStart) return [];
+        if (!ExposureMetrics.IsCount(metric.Name))
+            return [new MetricValue(metric.Name, (double)count.Events / Math.Max(1, count.Total))];
+        int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
+        return UpgradeCounts.Of(counted, metric, nodes, IsRuledOut(metric.Name)) is { } value
+            ? [new MetricValue(metric.Name, value.Value, value.Bound)]
+            : [];
+    }
+
+    private bool IsRuledOut(string metric)
+    {
+        if (RateMetrics.Find(metric) is { } rate)
+        {
+            return counted.CasesOf(rate).GroupBy(one => one.Case.Kind)
+                .Where(kind => kind.Any(one => one.Outcome is not CaseOutcome.OutsideWindow))
+                .All(kind => HasReason(rate.Role, kind.Key, rate.Group, kind));
+        }
+
+        Role? ofNodes = ExposureMetrics.IsCount(metric) ? Role.Execution : RateMetrics.RoleOfShare(metric);
+        return ofNodes is { } role && HasReason(role, null, null, counted.Cases.Where(one => one.Case.Role == role));
+    }
+
+    private bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases) =>
+        KindRate.Confirmed(StructuralZeros.Of(WindowValues.TookEffect(run) ? [plan] : [], role, kind, group), cases)
+            is not null;
+}

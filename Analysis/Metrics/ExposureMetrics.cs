@@ -1,0 +1,29 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>How many execution nodes diverge in an upgrade, and its two factors: exposure and risk. Like the
+/// <see cref="RateMetrics"/>, runs have them only if their scenario names them.</summary>
+internal static class ExposureMetrics
+{
+    public static readonly MetricDefinition Diverged = Count("diverged-per-upgrade", "nodes",
+        "diverged execution nodes per upgrade", "Execution nodes that diverged. A node counts once.");
+
+    public static readonly MetricDefinition Starts = Count("exposed-starts", "starts", "exposed starts per upgrade",
+        "[Exposed starts](../divergence.md#exposure-and-risk) of execution nodes. It is not measured where exposure "
+        + "never ends: under `rolling`, or with a bug.");
+
+    /// <summary>The metrics that are means of a count per run.</summary>
+    public static readonly IReadOnlyList<MetricDefinition> Counts = [Diverged, Starts];
+
+    public static readonly RatePerCase Risk = RateMetrics.ExposedStart;
+
+    public static readonly IReadOnlyList<MetricDefinition> All = [.. Counts, Risk.Metric];
+
+    public static bool IsCount(string metric) =>
+        Counts.Any(count => count.Name.Equals(metric, StringComparison.Ordinal));
+
+    private static MetricDefinition Count(string name, string unit, string label, string meaning) =>
+        WindowMetrics.Of(name, unit, label, meaning, Criterion.Absolute(Good.Lower, 0.05, "one in 20 upgrades")) with
+        { Decimals = 2 };
+}

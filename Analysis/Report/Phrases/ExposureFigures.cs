@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those.
+/// </summary>
+internal static class ExposureFigures
+{
+    /// <summary>A mean count, with two decimals below 1 and enough of them to tell it from 0.</summary>
+    public static string Number(double count) => Math.Abs(count) switch
+    {
+        0 => "0",
+        < 0.0095 => Invariant($"{count:0.000#}"),
+        < 0.995 => Invariant($"{count:0.00}"),
+        _ => Invariant($"{count:0.0}"),
+    };
+
+    /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
+    public static string Cell(DivergenceResult result, Estimate? mean, bool hasInterval = true) => mean switch
+    {
+        null => "",
+        { High: 0 } => DivergenceRows.Zero,
+        _ => Least(mean.Bound is not Bound.None)
+            + (hasInterval && DivergenceTable.HasRates(result) ? WithInterval(mean.Value, mean.Low, mean.High)
+                : Number(mean.Value)),
+    };
+
+    public static string WithInterval(double mean, double low, double high) =>
+        $"{Number(mean)} ({Number(low)}-{Number(high)})";
+
+    /// <summary>For instance <c>≥79% (45-95)</c>, or the counts if the runs are too few; empty without cases.
+    /// </summary>
+    public static string Cell(DivergenceResult result, Frequency count, int censored) =>
+        count.Shown is not { } rate ? ""
+        : Least(censored > 0) + (DivergenceTable.HasRates(result)
+            ? $"{DivergenceTable.Percent(rate.Value)}% "
+                + $"({DivergenceTable.Percent(rate.Low)}-{DivergenceTable.Percent(rate.High)})"
+            : DivergenceTable.Counts(count));
+
+    /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>
+    public static string Time(double seconds) => seconds switch
+    {
+        < RiskCurve.Minute => Invariant($"{seconds:0} s"),
+        < RiskCurve.Hour => Invariant($"{seconds / RiskCurve.Minute:0.#} min"),
+        < RiskCurve.Day => Invariant($"{seconds / RiskCurve.Hour:0.#} h"),
+        _ => Invariant($"{seconds / RiskCurve.Day:0.#} d"),
+    };
+
+    /// <summary>The number of execution nodes if all arms have equally many; otherwise null.</summary>
+    public static int? CommonNodes(DivergenceResult? result) => result is { MainRole: Role.Execution }
+        && result.Arms.Where(arm => arm.Runs > 0).Select(arm => arm.Exposure?.Nodes).Distinct().ToArray() is [var nodes]
+            ? nodes
+            : null;
+
+    /// <summary>The metric in which answers give another one. The share of diverged execution nodes becomes their
+    /// number, unless the arms differ in size.</summary>
+    public static string Shown(ScenarioResult result, string metric) =>
+        IsShare(metric) && CommonNodes(result.Divergence) is not null ? ExposureMetrics.Diverged.Name : metric;
+
+    /// <summary>A comparison in the metric in which answers give its own.</summary>
+    public static Contrast Shown(ScenarioResult result, Contrast contrast) =>
+        IsShare(contrast.Metric) && CommonNodes(result.Divergence) is { } nodes
+            ? contrast.Times(nodes, ExposureMetrics.Diverged)
+            : contrast;
+
+    /// <summary>Names a curve by its share of changed chunks, and by its chunk rate if that is not unique.</summary>
+    public static string NameOf(RiskCurve curve, IEnumerable<RiskCurve> all)
+    {
+        bool hasTwin = all.Count(other => other.Change.Share == curve.Change.Share) > 1;
+        return Invariant($"{100 * curve.Change.Share:0.#######}% of chunks")
+            + (curve.Change.SystemShare > curve.Change.Share ? " and every system chunk" : "") + " change"
+            + (hasTwin ? Invariant($", {curve.ChunksPerSecond:0.0} chunks per second") : "");
+    }
+
+    public static string Least(bool isLowerBound) => isLowerBound ? "≥" : "";
+
+    private static bool IsShare(string metric) => metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal);
+}

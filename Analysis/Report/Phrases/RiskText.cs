@@ -1,0 +1,30 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The words that the chart and the plot of a <see cref="RiskCurve"/> share.</summary>
+internal static class RiskText
+{
+    public const string Title = "Risk per exposed start";
+
+    public const string Axis = "real time behind the activation height (log scale)";
+
+    private static readonly double[] Labelled =
+        [1, 10, RiskCurve.Minute, 10 * RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day, 10 * RiskCurve.Day];
+
+    /// <summary>The ends of an axis, and the round times that lie well between them.</summary>
+    public static double[] Ticks(double from, double until) =>
+        [from, .. Labelled.Where(time => time >= 3 * from && 3 * time <= until), until];
+
+    /// <summary>A risk with two significant digits, which never reads as impossible or certain.</summary>
+    public static string Percent(double risk) => risk > 0.99 ? "over 99%" : EstimateText.Percent(risk);
+
+    /// <summary>What a mark stands for.</summary>
+    public static string Story(RiskCurve curve, RiskBin bin) =>
+        Invariant($"{(bin.Censored > 0 ? "At least " : "")}{bin.Diverged.Events} of ")
+        + $"{DivergenceText.Count(bin.Diverged.Total, "exposed start")} diverged, at a median of "
+        + $"{ExposureFigures.Time(bin.SecondsBehind)} behind. The formula gives "
+        + $"{Percent(curve.At(bin.SecondsBehind))} there, with "
+        + Invariant($"{curve.ChunksPerSecond:0.0} chunks per second.");
+}

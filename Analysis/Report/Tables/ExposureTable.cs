@@ -1,0 +1,103 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.ExposureFigures;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The cells of an arm, or of one kind of its starts. An empty cell has no value.</summary>
+internal sealed record ExposureRow(string Label, string Diverged, string Starts, string Risk);
+
+/// <summary>The execution nodes that diverge per upgrade, with exposure and risk: for the key table and in full.
+/// </summary>
+internal sealed class ExposureTable(ScenarioResult result)
+{
+    /// <summary>Stands for the number of exposed starts under a cold bug, which grows with the window.</summary>
+    private const string EveryStart = "all starts";
+
+    private readonly DivergenceResult rates = result.Divergence!;
+
+    public static string StartsHeading => ExposureMetrics.Starts.Called;
+
+    public static string RiskHeading => ExposureMetrics.Risk.Metric.Called;
+
+    public string DivergedHeading =>
+        ExposureMetrics.Diverged.Called + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
+
+    /// <summary>Whether the result counts execution nodes first, and has any.</summary>
+    public static bool Applies(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
+        && rates.Arms.Any(arm => arm.Exposure is not null);
+
+    /// <summary>An arm's totals.</summary>
+    /// <param name="isNarrow">Whether the exposed starts go without their interval.</param>
+    public ExposureRow Total(DivergenceArm arm, bool isNarrow = false)
+    {
+        if (arm.Exposure is not { } own) return new ExposureRow(arm.Name, "-", "", "");
+        string diverged = Cell(rates, own.Diverged) + (CommonNodes(rates) is null && !own.IsZero
+            ? Invariant($" of {own.Nodes}")
+            : "");
+        if (own.IsZero || !own.HasRisk) return new ExposureRow(arm.Name, diverged, "", "");
+        return new ExposureRow(arm.Name, diverged, own.IsSplit ? Cell(rates, own.Starts, !isNarrow) : EveryStart,
+            own.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : "");
+    }
+
+    /// <summary>An arm's kinds of exposed start, and then all other starts. Their diverged nodes add up to the total.
+    /// </summary>
+    public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
+    {
+        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
+        string least = Least(own.Diverged.Bound is not Bound.None);
+        foreach ((CaseKind kind, KindRate risk, int nodes) in own.Kinds)
+        {
+            string share = $"{Least(risk.Censored > 0)}{DivergenceTable.Percent(risk.Diverged.Rate!.Value)}%";
+            yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes),
+                own.IsSplit ? PerUpgrade(risk.Diverged.Total) : "",
+                own.IsSplit ? $"{share} = {DivergenceTable.Counts(risk.Diverged)}" : share);
+        }
+
+        int others = arm.Of(Role.Execution)!.Nodes.Events - own.Kinds.Sum(kind => kind.DivergedNodes);
+        yield return new ExposureRow("other starts", PerUpgrade(others), "", "");
+
+        string PerUpgrade(int count) => least + Number((double)count / arm.Runs);
+    }
+
+    /// <summary>The table of all arms with their kinds of start.</summary>
+    public SummaryTable Whole()
+    {
+        List<IReadOnlyList<string>> rows = [];
+        foreach (DivergenceArm arm in rates.Arms)
+        {
+            string name = DivergenceText.Qualified(arm);
+            rows.Add(Cells(Total(arm) with { Label = name }));
+            foreach (ExposureRow kind in ByKind(arm)) rows.Add(Cells(kind with { Label = $"  {kind.Label}" }));
+        }
+
+        return new SummaryTable($"Exposure and risk{(DivergenceTable.HasRates(rates) ? " (95% CI)" : "")}",
+            ["", DivergedHeading, StartsHeading, RiskHeading], rows,
+            rates.Arms.Any(arm => arm.Exposure is { IsZero: true }) ? [DivergenceRows.ZeroNote] : []);
+
+        static string[] Cells(ExposureRow row) => [row.Label, row.Diverged, row.Starts, row.Risk];
+    }
+
+    /// <summary>The formula's risks by time behind, and how the simulated starts compare; none without such starts.
+    /// </summary>
+    public IEnumerable<SummaryTable> ByTimeBehind()
+    {
+        if (RiskCurve.Of(rates) is not [_, ..] curves) yield break;
+        double[] times = [RiskCurve.Minute, 10 * RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day];
+        yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",
+            ["", .. times.Select(Time), "simulated starts that diverged", "by the formula"],
+            [.. curves.Select(curve => (string[])
+            [
+                NameOf(curve, curves), .. times.Select(time => RiskText.Percent(curve.At(time))),
+                Least(curve.Bins.Any(bin => bin.Censored > 0))
+                    + Invariant($"{curve.Starts.Count(one => one.HasDiverged)}/{curve.Starts.Count}"),
+                Invariant($"{curve.Starts.Sum(one => curve.At(one.SecondsBehind)):0.0}"),
+            ])],
+            [Invariant($"The formula is 1 − (1 − p)^chunks, with {curves[0].ChunksPerSecond:0.0} chunks per second")
+                + (curves.Length > 1 ? " in the first row." : ".")]);
+    }
+}

@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.ExposureFigures;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How far the execution nodes were exposed to a divergence, and which figures therefore carry over.</summary>
+internal static class ExposureText
+{
+    /// <summary>The claims on an upgrade in which an execution node could diverge; otherwise null.</summary>
+    public static Claims? Of(ScenarioResult result)
+    {
+        if (!ResultText.AsksForDivergence(result) || !ExposureTable.Applies(result)) return null;
+        DivergenceResult rates = result.Divergence!;
+        ArmExposure[] arms =
+            [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
+        if (arms.Length == 0) return null;
+        string?[] risks = [Behind(rates), NoExposure(arms)];
+        bool isAsked = IsAsked(result) && result.Runs > 1;
+        bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
+        bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
+        ExposureTable table = new(result);
+        return new Claims(Topic.Exposure)
+        {
+            MayLead = false,
+            Details = isAsked ? risks : [],
+            Minor = isAsked ? [] : risks,
+            Caveats = isPeriodTold ? Periods(rates, arms) : [],
+            Notes = isPeriodTold ? [] : Periods(rates, arms),
+            Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
+        };
+    }
+
+    /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
+    public static bool IsAsked(ScenarioResult result) => result.PrimaryMetrics is not [var main, ..]
+        || MetricCatalogue.Named(main) == WindowMetrics.Diverged || ExposureMetrics.IsCount(main)
+        || RateMetrics.Find(main) is { Role: Role.Execution };
+
+    /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
+    private static string? Behind(DivergenceResult rates)
+    {
+        RiskCurve[] curves = RiskCurve.Of(rates);
+        if (curves.Length == 0) return null;
+        double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(one => one.SecondsBehind)];
+        string[] ends = [Time(times.Min()), Time(times.Max())];
+        string range = string.Join(" to ", ends.Distinct(StringComparer.Ordinal));
+        return $"Exposed starts were {range} behind"
+            + (curves is [var only] ? $"; the formula's risk is {Risks(only)}." : " the activation.");
+    }
+
+    /// <summary>The risk for a minute, an hour and a day behind, up to the first that is all but certain.</summary>
+    private static string Risks(RiskCurve curve)
+    {
+        List<string> parts = [];
+        foreach (double time in (double[])[RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day])
+        {
+            double risk = curve.At(time);
+            parts.Add($"{RiskText.Percent(risk)} at {Time(time)}");
+            if (risk > 0.99) break;
+        }
+
+        return string.Join(", ", parts);
+    }
+
+    /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
+    private static string? NoExposure(ArmExposure[] arms)
+    {
+        if (!arms.All(arm => arm is { IsSplit: true, Risk: null, Diverged.Value: 0 })) return null;
+        return "No start was exposed: no execution node ran the new image on old blocks, which is the risky event."
+            + (arms.All(arm => arm.PauseOutlastsBackups)
+                ? " The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "
+                    + "restores no old block."
+                : "");
+    }
+
+    /// <summary>Why figures grow with the window, and how long that is.</summary>
+    private static IEnumerable<string> Periods(DivergenceResult rates, ArmExposure[] arms)
+    {
+        string observed = $"the {PeriodText.Length(rates.Window)} observed";
+        string[] causes = [.. arms.OrderBy(arm => arm.Source).Select(CauseOf).OfType<string>()
+            .Distinct(StringComparer.Ordinal)];
+        if (causes.Length > 0)
+        {
+            yield return $"Exposure never ends {DivergenceText.Joined(causes, "or")}, so those counts grow beyond "
+                + $"{observed}.";
+        }
+
+        if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))
+            yield return $"Starts outside {observed} are exposed too; a longer 'divergence-window' counts them.";
+    }
+
+    private static string? CauseOf(ArmExposure arm) => arm.Source switch
+    {
+        ExposureSource.ColdBug or ExposureSource.Bug => "with a bug",
+        ExposureSource.Rolling => "under rolling",
+        ExposureSource.OldBlocks when arm.HasOutdatedNodes => "for outdated nodes",
+        _ => null,
+    };
+}

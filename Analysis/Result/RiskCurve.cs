@@ -1,0 +1,84 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>Exposed starts that were about equally far behind.</summary>
+/// <param name="SecondsBehind">Their median.</param>
+/// <param name="Censored">Starts that might still have diverged.</param>
+internal sealed record RiskBin(double SecondsBehind, Frequency Diverged, int Censored);
+
+/// <summary>The risk of an exposed start against how far the node is behind the activation: by the formula
+/// 1 − (1 − p)^chunks, and as simulated. It pools the arms that have the same release, load and view time.
+/// </summary>
+/// <param name="ChunksPerBlock">The mean over the blocks that exposed processes executed.</param>
+internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IReadOnlyList<ExposedStart> Starts)
+{
+    public const double Minute = 60, Hour = 3_600, Day = 86_400;
+
+    /// <summary>The times that bound bins and axes, each about three times the one before.</summary>
+    public static readonly IReadOnlyList<double> Steps =
+    [
+        1, 3, 10, 30, Minute, 3 * Minute, 10 * Minute, 30 * Minute, Hour, 3 * Hour, 8 * Hour, Day, 3 * Day, 10 * Day,
+        30 * Day, 100 * Day, 365 * Day,
+    ];
+
+    public double ChunksPerSecond => ChunksPerBlock / Change.BlockSeconds;
+
+    /// <summary>The simulated risks. Arms share their seeds, so the intervals treat a seed as one observation.
+    /// </summary>
+    public IEnumerable<RiskBin> Bins => Starts.OrderBy(one => one.SecondsBehind)
+        .GroupBy(one => Steps.Count(step => step <= one.SecondsBehind)).Select(bin => BinOf([.. bin]));
+
+    /// <summary>The curves of a result, the smallest share of changed chunks first; none without an exposed start.
+    /// </summary>
+    public static RiskCurve[] Of(DivergenceResult result) =>
+    [
+        .. result.Arms.Select(arm => arm.Exposure?.Sample).OfType<RiskSample>()
+            .GroupBy(sample => sample.Change).OrderBy(same => same.Key.Share).Select(same => Pooled([.. same])),
+    ];
+
+    /// <summary>The range of a time axis: from a minute to a day, and wider if a start lies outside that.</summary>
+    public static (double From, double Until) Span(IEnumerable<RiskCurve> curves)
+    {
+        double[] times = [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(one => one.SecondsBehind)];
+        (double least, double most) = (times.Min(), times.Max());
+        return (Steps.LastOrDefault(step => step <= least, least), Steps.FirstOrDefault(step => step >= most, most));
+    }
+
+    /// <summary>The formula's risk.</summary>
+    public double At(double secondsBehind)
+    {
+        double perBlock = Sensitivity.LogOfNone(Change.SystemShare);
+        if (ChunksPerBlock > 1) perBlock += (ChunksPerBlock - 1) * Sensitivity.LogOfNone(Change.Share);
+        return Sensitivity.OfAny(perBlock * secondsBehind / Change.BlockSeconds);
+    }
+
+    /// <summary>Points of the formula's curve, close enough for straight lines on a logarithmic axis.</summary>
+    public IEnumerable<(double SecondsBehind, double Risk)> Points(double from, double until)
+    {
+        for (double at = from; at < until; at *= 1.2) yield return (at, At(at));
+        yield return (until, At(until));
+    }
+
+    private static RiskCurve Pooled(RiskSample[] samples)
+    {
+        // Arms that differ only in what follows a start repeat it.
+        ExposedStart[] starts = [.. samples.SelectMany(sample => sample.Starts).DistinctBy(one =>
+            (one.Start.Run.Seed, one.Start.Case.Node, one.Start.Case.BeganAt, one.SecondsBehind, one.Start.Outcome))];
+        double chunksPerBlock = (double)samples.Sum(one => one.Chunks) / samples.Sum(one => one.Blocks);
+        return new RiskCurve(samples[0].Change, chunksPerBlock, starts);
+    }
+
+    private static RiskBin BinOf(ExposedStart[] ordered)
+    {
+        IGrouping<ulong, ExposedStart>[] seeds = [.. ordered.GroupBy(one => one.Start.Run.Seed)];
+        Frequency diverged = Frequency.Of(Counts(one => one.HasDiverged))
+            .AtWorst(Counts(one => one.Start.Outcome is not CaseOutcome.NotDiverged));
+        return new RiskBin(ordered[ordered.Length / 2].SecondsBehind, diverged,
+            ordered.Count(one => one.Start.Outcome is CaseOutcome.Censored));
+
+        (int, int)[] Counts(Func<ExposedStart, bool> isEvent) =>
+            [.. seeds.Select(seed => (seed.Count(isEvent), seed.Count()))];
+    }
+}

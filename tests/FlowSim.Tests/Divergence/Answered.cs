@@ -1,0 +1,35 @@
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>What <c>run</c> prints by default for one scenario, and the result behind it.</summary>
+internal sealed record Answered(ScenarioResult Result, string Output)
+{
+    /// <summary>The output with its wrapped lines joined.</summary>
+    public string Text => string.Join(' ', Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+
+    public KeyTable Table => KeyTable.Of(Result, ResultText.Of(Result))!;
+
+    public static string Case(string name) => Repository.Text($"tests/FlowSim.Tests/Divergence/cases/{name}.yaml");
+
+    public static Answered Of(Tiny tiny, params string[] options)
+    {
+        using StringWriter output = new();
+        using StringWriter error = new();
+        List<ScenarioResult> results = [];
+        CommandLine.Run(["run", tiny.Scenario, "--out", tiny.Results, "--workers", "1", .. options],
+            output, error, null, null, results.Add);
+        Assert.That(results, Has.Count.EqualTo(1), error.ToString());
+        return new Answered(results[0], output.ToString());
+    }
+
+    public static Answered Of(string yaml, params string[] options)
+    {
+        using Tiny tiny = new(yaml);
+        return Of(tiny, options);
+    }
+
+    public DivergenceArm Arm(string set) =>
+        Result.Divergence!.Arms.Single(arm => arm.Set.StartsWith(set, StringComparison.Ordinal));
+}

@@ -1,0 +1,204 @@
+using System.Text.Json;
+using FlowSim.Tests.Answers;
+using FlowSim.Tests.Exporting;
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>Answers give diverged nodes per upgrade, and split them into exposure and risk where that holds.</summary>
+public sealed class ExposureTests
+{
+    private const string Network = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: How often do nodes diverge?
+            profile: mainnet-2026
+            nodes: { consensus: 3, collection: 1, execution: 7, verification: 3, access: 1 }
+            seeds: 1..4
+
+        """;
+
+    private const string Restores = Network + """
+            upgrade-study:
+              strategies: [hcu]
+              change: { chunks-affected: 2% }
+              rollout: { over: 1m, roles: execution-and-verification }
+              restores: { every: 5m, backup-age: 90s }
+
+        """;
+
+    [Test, Long]
+    public void One_set_has_a_row_for_each_kind_of_start_and_every_format_has_the_counts_of_the_cases()
+    {
+        using Tiny tiny = new(Restores.Replace("2%", "0.5%", StringComparison.Ordinal)
+            + "      joiners: { share: 10%, on-old-image: 0% }\n");
+        var answer = Answered.Of(tiny, "--figures");
+        CsvRow[] cases =
+            [.. CsvRow.Read(tiny.Derived, "divergence-cases.csv").Where(row => row.Has("role", "execution"))];
+        CsvRow[] exposed = [.. cases.Where(row => row.Has("counted", "1") && row["exposed-at [s]"].Length > 0)];
+        int diverged = cases.Where(row => row.Has("diverged", "1"))
+            .DistinctBy(row => (row["seed"], row["node"])).Count();
+        double risk = exposed.Average(row => row.Number("diverged"));
+        Assert.That(risk, Is.InRange(0.01, 0.99));
+
+        CsvRow[] estimates = CsvRow.Read(tiny.Derived, EstimatesCsv.File);
+        Assert.That(ExposureMetrics.All.Select(metric => Row(metric).Number("value")),
+            Is.EqualTo((double[])[diverged / 4.0, exposed.Length / 4.0, risk]).Within(1e-12));
+        Assert.That(Row(ExposureMetrics.Diverged).Number("high"),
+            Is.EqualTo(7 * Row(WindowMetrics.Diverged).Number("high")).Within(1e-9));
+        Assert.That(CsvRow.Read(tiny.Derived, AllRunsCsv.File).Sum(run => run.Number("exposed-starts")),
+            Is.EqualTo(exposed.Length));
+        JsonElement json = tiny.Result().GetProperty("divergenceRates").All("arms")[0].GetProperty("exposure");
+        Assert.That(json.GetProperty("riskPerExposedStart").GetProperty("total").GetInt32(),
+            Is.EqualTo(exposed.Length));
+
+        Assert.That(answer.Table.Rows.Skip(1).Select(row => row.Label.Trim()),
+            Is.EqualTo((string[])["restores", "joins", "other starts"]));
+        Assert.That(answer.Table.Columns[0].Cells.Skip(1).Sum(cell => double.Parse(cell.Text.TrimStart('≥'),
+            CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
+        Assert.That(answer.Text, Does.Contain($"{DivergenceTable.Percent(risk)}% (").And.Not.Contain("rejoin"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
+            Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
+        Assert.That(tiny.Html().GetProperty("overview").All("charts").Select(chart => chart.Text("kind")),
+            Does.Contain("riskchart"));
+
+        CsvRow Row(MetricDefinition metric) => estimates.Single(row => row.Has("metric", metric.Name));
+    }
+
+    [Test, Long]
+    public void A_node_that_returns_on_the_new_image_is_an_exposed_start()
+    {
+        ArmExposure exposure = Answered.Of(Network + """
+                duration: 8m
+                faults: [ { crash: { role: execution, count: 1 }, during: 30s..200s } ]
+                divergence-window: 0s..6m
+                upgrade-study:
+                  strategies: [hcu]
+                  change: { chunks-affected: 20% }
+                  rollout: { over: 1m, roles: execution-and-verification, staged: 30s }
+            """).Arm("hcu").Exposure!;
+        Assert.That((exposure.Diverged.Value, exposure.Starts!.Value), Is.EqualTo((1, 1)));
+        Assert.That(exposure.Kinds.Single().Risk.Diverged.Events, Is.EqualTo(4));
+    }
+
+    [Test, Long]
+    public void A_zero_without_an_exposed_start_has_no_risk_and_is_explained()
+    {
+        var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "4");
+        Assert.That(answer.Table.Columns.Select(column => column.Heading),
+            Does.Contain(ExposureTable.StartsHeading).And.Not.Contain(ExposureTable.RiskHeading));
+        Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
+        Assert.That(RiskCurve.Of(answer.Result.Divergence!), Is.Empty);
+    }
+
+    [TestCase("rolling", "chunks-affected: 2%", "under rolling", false)]
+    [TestCase("protocol-version", "chunks-affected: 0%, bug: { chunks-affected: 1% }", "with a bug", false)]
+    [TestCase("rolling", "chunks-affected: 0%, bug: { chunks-affected: 2%, when: cold, memory: 20 }", "with a bug",
+        true)]
+    [Long]
+    public void Where_exposure_never_ends_the_answer_names_the_period(
+        string strategy, string change, string cause, bool hasRisk)
+    {
+        var answer = Answered.Of(Network + $$"""
+                upgrade-study: { strategies: [{{strategy}}], change: { {{change}} }, rollout: { over: 90s } }
+            """);
+        string period = PeriodText.Length(answer.Result.Divergence!.Window);
+        Assert.That(answer.Result.Answer, Does.Contain($"per upgrade over {period}"));
+        Assert.That(answer.Table.Columns[0].Heading, Does.EndWith($"over {period}"));
+        Assert.That(answer.Text, Does.Contain($"Exposure never ends {cause}"));
+        ArmExposure exposure = answer.Arm(strategy).Exposure!;
+        Assert.That((exposure.Starts, exposure.Risk is not null), Is.EqualTo(((Estimate?)null, hasRisk)));
+    }
+
+    [Test, Long]
+    public void An_outdated_node_rules_the_split_out()
+    {
+        Answered answer = Answered.Of(Repository.Text("scenarios.yaml"), "--scenario", "joiner-memory-only");
+        Assert.That(answer.Arm("base").Exposure, Has.Property("HasOutdatedNodes").True.And.Property("IsSplit").False);
+        Assert.That(answer.Text, Does.Contain("Exposure never ends for outdated nodes").And.Not.Contain("risk per"));
+    }
+
+    [Test, Long]
+    public void A_window_that_closes_while_restores_are_exposed_is_named()
+    {
+        var answer = Answered.Of(Restores.Replace("90s", "30m", StringComparison.Ordinal), "--seeds", "2");
+        Assert.That(answer.Text, Does.Contain("a longer 'divergence-window' counts them"));
+        Assert.That(answer.Table.Columns[0].Heading, Does.Contain(" over "));
+    }
+
+    [Test, Long]
+    public void The_figures_are_swept_and_keep_their_values_when_they_decide_limit_and_are_checked()
+    {
+        using Tiny tiny = new(Restores + "    sweep: { backup-age: [1m, 2m] }\n");
+        Assert.That(Answered.Of(tiny).Text, Does.Contain("exposed starts").And.Not.Contain("rejoin"));
+        string[] unnamed = Rows();
+        Assert.That(unnamed, Has.Length.EqualTo(6));
+        File.AppendAllText(tiny.Scenario, """
+                decides: [diverged-per-exposed-start, diverged-per-upgrade]
+                limits: [ { metric: exposed-starts, max: 0.01 } ]
+            """);
+        var named = Answered.Of(tiny, "--figures");
+        Assert.That(Rows(), Is.EquivalentTo(unnamed));
+        Assert.That(named.Result.Limits.Select(limit => limit.State), Has.Some.EqualTo(LimitState.Broken));
+        Assert.That(named.Result.Contrasts.Select(one => one.Metric), Does.Contain(ExposureMetrics.Diverged.Name));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("Risk per exposed start"));
+
+        File.WriteAllText(tiny.Scenario, Restores + "    decides: [diverged-per-upgrade, exposed-starts]\n");
+        tiny.Call("check", "--workers", "1", "--accept", "first");
+        File.WriteAllText(tiny.Scenario,
+            File.ReadAllText(tiny.Scenario).Replace("90s", "5s", StringComparison.Ordinal));
+        tiny.Call("check", "--workers", "1");
+        using var check = JsonDocument.Parse(File.ReadAllText(Directory.GetFiles(
+            Path.GetDirectoryName(tiny.Scenario)!, CheckFiles.Json, SearchOption.AllDirectories).Single()));
+        JsonElement moved = check.RootElement.All("moved").Single(one => one.Text("metric") is "exposed-starts");
+        Assert.That(moved.GetProperty("before").GetDouble(), Is.Positive);
+        Assert.That(moved.GetProperty("tonight").GetDouble(), Is.Zero);
+
+        string[] Rows() => [.. CsvRow.Read(tiny.Derived, EstimatesCsv.File)
+            .Where(row => ExposureMetrics.All.Any(metric => row.Has("metric", metric.Name)))
+            .Select(row => string.Join(',', row.Headings.Select(heading => row[heading])))];
+    }
+
+    [Test, Long]
+    public void Under_the_same_bug_only_hcu_seals_incorrect_results()
+    {
+        var answer = Answered.Of(Answered.Case("same-bug"), "--seeds", "4");
+        Assert.That(answer.Arm("hcu").RunsWithWrongSeal.Events, Is.Positive);
+        Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
+        Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
+        Assert.That(answer.Text, Does.Contain("incorrect seals"));
+    }
+
+    [Test, Long]
+    public void Shipped_studies_rank_strategies_only_under_equal_assumptions()
+    {
+        string[] files = [.. Repository.Files(".yaml").Where(file => file is "scenarios.yaml"
+            || file.StartsWith("Scenarios/Templates", StringComparison.Ordinal)
+            || file.StartsWith("Scenarios/Library", StringComparison.Ordinal))];
+        int compared = 0;
+        foreach (Scenario study in files.Select(file => Path.Combine(Repository.Root, file))
+            .SelectMany(path => ScenarioFile.Load(path).Scenarios))
+        {
+            foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(one => one.Text)),
+                StringComparer.Ordinal).Where(level => level.DistinctBy(arm => arm.Strategy).Skip(1).Any()))
+            {
+                compared++;
+                Assert.That(level.Select(arm => Assumed(study, arm.Set)).Distinct().Count(), Is.EqualTo(1), study.Name);
+            }
+        }
+
+        Assert.That(compared, Is.AtLeast(10));
+
+        static (long, long, SimDuration?, int) Assumed(Scenario study, string name)
+        {
+            ParameterSet set = study.Sets.Single(one => one.Name.Equals(name, StringComparison.Ordinal));
+            RunSpec run = Plan.BySeed(study, set, isWatched: false)(1).Spec;
+            Image image = run.Upgrade!.Images[^1];
+            return (image.Bugs.Sum(bug => bug.ChancePerBillion),
+                image.Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion),
+                run.Upgrade.Operators.Restores?.MeanBetween, run.Nodes.Count(node => node.FirstEpoch > 0));
+        }
+    }
+}
