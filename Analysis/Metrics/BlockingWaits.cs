@@ -51,7 +51,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     {
         bool Counts(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
         ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
-        ulong least = needed(online);
+        (ulong total, ulong least) = (online, needed(online));
         SimTime? since = null;
         OfflinePeriod[] periods = [.. offline.All.Where(one => Counts(spec.Nodes[one.Node]))];
         foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
@@ -63,7 +63,19 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
             if (online < least) since ??= at;
             if (online < least || since is not { } from) continue;
             since = null;
-            if (WaitOf(of, period, from) is { } wait) yield return wait;
+            if (WaitOf(of, Decisive(period, from), from) is { } wait) yield return wait;
+        }
+
+        // Compression shortens an outage more than a restart. So in real time, restarts that caused a shortage also end
+        // it, even if a node returns from its outage first in the run.
+        OfflinePeriod Decisive(OfflinePeriod ending, SimTime from)
+        {
+            if (ending.Kind is not WaitKind.Outage) return ending;
+            ulong inOutage = periods.Where(one => one.Kind is WaitKind.Outage && one.From <= from && from < EndOf(one))
+                .Aggregate(0UL, (sum, one) => sum + weightOf(spec.Nodes[one.Node]));
+            if (total - inOutage < least) return ending;
+            return periods.Where(one => one.Kind is not WaitKind.Outage && one.From <= from && one.Until > ending.Until)
+                .MinBy(one => one.Until) ?? ending;
         }
     }
 

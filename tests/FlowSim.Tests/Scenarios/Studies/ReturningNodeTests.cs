@@ -73,6 +73,24 @@ public sealed class ReturningNodeTests
         Assert.That(result.Divergence!.Arms[0].Halts, Is.Empty);
     }
 
+    /// <summary>The others are back after 20 s in real time too, however much longer the outage would last.</summary>
+    [Test, Long]
+    public void A_return_during_the_planned_pause_does_not_stretch_it()
+    {
+        var file = ScenarioFile.Of("s.yaml", Text("strategies: hcu, rollout: { roles: execution-and-verification }, "
+            + $"restarts: {{ every: upgrade, for: 1h, {One} }}", Nodes));
+        ulong height = ActivationOf(Plan.Of(file)[0]);
+        string tenBlocksLate = ExpandedFile.TextOf(file, file.Scenarios).Replace(
+            FormattableString.Invariant($"upgrade-height: {height}"),
+            FormattableString.Invariant($"upgrade-height: {height + 10}"), StringComparison.Ordinal);
+        Measurement run = Simulate.Yaml(tenBlocksLate).Scenarios.Single().Samples[0].Runs[0];
+        DivergenceCase[] cases = [.. run.Divergence!.Cases.Where(one => one.Role is Role.Execution)];
+        SimTime FirstOf(CaseKind kind) => cases.Where(one => one.Kind == kind).Min(one => one.BeganAt);
+        Assert.That(FirstOf(CaseKind.Restart), Is.InRange(FirstOf(CaseKind.OldVersion), FirstOf(CaseKind.Upgrade)));
+        Assert.That(run.Health!.Waits.Select(wait => wait.Kind),
+            Has.Some.EqualTo(WaitKind.SwapDelay).And.None.EqualTo(WaitKind.Outage));
+    }
+
     [TestCase("hcu", "new-image", false)]
     [TestCase("hcu", "image-on-disk", true)]
     [TestCase("rolling", "image-on-disk", false)]
