@@ -41,7 +41,7 @@ internal static class RestartFormat
 
     public const string ForAlias = "offline-for";
 
-    private const string Name = "restarts";
+    private const string Name = "restarts", NewImage = "new-image", ImageOnDisk = "image-on-disk";
 
     private static readonly SimDuration UsualInterval = SimDuration.FromSeconds(1_800);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
@@ -64,8 +64,16 @@ internal static class RestartFormat
         CompressedAs = "the time between restarts",
     };
 
+    private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.FromSeconds(1), Month);
+
     private static readonly Field<SimDuration> StudyFor = new("for",
-        Scalars.Duration(SimDuration.FromSeconds(1), Month),
+        new ScalarShape<SimDuration>(Time.Expected, Time.Parse, () => Time.Schema(isPartial: false), Time.Allowed,
+            Time.TextOf)
+        {
+            Advice = node => node is YamlList { Items.Count: > 1 }
+                ? $"to compare several times, write 'sweep: {{ {ForAlias}: [1m, 1h] }}' beside 'upgrade-study'"
+                : null,
+        },
         "How long a node stays offline. The run lasts until it has returned and caught up. Default none: the "
             + "'downtime' under 'operators'.")
     {
@@ -84,11 +92,13 @@ internal static class RestartFormat
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
 
     private static readonly Field<bool> ReturnsWith = new("returns-with",
-        Choices.Of("an image", [("new-image", true), ("image-on-disk", false)]),
+        new MappedShape<string, bool>(Scalars.OneOf("an image to return with", [NewImage, ImageOnDisk],
+                meant: _ => $"write '{NewImage}', or '{ImageOnDisk}' for the old one unless the new one is staged"),
+            (word, _) => word is NewImage),
         "Under hcu, for an execution or verification node that returns from 'for' at or after the height. new-image: "
             + "its operator upgrades it first, so it applies the new rules to the blocks that it missed. "
             + "image-on-disk: unless the new image is staged, it catches up with the old one, stops at the height and "
-            + "is upgraded.", "new-image")
+            + "is upgraded.", NewImage)
     { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
 
     public static readonly Field<StudyRestarts?> InStudy = new(Name, StudyFormat.OrNone("{ every: 30m }",

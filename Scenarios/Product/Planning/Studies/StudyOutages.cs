@@ -13,7 +13,7 @@ internal static class StudyOutages
     /// <summary>A shorter time offline does not lower the compression factor any further.</summary>
     private static readonly SimDuration Resolution = SimDuration.FromSeconds(60);
 
-    /// <summary>With this share of the consensus nodes offline on average, finalization stalls often.</summary>
+    /// <summary>With this share of the consensus nodes offline at once, finalization stalls often.</summary>
     private const double StallingShare = 0.2;
 
     /// <summary>Below this chance per run of an outage across the activation, a study seldom sees one.</summary>
@@ -127,12 +127,12 @@ internal static class StudyOutages
             yield return new Note("offline within a block", $"a simulated block stands for {StudyText.Span(block)}, so "
                 + $"a node that is offline for {StudyText.Interval(offline)} misses one block or none; its risk per "
                 + "exposed start is too high, so sweep such short times in a scenario of their own");
-        if (restarts.Every is not { } every) yield break;
-        double share = offline.TotalSeconds / (every + offline).TotalSeconds;
+        // The chance that a selected node is offline at the activation.
+        double share = restarts.Every is { } every ? offline.TotalSeconds / (every + offline).TotalSeconds : 1;
         double ofConsensus = share * Selected(real.Variant, Role.Consensus) / CountOf(real.World, Role.Consensus);
         if (ofConsensus >= StallingShare)
-            yield return new Note("consensus offline", Invariant($"{100 * ofConsensus:0}% of the consensus nodes are ")
-                + "offline on average, so finalization will stall; to take only execution nodes offline, write "
+            yield return new Note("consensus offline", Invariant($"about {100 * ofConsensus:0}% of the consensus ")
+                + "nodes are offline at once, so finalization may stall; to take only execution nodes offline, write "
                 + "'of: { role: execution, count: 1 }' under 'restarts'");
         double across = share * Selected(real.Variant, Role.Execution);
         if (across is > 0 and < Seldom && real.Study is { Rollout.Staged: null, Change.Bug: null })

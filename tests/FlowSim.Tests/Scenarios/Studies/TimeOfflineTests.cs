@@ -54,6 +54,8 @@ public sealed class TimeOfflineTests
     [TestCase("restarts: { every: upgrade, for: 1m }", "needs 'for' and 'of'")]
     [TestCase($"restarts: {{ every: upgrade, {One} }}", "needs 'for' and 'of'")]
     [TestCase("restarts: { every: once }", "write a duration such as 30m, or 'upgrade'")]
+    [TestCase("restarts: { for: [1m, 1h] }", "write 'sweep: { offline-for: [1m, 1h] }'")]
+    [TestCase("restarts: { returns-with: old-image }", "'image-on-disk' for the old one")]
     [TestCase("restarts: { of: { role: execution, count: 9 } }", "only 4 nodes match")]
     [TestCase($"{Daily}, rare-cause: unsafe-orderings", "cannot with 'for' or 'of'")]
     [TestCase($"restarts: {{ every: 90d, {One} }}, rare-cause: {{ event: restart }}", "cannot with 'for' or 'of'")]
@@ -63,6 +65,7 @@ public sealed class TimeOfflineTests
 
     [TestCase(Daily, "offline at the activation in only 1 of 25 runs")]
     [TestCase("restarts: { every: 10m, for: 10m }", "50% of the consensus nodes are offline")]
+    [TestCase("restarts: { every: upgrade, for: 1m, of: { role: consensus, count: 2 } }", "40% of the consensus nodes")]
     [TestCase("restarts: { returns-with: image-on-disk }", "'returns-with' applies only")]
     public void A_study_that_would_miss_the_question_gets_a_note(string study, string words) =>
         Assert.That(Warnings(Runs($"strategies: hcu, {study}")), Has.One.Contains(words));
