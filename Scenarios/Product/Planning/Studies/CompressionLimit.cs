@@ -40,10 +40,9 @@ internal sealed record CompressionLimit(int Factor, string Why)
     /// <summary>The edits after which all these limits allow a factor, as instructions.</summary>
     public static IEnumerable<string> Remedies(IReadOnlyList<CompressionLimit> limits, int factor) =>
     [
-        .. from limit in limits
-           where limit.Needs is not null
-           group limit.Needs!.Value.PerFactor by limit.Needs!.Value.Input into same
-           select Lengthen(same.Key, StudyText.Of(WholeHours(same.Max().Times(factor)))),
+        .. limits.Select(one => one.Needs).OfType<(string Input, SimDuration PerFactor)>()
+            .GroupBy(need => need.Input, need => need.PerFactor, StringComparer.Ordinal)
+            .Select(same => Lengthen(same.Key, StudyText.Of(WholeHours(same.Max().Times(factor))))),
         .. limits.Where(one => one.Needs is null)
             .Select(one => one.Remedy ?? Invariant($"see that {one.Keeps} at a factor of {factor}"))
             .Distinct(StringComparer.Ordinal),
