@@ -46,14 +46,14 @@ internal static class BugConditionFormat
 
     private const long Million = 1_000_000, UsualMemory = 100;
 
-    public static readonly Field<ProcessAge> When = new("when", Choices.Of("a process's age",
+    public static readonly Field<ProcessAge> When = new("when", Applies.Always, Choices.Of("a process's age",
             [("always", ProcessAge.Any), ("cold", ProcessAge.Cold), ("warm", ProcessAge.Warm)]),
         "cold: only within 'memory' blocks of a restart or join, in every role that executes. warm: only in older "
             + "processes, and never in verifiers, which keep no cache. The processes with which a run begins are old.",
         "always")
     { Alias = "bug-when", Label = "Bug strikes" };
 
-    public static readonly Field<long> Memory = new("memory", Scalars.Whole(1, LongestMemory),
+    public static readonly Field<long> Memory = new("memory", Applies.Always, Scalars.Whole(1, LongestMemory),
         "With 'when': the number of blocks for which a process is cold, from the first that it works on.",
         FormattableString.Invariant($"{UsualMemory}"))
     {
@@ -63,7 +63,7 @@ internal static class BugConditionFormat
         Range = new("bug-memory", "the bug's memory", 10, Order: 11, RangeKind.Blocks),
     };
 
-    private static readonly Field<long> Share = new("share", ShareFormat.Probability,
+    private static readonly Field<long> Share = new("share", Applies.Always, ShareFormat.Probability,
         "The probability that a process computes the second outcome of an affected chunk, drawn per process and "
             + "chunk.", "100%")
     {
@@ -73,7 +73,7 @@ internal static class BugConditionFormat
         IsOnlyIfWritten = true,
     };
 
-    public static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Replaced,
+    public static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Replaced,
         "The nodes that can have the bug, such as those with one platform or flag. A set's selector replaces the "
             + "scenario's, unless it has only 'count' or 'share'.", "all nodes");
 

@@ -21,15 +21,16 @@ internal static class CanaryFormat
 
     private static readonly ScalarShape<long> Whole = Scalars.Whole(0, 1_000);
 
-    private static readonly Field<long> Count = new("count", Whole, "This many nodes of each role.", "1")
+    private static readonly Field<long> Count = new("count", Applies.Always, Whole, "This many nodes of each role.",
+        "1")
     {
         Synonyms = ["nodes", "canaries"],
     };
 
-    private static readonly Field<long> Share = new("share", ShareFormat.Share,
+    private static readonly Field<long> Share = new("share", Applies.Always, ShareFormat.Share,
         "Instead of 'count': this share of each role's nodes, and at least one.");
 
-    private static readonly Field<SimDuration> Soak = new("soak",
+    private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
         "Soak time: the pause between the canaries' wave and the first other one. It includes the canaries' start-up, "
         + "unless 'wait-for' is caught-up. Default the time for one wave.")
@@ -38,7 +39,8 @@ internal static class CanaryFormat
         Synonyms = ["soak-time"],
     };
 
-    public static readonly Field<StudyCanary?> Key = new("canary", new EitherShape<StudyCanary?>(Expected,
+    public static readonly Field<StudyCanary?> Key = new("canary", Applies.Always,
+        new EitherShape<StudyCanary?>(Expected,
         new ScalarShape<StudyCanary?>(Expected, Parse, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(Whole.Schema(isPartial: false), ShareFormat.Share.Schema(isPartial: false),

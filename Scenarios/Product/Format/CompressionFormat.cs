@@ -17,7 +17,7 @@ internal static class CompressionFormat
     private static readonly ScalarShape<long> Factor = Scalars.Whole(1, LargestFactor);
 
     /// <summary>The compression factor; null means <c>auto</c>.</summary>
-    public static readonly Field<long?> InStudy = new("time-compression",
+    public static readonly Field<long?> InStudy = new("time-compression", Applies.Always,
         new ScalarShape<long?>("'auto', or a whole factor such as 20", ParseFactor, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(Factor.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
@@ -30,16 +30,16 @@ internal static class CompressionFormat
         Synonyms = ["compression", "compress", "factor", "speedup", "time-scale"],
     };
 
-    private static readonly Field<long> By = new("by", Scalars.Whole(2, LargestFactor),
+    private static readonly Field<long> By = new("by", Applies.Always, Scalars.Whole(2, LargestFactor),
         "The factor by which the scenario's operator times have been divided.", true);
 
-    private static readonly Field<bool> Downtimes = new("downtimes", Scalars.Truth,
+    private static readonly Field<bool> Downtimes = new("downtimes", Applies.Always, Scalars.Truth,
         "Whether downtimes or swap delays have been shortened too; stalls are then not reported. Default false.");
 
-    private static readonly Field<bool> BeyondRule = new("beyond-rule", Scalars.Truth,
+    private static readonly Field<bool> BeyondRule = new("beyond-rule", Applies.Always, Scalars.Truth,
         "Whether the factor is larger than the study's rule allows; reports then warn. Default false.");
 
-    public static readonly Field<TimeCompression> Key = new("compressed",
+    public static readonly Field<TimeCompression> Key = new("compressed", Applies.Always,
         new Section<TimeCompression>("a time compression", [By, Downtimes, BeyondRule],
             at => new TimeCompression((int)at.Get(By))
             {

@@ -9,7 +9,8 @@ public static class DifferenceFormat
     public static readonly IReadOnlyList<(string Name, Difference Value)> Kinds =
         [("state", Difference.State), ("events", Difference.Events), ("register", Difference.Register)];
 
-    internal static readonly Field<Difference> Key = new("difference", Choices.Of("a kind of difference", Kinds),
+    internal static readonly Field<Difference> Key = new("difference", Applies.Always,
+        Choices.Of("a kind of difference", Kinds),
         "How an affected chunk differs. state: another end state. events: other events and the same end state, which "
         + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "
         + "the chunk data lacks, so it approves.", "state")

@@ -9,14 +9,15 @@ internal static class DivergenceWindowFormat
 {
     private static readonly string FollowUp = GoDuration.Format(DivergenceWindow.FollowUp);
 
-    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+    private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "The period in which counted cases begin.", true);
 
-    private static readonly Field<long> LastHeight = new("last-height", Scalars.Whole(1, 1_000_000_000_000),
+    private static readonly Field<long> LastHeight = new("last-height", Applies.Always,
+        Scalars.Whole(1, 1_000_000_000_000),
         "The last block whose result counts, whenever it is executed. A run of a fixed time goes on until "
             + $"{FollowUp} after the last progress on these blocks.", true);
 
-    public static readonly Field<DivergenceWindow> Key = new("divergence-window",
+    public static readonly Field<DivergenceWindow> Key = new("divergence-window", Applies.Always,
         new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,
             new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes), null,
             new Section<DivergenceWindow>("a window of blocks", [During, LastHeight], at =>

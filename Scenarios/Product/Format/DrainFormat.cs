@@ -11,42 +11,45 @@ internal static class DrainFormat
 {
     private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
 
-    private static readonly Field<SimDuration> Window = new("window", Scalars.Duration(SimDuration.Zero, Longest),
+    private static readonly Field<SimDuration> Window = new("window", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Longest),
         "Each verification node restarts at a random time within this period after the last old block is sealed. "
             + "ASSUMPTION.", "1m");
 
-    private static readonly Field<SimDuration> Deadline = new("deadline",
+    private static readonly Field<SimDuration> Deadline = new("deadline", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Longest),
         "If nothing is sealed for this long while an execution node waits at the height, the window opens anyway. "
             + "This long after it opens, but at most 5 min so that no transactions expire, execution nodes upgrade "
             + "even if old verification nodes could halt sealing, and one consensus node restarts with emergency "
             + "sealing. A longer 'grace' extends that wait.", "15m");
 
-    private static readonly Field<SimDuration> Grace = new("grace", Scalars.Duration(SimDuration.Zero, Longest),
+    private static readonly Field<SimDuration> Grace = new("grace", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Longest),
         "This long after the window, execution nodes upgrade if too few verification nodes are old or offline to "
             + "halt sealing.", "1m");
 
-    private static readonly Field<long> LostStops = new("lost-stops", Scalars.Whole(0, 10_000),
+    private static readonly Field<long> LostStops = new("lost-stops", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: this many execution nodes restart after the version beacon, which erases their manual stop. Nobody "
             + "sets it again unless the boundary changes. They exit at the height, and return after the swap delay "
             + "with the old image and --pause-execution.", "0");
 
-    private static readonly Field<long> AutoUpgrades = new("auto-upgrades", Scalars.Whole(0, 10_000),
+    private static readonly Field<long> AutoUpgrades = new("auto-upgrades", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: this many more lose the stop, and return with the new image. If one executes a block before its "
             + "turn, one consensus node restarts with emergency sealing.", "0");
 
-    private static readonly Field<long> Absent = new("absent-verifiers", Scalars.Whole(0, 10_000),
+    private static readonly Field<long> Absent = new("absent-verifiers", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: the operators of this many verification nodes are absent.", "0");
 
-    private static readonly Field<SimDuration> AbsentFor = new("absent-for",
+    private static readonly Field<SimDuration> AbsentFor = new("absent-for", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Longest), "How late those operators are. ASSUMPTION.", "10m");
 
-    private static readonly Field<long> RestartsOnChange = new("restarts-on-change", Scalars.Whole(0, 10_000),
+    private static readonly Field<long> RestartsOnChange = new("restarts-on-change", Applies.Always,
+        Scalars.Whole(0, 10_000),
         "Hazard, if 'governance' moves or deletes the boundary: this many execution nodes restart, one at a time, "
             + "instead of getting the stop again. They then have none.", "0")
     { OnlyInSets = NeverInStudy };
 
-    private static readonly Field<long> MissedChanges = new("missed-changes", Scalars.Whole(0, 10_000),
+    private static readonly Field<long> MissedChanges = new("missed-changes", Applies.Always, Scalars.Whole(0, 10_000),
         "Hazard: the operators of this many more miss that change. If the node stops at the former height, they "
             + "restart it after the swap delay, and send the stop again.", "0")
     { OnlyInSets = NeverInStudy };
@@ -61,7 +64,7 @@ internal static class DrainFormat
     private static readonly Field[] Keys =
         [Window, Deadline, Grace, LostStops, AutoUpgrades, Absent, AbsentFor, RestartsOnChange, MissedChanges];
 
-    public static readonly Field<WrittenDrain?> Key = new("drain",
+    public static readonly Field<WrittenDrain?> Key = new("drain", Applies.Always,
         StudyFormat.OrNone("{ window: 1m }", new Section<WrittenDrain?>("a drain", Keys, Build)),
         "Under hcu: execution nodes stop executing at the height but stay up, verification nodes restart once the last "
             + "old block is sealed, and execution nodes upgrade last. Its times are never compressed. In a study it "

@@ -38,24 +38,24 @@ public static class EpochFormat
 {
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    public static readonly Field<long> Views = new("views", Scalars.Whole(20, 100_000_000),
+    public static readonly Field<long> Views = new("views", Applies.Always, Scalars.Whole(20, 100_000_000),
         "Views per epoch; mainnet has 756,000.", true);
 
-    public static readonly Field<SimDuration> TargetViewTime = new("target-view-time",
+    public static readonly Field<SimDuration> TargetViewTime = new("target-view-time", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(3600)),
         "Target view time (τ0). The target epoch duration, views × τ0, must be a whole number of seconds.")
     { Label = "Target view time", Stops = ParameterFormat.ViewStops };
 
-    private static readonly Field<SimDuration> TargetDuration = new("target-duration",
+    private static readonly Field<SimDuration> TargetDuration = new("target-duration", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
         "Target epoch duration in whole seconds; an alternative to target-view-time.");
 
-    public static readonly Field<SimDuration> BehindSchedule = new("behind-schedule",
+    public static readonly Field<SimDuration> BehindSchedule = new("behind-schedule", Applies.Always,
         Scalars.Duration(new SimDuration(-Year.Nanoseconds), Year),
         "How far behind schedule the run starts, in whole seconds: target end times move that much earlier. Negative "
         + "means ahead of schedule.");
 
-    private static readonly Field<WrittenLeaders?> Leaders = new("leaders", LeaderFormat.Shape,
+    private static readonly Field<WrittenLeaders?> Leaders = new("leaders", Applies.Always, LeaderFormat.Shape,
         "Leader selection: 'weighted-random' as in Flow; 'round-robin' over the whole committee, in an order drawn "
         + "from the seed; or a list of node names that lead one view each in turn. Default weighted-random.");
 
@@ -135,13 +135,13 @@ public sealed record RunLength(long? Epochs, long? Views, SimDuration? Time);
 /// <summary>The <c>duration</c> section.</summary>
 public static class LengthFormat
 {
-    private static readonly Field<long> Epochs = new("epochs", Scalars.Whole(1, 1_000),
+    private static readonly Field<long> Epochs = new("epochs", Applies.Always, Scalars.Whole(1, 1_000),
         "Number of epochs to complete, however long they take.");
 
-    private static readonly Field<long> Views = new("views", Scalars.Whole(1, 1_000_000_000),
+    private static readonly Field<long> Views = new("views", Applies.Always, Scalars.Whole(1, 1_000_000_000),
         "Number of views to complete, however long they take.");
 
-    private static readonly Field<SimDuration> Time = new("time",
+    private static readonly Field<SimDuration> Time = new("time", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
             "Simulated time.");
 

@@ -39,54 +39,55 @@ public static class FaultFormat
     private const long Unchanged = 1_000_000;
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
-    private static readonly Field<long> Factor = new("factor", Scalars.Millionths(1_000),
+    private static readonly Field<long> Factor = new("factor", Applies.Always, Scalars.Millionths(1_000),
         "Latency multiplier. Default 1.");
 
-    private static readonly Field<SimDuration> Extra = new("extra", Scalars.Duration(SimDuration.Zero, Hour),
-        "Added latency. Default 0s.");
+    private static readonly Field<SimDuration> Extra = new("extra", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Hour), "Added latency. Default 0s.");
 
-    private static readonly Field<long> Chance = new("chance", Scalars.Percent,
+    private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Percent,
         "Share of messages that are delivered twice.", true);
 
-    private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Hour),
-        "Delay between the first and the second copy.", true);
+    private static readonly Field<SimDuration> After = new("after", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Hour), "Delay between the first and the second copy.", true);
 
-    private static readonly Field<long> SlowDown = new("factor", Scalars.Millionths(1_000),
+    private static readonly Field<long> SlowDown = new("factor", Applies.Always, Scalars.Millionths(1_000),
         "Multiplier for all of the nodes' processing times, including those of execution and verification.", true);
 
-    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+    private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When the fault is active, in simulated time: 100s..200s, 100s.. until the end, or 0s.. for the whole "
         + "run.", true)
     {
         Example = "0s..",
     };
 
-    private static readonly Field<WrittenChoice> From = new("from", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> From = new("from", Applies.Always, ChoiceFormat.Section,
         "For network faults: the senders whose messages are affected.", "all nodes");
 
-    private static readonly Field<WrittenChoice> To = new("to", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> To = new("to", Applies.Always, ChoiceFormat.Section,
         "For network faults: the receivers whose messages are affected.", "all nodes");
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "For slow-node and clock-skew: the affected nodes.");
 
-    private static readonly Field<DiskLoss> Loses = new("loses", Choices.Of("a kind of data loss",
+    private static readonly Field<DiskLoss> Loses = new("loses", Applies.Always, Choices.Of("a kind of data loss",
         [("keys", DiskLoss.BeaconKeys), ("everything", DiskLoss.Everything)]),
         "What a crash deletes from the disk: the random beacon keys, or everything since the root snapshot.");
 
     private static readonly Kind<WrittenFault>[] Links =
     [
-        OnTheWay(new Field<long>("loss", Scalars.Percent,
+        OnTheWay(new Field<long>("loss", Applies.Always, Scalars.Percent,
             "Packet loss probability. As in TCP, a lost message is retransmitted after 1.5 round trips (at least 200 "
             + "ms), and the delay doubles with each further loss."),
             chance => (during, from, to) => new LinkFault.Loss(during, from, to, chance)),
-        OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link",
+        OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link", Applies.Always,
             new Section<(long, SimDuration)>("slow-link", [Factor, Extra], SlowLinkOf), "Increases network latency."),
             slow => (during, from, to) => new LinkFault.Slow(during, from, to, slow.Factor, slow.Extra)),
-        OnTheWay(new Field<(long Chance, SimDuration After)>("duplicate", new Section<(long, SimDuration)>(
+        OnTheWay(new Field<(long Chance, SimDuration After)>("duplicate", Applies.Always,
+            new Section<(long, SimDuration)>(
             "duplicate", [Chance, After], at => (at.Get(Chance), at.Get(After))), "Delivers messages twice."),
             twice => (during, from, to) => new LinkFault.Duplicate(during, from, to, twice.Chance, twice.After)),
-        Parted(new Field<IReadOnlyList<WrittenChoice?>>("partition",
+        Parted(new Field<IReadOnlyList<WrittenChoice?>>("partition", Applies.Always,
             new ListShape<WrittenChoice?>("a list of at least two sides", ChoiceFormat.Side, 2, 100),
             "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
     ];
@@ -101,10 +102,11 @@ public static class FaultFormat
         }, Loses),
         These("pause", "These processes are suspended; incoming messages are queued.",
             _ => (during, nodes) => new NodeFault.Pause(during, nodes)),
-        AtSome(new Field<long>("slow-node", new Section<long>("slow-node", [SlowDown], at => at.Get(SlowDown)),
+        AtSome(new Field<long>("slow-node", Applies.Always,
+            new Section<long>("slow-node", [SlowDown], at => at.Get(SlowDown)),
             "Increases processing times."),
             factor => (during, nodes) => new NodeFault.Slow(during, nodes, factor)),
-        AtSome(new Field<SimDuration>("clock-skew",
+        AtSome(new Field<SimDuration>("clock-skew", Applies.Always,
             Scalars.Duration(new SimDuration(-24 * Hour.Nanoseconds), new SimDuration(24 * Hour.Nanoseconds)),
             "Clock offset from true time; negative if the clock is behind."),
             offset => (during, nodes) => new NodeFault.Skew(during, nodes, offset)),
@@ -137,7 +139,7 @@ public static class FaultFormat
     private static Kind<WrittenFault> These(string key, string description,
         Func<Values, Func<Window, NodeSet, NodeFault>> make, params IReadOnlyList<Field> own)
     {
-        Field<WrittenChoice> nodes = new(key, ChoiceFormat.Section, description);
+        Field<WrittenChoice> nodes = new(key, Applies.Always, ChoiceFormat.Section, description);
         return new Kind<WrittenFault>(nodes, at => new WrittenFault.AtNodes(
             at.At, key, at.Get(During), at.Node(During)!.At, key, at.Get(nodes), make(at)), own);
     }
@@ -169,14 +171,14 @@ public static class OutageFormat
 {
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The nodes that have outages.", true);
 
-    private static readonly Field<SimDuration> Every = new("every",
+    private static readonly Field<SimDuration> Every = new("every", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
         "Mean uptime of a node between outages; exponentially distributed.", true);
 
-    private static readonly Field<SimDuration> Lasting = new("for",
+    private static readonly Field<SimDuration> Lasting = new("for", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(86_400)),
         "Duration of an outage. The node then restarts from its disk.", true);
 
@@ -272,16 +274,17 @@ public static class LiarFormat
     private static readonly SimDuration Least = SimDuration.FromMilliseconds(1);
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
-    private static readonly Field<WrittenChoice> To = new("to", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> To = new("to", Applies.Always, ChoiceFormat.Section,
         "For selective-sender: the nodes that receive its messages.");
 
-    private static readonly Field<SimDuration> Margin = new("margin", Scalars.Duration(SimDuration.Zero, Hour),
+    private static readonly Field<SimDuration> Margin = new("margin", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Hour),
         "For late-leader: the slack that it leaves for its proposal to arrive. Default 100ms.");
 
-    private static readonly Field<SimDuration> Every = new("every", Scalars.Duration(Least, Hour),
+    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(Least, Hour),
         "For timeout-spammer: the interval between its timeout objects. Default 1s.");
 
-    private static readonly Field<YamlScalar> TwinRegion = new("twin-region",
+    private static readonly Field<YamlScalar> TwinRegion = new("twin-region", Applies.Always,
         Scalars.Placed(Scalars.Text),
         "For twins: the region of the second process. Default the region of the first.");
 
@@ -305,7 +308,7 @@ public static class LiarFormat
             SimDuration interval = at.Or(Every, SimDuration.FromSeconds(1));
             return (nodes, _) => new Liar.TimeoutSpammer(nodes, interval);
         }, Every),
-        Twins(new Field<WrittenChoice>("twins", ChoiceFormat.Section,
+        Twins(new Field<WrittenChoice>("twins", Applies.Always, ChoiceFormat.Section,
             "Each of these nodes runs as two processes with one identity, which makes it equivocate.")),
     ];
 
@@ -323,7 +326,7 @@ public static class LiarFormat
     public static Kind<WrittenLiar> These(string key, string description,
         Func<Values, Func<NodeSet, Func<WrittenChoice, NodeSet>, Liar>> make, params IReadOnlyList<Field> own)
     {
-        Field<WrittenChoice> nodes = new(key, ChoiceFormat.Section, description);
+        Field<WrittenChoice> nodes = new(key, Applies.Always, ChoiceFormat.Section, description);
         return new Kind<WrittenLiar>(nodes, at => new WrittenLiar(at.At, key, at.Get(nodes), make(at)), own);
     }
 

@@ -29,7 +29,7 @@ internal static class GateFormat
             .. Words.Select(word => new JsonObject { ["const"] = word })]),
     });
 
-    public static readonly Field<RolloutGate?> InRollout = new("gate", Shape,
+    public static readonly Field<RolloutGate?> InRollout = new("gate", Applies.Always, Shape,
         "A check after each wave's soak time; if it fails, no further wave starts. exit: an upgraded node has exited "
         + "or stayed offline. true: also if it signed a different result than others or reported a chunk fault, or "
         + "more than 100 finalized blocks are unsealed. This misses a node whose events diverge while it catches up, "

@@ -39,74 +39,78 @@ public static class GovernanceFormat
 {
     private const long Most = 1_000_000_000;
 
-    private static readonly Field<SimDuration> At = new("at",
+    private static readonly Field<SimDuration> At = new("at", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "When the transaction is submitted to an access node.", true);
 
-    private static readonly Field<WrittenChoice> Eject = new("eject", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Eject = new("eject", Applies.Always, ChoiceFormat.Section,
         "Ejects nodes, with one service event per node.");
 
-    private static readonly Field<long> CounterAhead = new("counter-ahead", Scalars.Whole(0, 1_000),
+    private static readonly Field<long> CounterAhead = new("counter-ahead", Applies.Always, Scalars.Whole(0, 1_000),
         "Error added to the epoch counter of the recovery. The contract reverts a counter that is neither its current "
         + "nor its next one. Default 0 (correct).");
 
-    private static readonly Field<long> ViewAhead = new("first-view-ahead", Scalars.Whole(0, Most),
+    private static readonly Field<long> ViewAhead = new("first-view-ahead", Applies.Always, Scalars.Whole(0, Most),
         "Error added to the first view of the recovery. Default 0 (correct).");
 
-    private static readonly Field<long> Views = new("views", Scalars.Whole(20, Most),
+    private static readonly Field<long> Views = new("views", Applies.Always, Scalars.Whole(20, Most),
         "Views in the recovery epoch. Default the length of a regular epoch.");
 
-    private static readonly Field<long> Staking = new("staking-views", Scalars.Whole(1, Most),
+    private static readonly Field<long> Staking = new("staking-views", Applies.Always, Scalars.Whole(1, Most),
         "Views in its staking phase. Required with 'views'.");
 
-    private static readonly Field<SimDuration> Duration = new("target-duration",
+    private static readonly Field<SimDuration> Duration = new("target-duration", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
         "Its target duration, in whole seconds. Required with 'views'.");
 
-    private static readonly Field<bool> KeepsSchedule = new("keeps-schedule", Scalars.Truth,
+    private static readonly Field<bool> KeepsSchedule = new("keeps-schedule", Applies.Always, Scalars.Truth,
         "Whether later epochs keep the target end times that they had before epoch fallback mode, as on Flow until "
         + "governance updates the contract's schedule. Default false.");
 
-    private static readonly Field<ContractCall> Recover = new("recover", new Section<ContractCall>(
+    private static readonly Field<ContractCall> Recover = new("recover", Applies.Always, new Section<ContractCall>(
         "an incident recovery",
         [CounterAhead, ViewAhead, Views, Staking, Duration, KeepsSchedule], RecoveryOf),
         "Recovers from epoch fallback mode (EFM) by specifying the next epoch; { } takes the counter and first view "
         + "from the chain at that time. The participants are those of the current epoch, without ejected nodes.");
 
-    private static readonly Field<long> Extension = new("extension-views", Scalars.Whole(1, Most),
+    private static readonly Field<long> Extension = new("extension-views", Applies.Always, Scalars.Whole(1, Most),
         "Sets the length of an epoch extension in epoch fallback mode, in views.");
 
-    private static readonly Field<long> Version = new("version", Scalars.Version(1_000), "The new version.", true);
+    private static readonly Field<long> Version = new("version", Applies.Always, Scalars.Version(1_000),
+        "The new version.", true);
 
-    private static readonly Field<long> View = new("view", Scalars.Whole(0, Most), "The activation view.", true);
+    private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, Most),
+        "The activation view.", true);
 
-    private static readonly Field<ContractCall> Protocol = new("protocol-version",
+    private static readonly Field<ContractCall> Protocol = new("protocol-version", Applies.Always,
         new Section<ContractCall>("a protocol version", [Version, View], at => Emitted(
             new ServiceEvent.ProtocolStateVersionUpgrade((ulong)at.Get(Version), new View((ulong)at.Get(View))))),
         "Schedules a protocol state version upgrade at a view.");
 
-    private static readonly Field<ContractCall> Execution = new("execution-version",
+    private static readonly Field<ContractCall> Execution = new("execution-version", Applies.Always,
         new Section<ContractCall>("an execution version", [Version, View], at => Emitted(
             new ServiceEvent.ExecutionVersionUpgrade((ulong)at.Get(Version), new View((ulong)at.Get(View))))),
         "Schedules an upgrade of the execution version alone at a view. The chain starts at execution version 0.");
 
-    private static readonly Field<long> Height = new("height", Scalars.Whole(0, Most),
+    private static readonly Field<long> Height = new("height", Applies.Always, Scalars.Whole(0, Most),
         "The first height that requires the version.", true);
 
-    private static readonly Field<string> Software = new("version", Scalars.Text, "A semantic version.", true);
+    private static readonly Field<string> Software = new("version", Applies.Always, Scalars.Text, "A semantic version.",
+        true);
 
-    private static readonly Field<ContractCall> Boundary = new("version-boundary",
+    private static readonly Field<ContractCall> Boundary = new("version-boundary", Applies.Always,
         new Section<ContractCall>("a version boundary", [Height, Software, MaxVersionFormat.OfBoundary],
             BoundaryOf),
         "Sets a version boundary: the minimum execution node version from a height on.");
 
-    private static readonly Field<long> Delete = new("delete-boundary", Scalars.Whole(0, Most),
+    private static readonly Field<long> Delete = new("delete-boundary", Applies.Always, Scalars.Whole(0, Most),
         "Deletes the version boundary at this height.");
 
-    private static readonly Field<long> Freeze = new("freeze-period", Scalars.Whole(0, Most),
+    private static readonly Field<long> Freeze = new("freeze-period", Applies.Always, Scalars.Whole(0, Most),
         "Sets the freeze period: the number of blocks before a boundary in which it can no longer be changed.");
 
     private static readonly Field<(ulong View, Func<Parameters, Parameters> Over)> Parameters = new("parameters",
+        Applies.Always,
         new Section<(ulong, Func<Parameters, Parameters>)>("a parameter change",
             [View, .. ParameterFormat.LiveSettings.Fields()], ParametersOf),
         "Changes parameters on all consensus nodes from a view on, overriding their flags. Parameters that no action "
@@ -190,31 +194,34 @@ public static class ProtocolFormat
     private static readonly Settings<ProtocolSpec> Settings =
         new(new ProtocolSpec { StakingViews = 0, DkgPhaseViews = 0 });
 
-    private static readonly Setting<ProtocolSpec> Agreement = Settings.Of("dkg-agreement", Scalars.Percent,
+    private static readonly Setting<ProtocolSpec> Agreement = Settings.Of("dkg-agreement", Applies.Always,
+        Scalars.Percent,
         "DKG success threshold: more than this share of the participants, and always more than half, must submit the "
         + "same result, or the network enters epoch fallback mode. Mainnet uses 70% (85% before November 2023).",
         spec => spec.DkgAgreementPerMillion, (spec, share) => spec with { DkgAgreementPerMillion = share });
 
-    private static readonly Setting<ProtocolSpec> Threshold = Settings.Of("safety-threshold", Scalars.Whole(1, Most),
+    private static readonly Setting<ProtocolSpec> Threshold = Settings.Of("safety-threshold", Applies.Always,
+        Scalars.Whole(1, Most),
         "Finalization safety threshold: the next epoch must be committed this many views before the current one ends. "
         + "Mainnet uses the default.",
         spec => (long)spec.SafetyThreshold, (spec, views) => spec with { SafetyThreshold = (ulong)views });
 
-    private static readonly Setting<ProtocolSpec> Extension = Settings.Of("extension-views", Scalars.Whole(1, Most),
+    private static readonly Setting<ProtocolSpec> Extension = Settings.Of("extension-views", Applies.Always,
+        Scalars.Whole(1, Most),
         "Length of an epoch extension in epoch fallback mode, in views; at least twice the safety threshold. Mainnet "
         + "uses the default.",
         spec => (long)spec.ExtensionViews, (spec, views) => spec with { ExtensionViews = (ulong)views });
 
     internal static readonly IReadOnlyList<Setting<ProtocolSpec>> Protocol =
     [
-        Settings.Needed("staking-views", Scalars.Whole(1, Most),
+        Settings.Needed("staking-views", Applies.Always, Scalars.Whole(1, Most),
             "Views in the staking phase, after which the setup of the next epoch starts.",
             spec => (long)spec.StakingViews, (spec, views) => spec with { StakingViews = (ulong)views }),
-        Settings.Needed("dkg-phase-views", Scalars.Whole(1, Most),
+        Settings.Needed("dkg-phase-views", Applies.Always, Scalars.Whole(1, Most),
             "Views in each of the three DKG phases.",
             spec => (long)spec.DkgPhaseViews, (spec, views) => spec with { DkgPhaseViews = (ulong)views }),
         Agreement, Threshold, Extension,
-        Settings.Of("ejection", Choices.Of("an activation rule",
+        Settings.Of("ejection", Applies.Always, Choices.Of("an activation rule",
             [
                 ("at-next-phase", EjectionRule.AtNextPhase), ("at-seal", EjectionRule.AtSeal),
                 ("at-switchover", EjectionRule.AtSwitchover),
@@ -223,20 +230,22 @@ public static class ProtocolFormat
             + "flow-go; at-seal, once the ejection is finalized; or at-switchover, as before the dynamic protocol "
             + "state.",
             spec => spec.Ejection, (spec, rule) => spec with { Ejection = rule }),
-        Settings.Of("join-phase", Choices.Of("an epoch phase",
+        Settings.Of("join-phase", Applies.Always, Choices.Of("an epoch phase",
                 [("at-once", JoinPhase.AtOnce), ("setup", JoinPhase.Setup), ("committed", JoinPhase.Committed)]),
             "The earliest phase of the preceding epoch from which a joining node accepts a snapshot. Epoch fallback "
             + "mode counts as the latest. Except with at-once, a node exits if its snapshot does not list it.",
             spec => spec.Joining.Phase, (spec, phase) => spec with { Joining = spec.Joining with { Phase = phase } }),
-        Settings.Of("join-poll-interval", Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3600)),
+        Settings.Of("join-poll-interval", Applies.Always,
+            Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3600)),
             "How often a joining node polls for a snapshot until it gets one from that phase.",
             spec => spec.Joining.PollInterval,
             (spec, interval) => spec with { Joining = spec.Joining with { PollInterval = interval } }),
-        Settings.Of("require-beacon-key", Scalars.Truth,
+        Settings.Of("require-beacon-key", Applies.Always, Scalars.Truth,
             "Whether a consensus node refuses to restart without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
-        Settings.Of("access-failover", Choices.Of("a failover rule", [("in-order", false), ("alternate", true)]),
+        Settings.Of("access-failover", Applies.Always,
+            Choices.Of("a failover rule", [("in-order", false), ("alternate", true)]),
             "Which access node a DKG or root QC call takes after two failures: in-order, the next one; or alternate, "
             + "only the one that worked last and its successor, as in flow-go. They differ from three access nodes on.",
             spec => spec.Dkg.Posting.Alternates, (spec, alternates) => spec with
@@ -244,25 +253,26 @@ public static class ProtocolFormat
                 Dkg = spec.Dkg with { Posting = spec.Dkg.Posting with { Alternates = alternates } },
                 RootVotes = spec.RootVotes with { Voting = spec.RootVotes.Voting with { Alternates = alternates } },
             }),
-        Settings.Of("dkg-retries", Scalars.Whole(0, 100), "How often a private DKG message is resent.",
+        Settings.Of("dkg-retries", Applies.Always, Scalars.Whole(0, 100), "How often a private DKG message is resent.",
             spec => spec.Dkg.Shares.Retries ?? 0,
             (spec, count) => Resending(spec, spec.Dkg.Shares with { Retries = (int)count })),
-        Settings.Of("dkg-retry-wait", Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(600)),
+        Settings.Of("dkg-retry-wait", Applies.Always,
+            Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(600)),
             "First retry delay of a private DKG message.", spec => spec.Dkg.Shares.FirstWait,
             (spec, wait) => Resending(spec, spec.Dkg.Shares with { FirstWait = wait })),
-        Settings.Of("dkg-retry-jitter-percent", Scalars.Whole(1, 100), "Jitter of the retry delays, in percent.",
-            spec => spec.Dkg.Shares.JitterPercent,
+        Settings.Of("dkg-retry-jitter-percent", Applies.Always, Scalars.Whole(1, 100),
+            "Jitter of the retry delays, in percent.", spec => spec.Dkg.Shares.JitterPercent,
             (spec, percent) => Resending(spec, spec.Dkg.Shares with { JitterPercent = (int)percent })),
     ];
 
     /// <summary>The protocol keys that take a single value.</summary>
     public static readonly IReadOnlyList<Field> Single = Protocol.Fields();
 
-    private static readonly Field<IReadOnlyList<WrittenMembership>> Members = new("members",
+    private static readonly Field<IReadOnlyList<WrittenMembership>> Members = new("members", Applies.Always,
         new ListShape<WrittenMembership>("a list of membership changes", MembershipFormat.Shape, 0, 1_000),
         "Nodes that join or leave; all other nodes participate in every epoch.");
 
-    private static readonly Field<IReadOnlyList<WrittenGovernance>> Governance = new("governance",
+    private static readonly Field<IReadOnlyList<WrittenGovernance>> Governance = new("governance", Applies.Always,
         new ListShape<WrittenGovernance>("a list of actions", GovernanceFormat.Shape, 0, 1_000),
         "Governance transactions of the service account, with their times.");
 

@@ -75,41 +75,43 @@ public static class GridFormat
 {
     internal const int MostStrategies = 100;
 
-    private static readonly Field<YamlScalar> Name = new("name",
+    private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
         Scalars.Placed(Scalars.Name), "A name that is unique in this list.", true);
 
-    private static readonly Field<YamlScalar> Column = new(Name.Key,
+    private static readonly Field<YamlScalar> Column = new(Name.Key, Applies.Always,
         Scalars.Placed(Scalars.ColumnName), Name.Description, true);
 
-    private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
-        "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
+    private static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
+        new UnreadShape(UpgradeFormat.Section), "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
 
-    private static readonly Field<YamlNode> Protocol = new("protocol", new UnreadShape(ProtocolFormat.Section),
+    private static readonly Field<YamlNode> Protocol = new("protocol", Applies.Always,
+        new UnreadShape(ProtocolFormat.Section),
         "Overrides the scenario's 'protocol'; lists are replaced, not merged.");
 
-    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
+    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000),
             "Faults in addition to the scenario's.");
 
-    private static readonly Field<RejoinClass> Class = new("class", Choices.Of("a class of node starts", Classes(),
+    private static readonly Field<RejoinClass> Class = new("class", Applies.Always,
+        Choices.Of("a class of node starts", Classes(),
         [.. Classes().Select(one => FirstNames.ClassThen(one.Item2))]),
         "Count only node starts of this class. Default all restarts and new nodes.");
 
-    private static readonly Field<double> BugChance = new("bug-chance", Scalars.Real(0, 1),
+    private static readonly Field<double> BugChance = new("bug-chance", Applies.Always, Scalars.Real(0, 1),
         "Overrides the 'chance' of every bug in the images; 0 disables them. Default the values in the images.");
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "Count only starts of these nodes, for example to leave out planned restarts.", "all nodes");
 
-    private static readonly Field<Chain.Role> Role = new("role", Choices.Of("a role", NodesFormat.Roles),
-        "Count only starts of nodes with this role.", "all roles");
+    private static readonly Field<Chain.Role> Role = new("role", Applies.Always,
+        Choices.Of("a role", NodesFormat.Roles), "Count only starts of nodes with this role.", "all roles");
 
-    private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies",
+    private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies", Applies.Always,
         new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a grid strategy",
             [Column, Upgrade, Protocol], at => new GridLayer(at.Get(Column), null, null, at.Layer(Upgrade),
                 at.Layer(Protocol), [])), 1, MostStrategies), "The columns: the upgrade strategies to compare.", true);
 
-    private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases",
+    private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases", Applies.Always,
         new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a grid case",
             [Name, Class, Of, Upgrade, Protocol, Faults, BugChance], at => new GridLayer(at.Get(Name),
                 at.Has(Class) ? at.Get(Class) : null, Settled(at), at.Layer(Upgrade), at.Layer(Protocol),
@@ -120,7 +122,7 @@ public static class GridFormat
         "The rows: the situations to test. Losses are compared with those of the first case. Default one case, 'all', "
         + "that adds nothing and counts all restarts and new nodes.");
 
-    private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities",
+    private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities", Applies.Always,
         new ListShape<double>("a list of at least one sensitivity", Scalars.Real(0, 1), 1, 100),
         "Overrides the sensitivity (fraction of chunks affected) of every image behaviour, in descending order: [1, "
         + "0.01, 0.0001]. Default the sensitivity written in each image.")
@@ -128,21 +130,21 @@ public static class GridFormat
         Synonyms = ["chunks-affected"],
     };
 
-    private static readonly Field<YamlScalar> Criterion = new("name",
+    private static readonly Field<YamlScalar> Criterion = new("name", Applies.Always,
         Scalars.Placed(Scalars.Text), "The name of the criterion.", true);
 
-    private static readonly Field<YamlScalar> Case = new("case",
+    private static readonly Field<YamlScalar> Case = new("case", Applies.Always,
         Scalars.Placed(Scalars.Name), "The case that the condition applies to.", true);
 
     private static readonly Section<WrittenCondition> Condition = new("a condition",
         [Case, .. LimitFormat.Fields], at => new WrittenCondition(at.Get(Case), LimitFormat.Of(at)));
 
-    private static readonly Field<IReadOnlyList<WrittenCondition>> All = new("all",
+    private static readonly Field<IReadOnlyList<WrittenCondition>> All = new("all", Applies.Always,
         new ListShape<WrittenCondition>("a list of at least one condition", Condition, 1, 100),
         "The criterion is met if all these conditions hold in every run at the first sensitivity. They cover all "
         + "nodes, whatever the case and the grid count.", true);
 
-    private static readonly Field<IReadOnlyList<WrittenCriterion>> Scoreboard = new("scoreboard",
+    private static readonly Field<IReadOnlyList<WrittenCriterion>> Scoreboard = new("scoreboard", Applies.Always,
         new ListShape<WrittenCriterion>("a list of criteria", new Section<WrittenCriterion>("a criterion",
             [Criterion, All], at => new WrittenCriterion(at.Get(Criterion), at.Get(All))), 1, 100),
         "Pass/fail criteria for the strategies.");

@@ -27,12 +27,12 @@ internal static class LateFormat
     private static readonly ScalarShape<SimDuration> Time =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400));
 
-    private static readonly Field<long> Share = new("share", ShareFormat.Share,
+    private static readonly Field<long> Share = new("share", Applies.Always, ShareFormat.Share,
         "Share of the operators, rounded down and chosen by the seed. Without operators in the node list, it is that "
         + "share of each role.", "25%")
     { Alias = Name, Label = "Late operators", Stops = "none 5..50/5%" };
 
-    private static readonly Field<SimDuration> By = new("by", Time, "How late they are.", "24h")
+    private static readonly Field<SimDuration> By = new("by", Applies.Always, Time, "How late they are.", "24h")
     {
         Alias = "late-by",
         Label = "Late by",
@@ -42,28 +42,30 @@ internal static class LateFormat
         Synonyms = ["delay"],
     };
 
-    public static readonly Field<StudyLate?> InStudy = new(Name, StudyFormat.OrNone("{ share: 25%, by: 1d }",
+    public static readonly Field<StudyLate?> InStudy = new(Name, Applies.Always,
+            StudyFormat.OrNone("{ share: 25%, by: 1d }",
             new Section<StudyLate?>("the late operators of a study", [Share, By],
                 at => ShareOf(at) > 0 ? new StudyLate(at.At, ShareOf(at), DelayOf(at)) : null), Meant),
         "Operators who do nothing until some time after the activation; under rolling and when-ready, after the "
         + $"rollout's end. {Meaning}", Field.None)
     { NoEstimateIf = late => late is not null };
 
-    private static readonly Field<IReadOnlyList<Role>> Roles = new("roles", RolesFormat.List,
+    private static readonly Field<IReadOnlyList<Role>> Roles = new("roles", Applies.Always, RolesFormat.List,
         "Only nodes of these roles, and their operators. Nodes that join later are never late.", "all roles");
 
-    private static readonly Field<SimDuration> After = new("after",
+    private static readonly Field<SimDuration> After = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "The time from which 'by' counts.", "0s");
 
-    private static readonly Field<long> AfterHeight = new("after-height", Scalars.Whole(1, 1_000_000_000),
-        "Instead of 'after': 'by' counts from the finalization of this height.");
+    private static readonly Field<long> AfterHeight = new("after-height", Applies.Always,
+        Scalars.Whole(1, 1_000_000_000), "Instead of 'after': 'by' counts from the finalization of this height.");
 
-    private static readonly Field<long> AfterView = new("after-view", Scalars.Whole(1, 1_000_000_000),
+    private static readonly Field<long> AfterView = new("after-view", Applies.Always, Scalars.Whole(1, 1_000_000_000),
         "Instead of 'after': 'by' counts from the finalization of this view, or from a node's exit as outdated if "
         + "that comes first.");
 
-    public static readonly Field<WrittenLate?> Key = new(Name, StudyFormat.OrNone("{ share: 25%, by: 10m }",
+    public static readonly Field<WrittenLate?> Key = new(Name, Applies.Always,
+            StudyFormat.OrNone("{ share: 25%, by: 10m }",
             new Section<WrittenLate?>("the late operators", [Share, Roles, By, After, AfterHeight, AfterView], Build),
             Meant),
         $"Operators who do nothing until 'by' has passed. {Meaning} Entries of 'mistakes' still take place.",

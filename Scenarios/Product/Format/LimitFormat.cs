@@ -49,26 +49,26 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
 /// <summary>A limit on a metric.</summary>
 public static class LimitFormat
 {
-    private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
+    private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
         "The metric to test.", true);
 
-    private static readonly Field<Amount> Within = new("within", AmountFormat.WithShare,
+    private static readonly Field<Amount> Within = new("within", Applies.Always, AmountFormat.WithShare,
         "Met if the absolute value is at most this: 1s, 5% for a share, or a number in the metric's unit.");
 
-    private static readonly Field<double> Min = new("min", new BoundShape(), "Lower bound, inclusive.");
+    private static readonly Field<double> Min = new("min", Applies.Always, new BoundShape(), "Lower bound, inclusive.");
 
-    private static readonly Field<double> Max = new("max", new BoundShape(), "Upper bound, inclusive.");
+    private static readonly Field<double> Max = new("max", Applies.Always, new BoundShape(), "Upper bound, inclusive.");
 
-    private static readonly Field<YamlScalar> Than = new("than", Word("a set", Scalars.SetCalled),
+    private static readonly Field<YamlScalar> Than = new("than", Applies.Always, Word("a set", Scalars.SetCalled),
         "A reference set: the limit applies to the paired difference from it, seed by seed.");
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in",
+    private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in", Applies.Always,
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
         "The conditions under which the limit applies, by name; calm is the base case. Default all.");
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
-    public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits",
+    public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits", Applies.Always,
         new ListShape<WrittenLimit>("a list of limits", new Section<WrittenLimit>("a limit", [.. Fields, Than, In],
             at => new WrittenLimit(Of(at), at.At, at.Or(Than, null!), at.Or(In, []))), 0, 100),
         "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
@@ -272,17 +272,17 @@ public sealed record Expectation(Place At, string Metric, string? Set, double? M
 /// <summary>An entry of <c>expect</c>.</summary>
 public static class ExpectationFormat
 {
-    private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
+    private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
             "The metric to check.", true);
 
     /// <summary>The key <c>set</c>; public so that the scenario can check that the set exists.</summary>
-    public static readonly Field<string> Set = new("set", Scalars.SetName,
+    public static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName,
         "The parameter set to check. Default every set.");
 
-    private static readonly Field<double> Min = new("min", new BoundShape(),
+    private static readonly Field<double> Min = new("min", Applies.Always, new BoundShape(),
         "Smallest value allowed.");
 
-    private static readonly Field<double> Max = new("max", new BoundShape(),
+    private static readonly Field<double> Max = new("max", Applies.Always, new BoundShape(),
         "Largest value allowed.");
 
     public static readonly Section<Expectation> Section = new("an expectation", [MetricName, Set, Min, Max],

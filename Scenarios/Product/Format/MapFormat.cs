@@ -37,13 +37,13 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
 /// <summary>The <c>map</c> section: the probability of an outcome over two factors.</summary>
 public static class MapFormat
 {
-    private static readonly Field<WrittenAxis> X = new("x", AxisFormat.Section,
+    private static readonly Field<WrittenAxis> X = new("x", Applies.Always, AxisFormat.Section,
         "The factor on the horizontal axis.", true);
 
-    private static readonly Field<WrittenAxis> Y = new("y", AxisFormat.Section,
+    private static readonly Field<WrittenAxis> Y = new("y", Applies.Always, AxisFormat.Section,
         "The factor on the vertical axis.", true);
 
-    private static readonly Field<Limit> OutcomeField = new("outcome",
+    private static readonly Field<Limit> OutcomeField = new("outcome", Applies.Always,
         new Section<Limit>("an outcome", LimitFormat.Fields, LimitFormat.Of),
         "A condition on a metric; a run in which the metric is not measured does not meet it.", true);
 
@@ -121,24 +121,24 @@ public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<Writte
 /// its share inserted, so the same checks apply. A share of 0 % omits the entry.</remarks>
 public static class AxisFormat
 {
-    private static readonly Field<string> Name = new("name", Scalars.Name, "The axis label.", true);
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name, "The axis label.", true);
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets",
+    private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets", Applies.Always,
         new ListShape<YamlScalar>("a list of at least one set",
             Scalars.Placed(Scalars.SetName), 1, 100),
         "The levels of this factor: parameter sets of the scenario.");
 
-    private static readonly Field<(WrittenFault Text, YamlMapping Node)> Fault = new("fault",
+    private static readonly Field<(WrittenFault Text, YamlMapping Node)> Fault = new("fault", Applies.Always,
         new MappedShape<WrittenFault, (WrittenFault, YamlMapping)>(
             FaultFormat.Shape, (fault, node) => (fault, (YamlMapping)node)),
         "A crash, pause, slow-node or clock-skew fault whose share of nodes is varied.");
 
-    private static readonly Field<(WrittenLiar Text, YamlMapping Node)> Liar = new("liar",
+    private static readonly Field<(WrittenLiar Text, YamlMapping Node)> Liar = new("liar", Applies.Always,
         new MappedShape<WrittenLiar, (WrittenLiar, YamlMapping)>(
             LiarFormat.Shape, (liar, node) => (liar, (YamlMapping)node)),
         "A Byzantine behaviour whose share of nodes is varied.");
 
-    private static readonly Field<IReadOnlyList<(long Share, YamlScalar At)>> Share = new("share",
+    private static readonly Field<IReadOnlyList<(long Share, YamlScalar At)>> Share = new("share", Applies.Always,
         new ListShape<(long, YamlScalar)>("a list of at least one share",
             new MappedShape<long, (long, YamlScalar)>(Scalars.Percent, (share, node) => (share, (YamlScalar)node)),
             1, 100),

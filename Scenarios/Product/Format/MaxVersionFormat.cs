@@ -36,7 +36,7 @@ internal static class MaxVersionFormat
 
     private const string Expected = "a major and minor version such as 0.42";
 
-    public static readonly Field<string?> OfBoundary = new("max-version",
+    public static readonly Field<string?> OfBoundary = new("max-version", Applies.Always,
         new ScalarShape<string?>($"{Expected}, true or {Exact}", VersionOrTruth,
             () => Schema("string", "number", "boolean")),
         "For 'hcu': the highest major and minor version that may execute or verify blocks from this height on, such as "
@@ -44,7 +44,7 @@ internal static class MaxVersionFormat
         + $"build suffix such as -arm, so {Price}. It also caps the blocks below the first boundary, at the "
         + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}.", "none");
 
-    public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key,
+    public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key, Applies.Always,
         new ScalarShape<VersionCap>($"true, false or {Exact}", CapOf, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(Scalars.Truth.Schema(isPartial: false), new JsonObject { ["const"] = Exact }),
@@ -60,7 +60,7 @@ internal static class MaxVersionFormat
         NoEstimateIf = cap => cap != VersionCap.None,
     };
 
-    public static readonly Field<string> Initial = new("initial-max-version",
+    public static readonly Field<string> Initial = new("initial-max-version", Applies.Always,
         new ScalarShape<string>($"{Expected}, or {Exact}", Version, () => Schema("string", "number")),
         "The highest major and minor version that may execute or verify blocks below the first boundary, from the "
         + "start of the run; exact is the first image's whole version. Not implemented in flow-go. Default the first "

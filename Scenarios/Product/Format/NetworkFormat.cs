@@ -51,17 +51,18 @@ public sealed record WrittenNetwork(
 /// <summary>The <c>network</c> section.</summary>
 public static class NetworkFormat
 {
-    private static readonly Field<YamlScalar> Rtt = new("rtt", Scalars.Placed(MatrixName.Shape),
+    private static readonly Field<YamlScalar> Rtt = new("rtt", Applies.Always, Scalars.Placed(MatrixName.Shape),
         "Round-trip times between regions: 'aws', or the path of your own CSV in milliseconds.", true);
 
     public static readonly Field<IReadOnlyList<(YamlScalar Region, long Share)>> Placement = new("placement",
+        Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar Region, long Share)>, IReadOnlyList<(YamlScalar Region, long Share)>>(
             new TableShape<long>("a mapping of regions to shares", Scalars.Millionths(1_000_000)), RefuseMixed),
         "Share of nodes per region, applied to each role. With a node list, used only for nodes without a "
         + "region.", true);
 
     internal static readonly Field<IReadOnlyList<(YamlScalar Role, IReadOnlyList<(YamlScalar, long)> Shares)>>
-        RolePlacement = new("role-placement",
+        RolePlacement = new("role-placement", Applies.Always,
             new TableShape<IReadOnlyList<(YamlScalar, long)>>("a mapping of roles to their regions",
                 new TableShape<long>("a mapping of regions to percentages", Scalars.Percent),
                 Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)])),
@@ -69,45 +70,47 @@ public static class NetworkFormat
             + "'placement'. With a node list, used only for nodes without a region.", "none");
 
     private static readonly Field<IReadOnlyList<(YamlScalar Region, SimDuration Extra)>> ExtraRtt = new("extra-rtt",
+        Applies.Always,
         new TableShape<SimDuration>("a mapping of regions to durations",
             Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), mergesKeys: true),
         "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
         + "half of it; latency within the region is unchanged.", "none");
 
-    private static readonly Field<Quantiles> Jitter = new("jitter", Distributions.OfRatios,
+    private static readonly Field<Quantiles> Jitter = new("jitter", Applies.Always, Distributions.OfRatios,
         "Random extra delay per message, as a fraction of the link's base latency.", true);
 
-    private static readonly Field<long> Chance = new("chance", Scalars.Millionths(1),
+    private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Millionths(1),
         "Share of messages that are delayed.", true);
 
-    private static readonly Field<long> Extra = new("extra", Scalars.Millionths(1_000),
+    private static readonly Field<long> Extra = new("extra", Applies.Always, Scalars.Millionths(1_000),
         "Delay of a spike, as a fraction of the base latency; 1.0 doubles the latency.", true);
 
-    private static readonly Field<(long Chance, long Extra)> Spike = new("spike", new Section<(long, long)>(
+    private static readonly Field<(long Chance, long Extra)> Spike = new("spike", Applies.Always,
+        new Section<(long, long)>(
         "spike", [Chance, Extra], at => (at.Get(Chance), at.Get(Extra))), "Rare latency spikes.", true);
 
-    private static readonly Field<long> Uplink = new("uplink", Scalars.Rate,
+    private static readonly Field<long> Uplink = new("uplink", Applies.Always, Scalars.Rate,
         "Outgoing bandwidth per node. The copies of a broadcast are sent sequentially.", true);
 
-    internal static readonly Field<bool> Broadcast = new("broadcast",
+    internal static readonly Field<bool> Broadcast = new("broadcast", Applies.Always,
         Choices.Of("a delivery mode", [("direct", false), ("gossip", true)]),
         "How published messages travel. 'gossip': through one GossipSub mesh per topic, as in flow-go. 'direct': the "
         + "sender sends every copy itself. Default: the profile's mode, or direct; gossip in an upgrade study.");
 
-    private static readonly Field<SimDuration> GossipHop = new("gossip-hop",
+    private static readonly Field<SimDuration> GossipHop = new("gossip-hop", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(10)),
         "With gossip, the time that a node takes to check a message's envelope before it reads or forwards it. "
         + "Default 1ms, an assumption.");
 
-    private static readonly Field<long> Proposal = new("proposal", Scalars.Size,
+    private static readonly Field<long> Proposal = new("proposal", Applies.Always, Scalars.Size,
         "Size of a proposal, including header, certificates and payload.", true);
 
-    private static readonly Field<long> Vote = new("vote", Scalars.Size, "Size of a vote.", true);
+    private static readonly Field<long> Vote = new("vote", Applies.Always, Scalars.Size, "Size of a vote.", true);
 
-    private static readonly Field<long> Timeout = new("timeout", Scalars.Size,
+    private static readonly Field<long> Timeout = new("timeout", Applies.Always, Scalars.Size,
         "Size of a timeout object, including its certificates.", true);
 
-    private static readonly Field<MessageSizes> Sizes = new("sizes", new Section<MessageSizes>(
+    private static readonly Field<MessageSizes> Sizes = new("sizes", Applies.Always, new Section<MessageSizes>(
         "sizes", [Proposal, Vote, Timeout],
         at => new MessageSizes(at.Get(Proposal), at.Get(Vote), at.Get(Timeout))),
         "Wire size per message type.", true);

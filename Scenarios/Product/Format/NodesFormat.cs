@@ -34,7 +34,7 @@ public static class NodesFormat
 
     private static readonly IReadOnlyList<Field<long>> CountFields = Count();
 
-    private static readonly Field<long> Weight = new("weight", Scalars.Whole(0, 1_000_000_000),
+    private static readonly Field<long> Weight = new("weight", Applies.Always, Scalars.Whole(0, 1_000_000_000),
         "Voting weight of each node; 100 in all Flow profiles, as in flow-go.");
 
     private static readonly Section<WrittenNodes> Counts =
@@ -76,7 +76,7 @@ public static class NodesFormat
     {
         List<Field<long>> fields = [];
         foreach ((string name, _) in Roles)
-            fields.Add(new Field<long>(name, Scalars.Whole(0, 10_000), $"Number of {name} nodes."));
+            fields.Add(new Field<long>(name, Applies.Always, Scalars.Whole(0, 10_000), $"Number of {name} nodes."));
         return fields;
     }
 }
@@ -105,22 +105,25 @@ public static class ChoiceFormat
     private static readonly MappedShape<string, YamlScalar> Word =
         Scalars.Placed(Scalars.Text);
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> Names = new("nodes",
+    private static readonly Field<IReadOnlyList<YamlScalar>> Names = new("nodes", Applies.Always,
         new ListShape<YamlScalar>("a list of at least one node name", Word, 1, 10_000), "Nodes by name.");
 
-    private static readonly Field<Role> RoleField = new("role", RoleShape(), "Only nodes of this role.");
+    private static readonly Field<Role> RoleField = new("role", Applies.Always, RoleShape(),
+        "Only nodes of this role.");
 
-    private static readonly Field<YamlScalar> Region = new("region", Word, "Only nodes in this region.");
+    private static readonly Field<YamlScalar> Region = new("region", Applies.Always, Word,
+        "Only nodes in this region.");
 
-    private static readonly Field<YamlScalar> Operator = new("operator", Word, "Only nodes of this operator.");
+    private static readonly Field<YamlScalar> Operator = new("operator", Applies.Always, Word,
+        "Only nodes of this operator.");
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> Except = new("except",
+    private static readonly Field<IReadOnlyList<YamlScalar>> Except = new("except", Applies.Always,
         new ListShape<YamlScalar>("a list of at least one node name", Word, 1, 10_000), "Nodes to exclude, by name.");
 
-    private static readonly Field<long> Count = new("count", Scalars.Whole(1, 10_000),
+    private static readonly Field<long> Count = new("count", Applies.Always, Scalars.Whole(1, 10_000),
         "This many of the matching nodes, drawn at random for each seed.");
 
-    private static readonly Field<long> Share = new("share", Scalars.Percent,
+    private static readonly Field<long> Share = new("share", Applies.Always, Scalars.Percent,
         "This share of the matching nodes, rounded down, drawn at random for each seed.");
 
     public static readonly Section<WrittenChoice> Section = new("a node selector",
@@ -182,13 +185,13 @@ public static class MembershipFormat
 {
     private const long MostEpochs = 1_000;
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The nodes, selected among those that no earlier entry has selected.", true);
 
-    private static readonly Field<long> Joins = new("joins", Scalars.Whole(0, MostEpochs),
+    private static readonly Field<long> Joins = new("joins", Applies.Always, Scalars.Whole(0, MostEpochs),
         "The first epoch in which they participate; epochs count from 0. Default 0.");
 
-    private static readonly Field<long> Leaves = new("leaves-after", Scalars.Whole(0, MostEpochs),
+    private static readonly Field<long> Leaves = new("leaves-after", Applies.Always, Scalars.Whole(0, MostEpochs),
         "The last epoch in which they participate.", "none");
 
     public static readonly Shape<WrittenMembership> Shape = new MappedShape<WrittenMembership, WrittenMembership>(

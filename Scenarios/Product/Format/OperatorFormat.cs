@@ -22,7 +22,7 @@ public static class OperatorFormat
 {
     private static readonly OperatorSpec Assumed = OperatorSpec.Assumed;
 
-    private static readonly Field<Quantiles> Downtime = new("downtime", Distributions.OfLongDurations,
+    private static readonly Field<Quantiles> Downtime = new("downtime", Applies.Always, Distributions.OfLongDurations,
         "Time from a process's exit to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
 
     private static readonly IReadOnlyList<Field<Quantiles>> Downtimes = PerRole<Quantiles>(
@@ -32,34 +32,36 @@ public static class OperatorFormat
         "migration", Distributions.OfLongDurations,
         "Time to migrate this role's database to a newer `schema`, after the downtime. Default 0s.");
 
-    private static readonly Field<Quantiles> SwapDelay = new("swap-delay", Distributions.OfLongDurations,
+    private static readonly Field<Quantiles> SwapDelay = new("swap-delay", Applies.Always,
+        Distributions.OfLongDurations,
         "Response time of an available operator: from the exit of an outdated node to its start with the newest "
         + "release, or from the publication of a spork's root snapshot to the start. Default lognormal, median 5m, "
         + "sigma 0.6. ASSUMPTION.");
 
-    private static readonly Field<long> Asleep = new("asleep", Scalars.Percent,
+    private static readonly Field<long> Asleep = new("asleep", Applies.Always, Scalars.Percent,
         "Probability that the operator is unavailable at that time. Default 0%.");
 
-    private static readonly Field<Quantiles> AsleepDelay = new("asleep-delay", Distributions.OfLongDurations,
+    private static readonly Field<Quantiles> AsleepDelay = new("asleep-delay", Applies.Always,
+        Distributions.OfLongDurations,
         "Additional delay if the operator is unavailable. Default lognormal, median 4h, sigma 0.7. ASSUMPTION.");
 
-    private static readonly Field<bool> Restarts = new("restart-after-failure", Scalars.Truth,
+    private static readonly Field<bool> Restarts = new("restart-after-failure", Applies.Always, Scalars.Truth,
         "Whether a node that exits with an error restarts with the image on its disk. Default true.");
 
     private static readonly Shape<SimDuration> Interval =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
 
-    private static readonly Field<SimDuration> Crash = new("crash-every", Interval,
+    private static readonly Field<SimDuration> Crash = new("crash-every", Applies.Always, Interval,
         "Mean time between two random crashes of a node of any role.", "never");
 
     private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every", Interval,
         "Mean time between two random crashes of a node of this role. Default the value of 'crash-every'.");
 
-    private static readonly Field<bool> QuietDkg = new("quiet-dkg", Scalars.Truth,
+    private static readonly Field<bool> QuietDkg = new("quiet-dkg", Applies.Always, Scalars.Truth,
         "Whether to suppress random crashes and restores of consensus, collection and access nodes around a scheduled "
         + "DKG. Meant for short epochs, whose DKG phases leave no time for retries. Default false.");
 
-    private static readonly Field<WrittenRestores> Restores = new("restores", RestoreFormat.Section,
+    private static readonly Field<WrittenRestores> Restores = new("restores", Applies.Always, RestoreFormat.Section,
         "Restores from backups at random times: a Poisson process per node. The node keeps its image. Nodes that are "
         + "offline or have not joined are skipped.", "none");
 
@@ -118,7 +120,7 @@ public static class OperatorFormat
     {
         List<Field<T>> fields = [];
         foreach ((string name, _) in NodesFormat.Roles)
-            fields.Add(new Field<T>($"{name}-{key}", shape, $"{description}"));
+            fields.Add(new Field<T>($"{name}-{key}", Applies.Always, shape, $"{description}"));
         return fields;
     }
 }
@@ -143,16 +145,18 @@ public static class RecoveryFormat
 
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    private static readonly Field<Alarm> When = new("when", Choices.Of("an alert",
+    private static readonly Field<Alarm> When = new("when", Applies.Always, Choices.Of("an alert",
         [("no-final-block", Alarm.NoFinalBlock), ("no-seal", Alarm.NoSeal), ("node-failure", Alarm.NodeFailure)]),
         "The alert that triggers the recovery: finalization stalls, sealing stalls, or a node exits with an error. "
         + "After node-failure the steps apply only to that node.", true);
 
-    internal static readonly Field<SimDuration> For = new("for", Scalars.Duration(SimDuration.FromSeconds(10), Month),
+    internal static readonly Field<SimDuration> For = new("for", Applies.Always,
+        Scalars.Duration(SimDuration.FromSeconds(10), Month),
         "How long the stall must last before the alert fires. ASSUMPTION.", "5m")
     { Label = "Alert after" };
 
-    internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Distributions.OfLongDurations,
+    internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Applies.Always,
+        Distributions.OfLongDurations,
         "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.")
     {
         Default = "{ lognormal: { median: 30m, sigma: 0.8 } }",
@@ -160,7 +164,7 @@ public static class RecoveryFormat
         Range = new("diagnosis", "the diagnosis time", 3, Order: 11),
     };
 
-    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Choices.Of(
+    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Applies.Always, Choices.Of(
         "an operator action",
         [
             (Install, (Install, (Remedy?)null, (Role?)null)),
@@ -175,17 +179,18 @@ public static class RecoveryFormat
         + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
         + "approvals.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The nodes to act on. Default all nodes that the action applies to.");
 
-    private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Month),
+    private static readonly Field<SimDuration> After = new("after", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Month),
         "Delay after the diagnosis. The swap-delay and the downtime under 'operators' are added for each node. Default "
         + "0s.");
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
+    private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "For install: the image to install.");
 
-    private static readonly Field<IReadOnlyList<WrittenRecoveryStep>> Steps = new("steps",
+    private static readonly Field<IReadOnlyList<WrittenRecoveryStep>> Steps = new("steps", Applies.Always,
         new ListShape<WrittenRecoveryStep>("a list of steps", new Section<WrittenRecoveryStep>("a recovery step",
             [Act, Of, After, Image], Step), 1, 100),
         "The operators' actions. Steps that are due at the same time on a node share one restart.", true);

@@ -13,18 +13,20 @@ internal static class OrderingFormat
 {
     private const string Expected = "'all', or a mapping such as { verifiers: by-operator }";
 
-    private static readonly Field<bool> Knowledge = new("knowledge",
+    private static readonly Field<bool> Knowledge = new("knowledge", Applies.Always,
         Choices.Of("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
             + "(memory-only, which is hypothetical).", "snapshot")
     { AppliesToOrderings = true };
 
-    private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, ProcedureFormat.Ways,
+    private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, Applies.Always,
+        ProcedureFormat.Ways,
         "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "
             + "stop, and their operators swap them while execution pauses. Default the study's 'verifiers'.")
     { AppliesToOrderings = true };
 
-    public static readonly Field<WrittenOrderings> Key = new("orderings", new EitherShape<WrittenOrderings>(Expected,
+    public static readonly Field<WrittenOrderings> Key = new("orderings", Applies.Always,
+            new EitherShape<WrittenOrderings>(Expected,
             new MappedShape<string, WrittenOrderings>(
                 Scalars.OneOf("a choice of orderings", ["all"], meant: _ => $"write {Expected}"),
                 (_, node) => new WrittenOrderings(node.At, false, null)),

@@ -32,9 +32,10 @@ internal static class OwnProcedureFormat
             ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "number" }, new JsonObject { ["type"] = "string" }),
         });
 
-    private static readonly Field<UserRule?> Name = new("name", Registered, "Its registered name.", true);
+    private static readonly Field<UserRule?> Name = new("name", Applies.Always, Registered, "Its registered name.",
+        true);
 
-    private static readonly Field<SimDuration> Within = new("within",
+    private static readonly Field<SimDuration> Within = new("within", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Month),
         "The time that the procedure needs, which the divergence window covers. If it needs more, the run goes on, "
             + "with a warning. By default it is a scripted rollout's 'window', or a study's 'over' unless the strategy "
@@ -52,15 +53,15 @@ internal static class OwnProcedureFormat
                 : null,
         });
 
-    public static readonly Field<WrittenProcedure?> InRollout = new(Word, Shape,
+    public static readonly Field<WrittenProcedure?> InRollout = new(Word, Applies.Always, Shape,
         "A procedure that your own program registers. It decides when each node restarts.", Field.None);
 
-    public static readonly Field<WrittenProcedure?> InStudy = new(Word, Shape,
+    public static readonly Field<WrittenProcedure?> InStudy = new(Word, Applies.Always, Shape,
         "A procedure that your own program registers, which runs in real time. Under hcu, it upgrades the execution "
             + "and verification nodes from the height on. Under other strategies, it replaces the waves.", Field.None)
     { NoEstimateIf = own => own is not null, OnlyInSets = OneSetEach };
 
-    public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings",
+    public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings", Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar, string)>, IReadOnlyList<ProcedureSetting>>(
             new TableShape<string>("settings with their numbers or durations", Number, mergesKeys: true),
             (_, node) =>
@@ -92,7 +93,8 @@ internal static class OwnProcedureFormat
     };
 
     /// <summary>A setting as a key that a sweep can vary.</summary>
-    public static Field Setting(string name) => new Field<string>(name, Number, "A procedure's setting.")
+    public static Field Setting(string name) => new Field<string>(name, Applies.Always, Number,
+        "A procedure's setting.")
     { Label = Analysis.Report.Digits.Capitalized(name.Replace('-', ' ')) };
 
     /// <summary>The paths of the setting that a sweep's unknown parameter ends with; null for none.</summary>

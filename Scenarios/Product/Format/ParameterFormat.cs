@@ -19,12 +19,12 @@ public static class ParameterFormat
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Scalars.Truth,
+    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Applies.Always, Scalars.Truth,
         "Whether cruise control, the block time controller, is enabled.",
         c => c.Enabled, (c, value) => c with { Enabled = value });
 
-    private static readonly Setting<Parameters> Fallback = OfCruise("cruise-ctl-fallback-proposal-duration", Relative,
-        "Proposal delay when cruise control is disabled.",
+    private static readonly Setting<Parameters> Fallback = OfCruise("cruise-ctl-fallback-proposal-duration",
+        Applies.Always, Relative, "Proposal delay when cruise control is disabled.",
         c => c.FallbackProposalDelay, (c, value) => c with { FallbackProposalDelay = value });
 
     /// <summary>The key that enables cruise control.</summary>
@@ -33,18 +33,20 @@ public static class ParameterFormat
     /// <summary>The command-line flags, in print order.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
-        OfPacemaker("hotstuff-min-timeout", Relative, "View timeout on the happy path.",
+        OfPacemaker("hotstuff-min-timeout", Applies.Always, Relative, "View timeout on the happy path.",
             p => p.MinTimeout, (p, value) => p with { MinTimeout = value }, "Min timeout", "10..4000/10ms"),
-        OfPacemaker("hotstuff-timeout-adjustment-factor", Scalars.Real(0, 1_000),
+        OfPacemaker("hotstuff-timeout-adjustment-factor", Applies.Always, Scalars.Real(0, 1_000),
             "Factor by which each further failed view increases the timeout, once the happy-path limit is exceeded.",
             p => p.AdjustmentFactor, (p, value) => p with { AdjustmentFactor = value }),
-        OfPacemaker("hotstuff-happy-path-max-round-failures", Scalars.Whole(0, 1_000_000),
+        OfPacemaker("hotstuff-happy-path-max-round-failures", Applies.Always, Scalars.Whole(0, 1_000_000),
             "How many more failed than successful views are tolerated before the timeout starts to grow.",
             p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
         Switch,
-        OfCruise("cruise-ctl-min-view-duration", Relative, "Lower limit on the view duration that cruise control sets.",
+        OfCruise("cruise-ctl-min-view-duration", Applies.Always, Relative,
+            "Lower limit on the view duration that cruise control sets.",
             c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration", ViewStops),
-        OfCruise("cruise-ctl-max-view-duration", Relative, "Upper limit on the view duration that cruise control sets.",
+        OfCruise("cruise-ctl-max-view-duration", Applies.Always, Relative,
+            "Upper limit on the view duration that cruise control sets.",
             c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }, "Max view duration", ViewStops),
         Fallback,
     ];
@@ -52,30 +54,31 @@ public static class ParameterFormat
     /// <summary>Values that flow-go hard-codes, without a flag.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> ConstantSettings =
     [
-        OfCruise("KP", Scalars.Real(-1_000, 1_000), "Proportional gain.",
+        OfCruise("KP", Applies.Always, Scalars.Real(-1_000, 1_000), "Proportional gain.",
             c => c.Kp, (c, value) => c with { Kp = value }, stops: "0..6/0.1"),
-        OfCruise("KI", Scalars.Real(-1_000, 1_000), "Integral gain.",
+        OfCruise("KI", Applies.Always, Scalars.Real(-1_000, 1_000), "Integral gain.",
             c => c.Ki, (c, value) => c with { Ki = value }, stops: "0..0.19/0.01 0.2..2/0.05"),
-        OfCruise("KD", Scalars.Real(-1_000, 1_000), "Derivative gain.",
+        OfCruise("KD", Applies.Always, Scalars.Real(-1_000, 1_000), "Derivative gain.",
             c => c.Kd, (c, value) => c with { Kd = value }, stops: "0..8/0.1"),
-        OfCruise("N_ewma", Scalars.Whole(1, 1_000_000),
+        OfCruise("N_ewma", Applies.Always, Scalars.Whole(1, 1_000_000),
             "Number of samples in the exponentially weighted moving average of the error.",
             c => c.EwmaSamples, (c, value) => c with { EwmaSamples = (uint)value }),
-        OfCruise("N_itg", Scalars.Whole(1, 1_000_000), "Number of samples in the memory of the leaky integrator.",
+        OfCruise("N_itg", Applies.Always, Scalars.Whole(1, 1_000_000),
+            "Number of samples in the memory of the leaky integrator.",
             c => c.IntegratorSamples, (c, value) => c with { IntegratorSamples = (uint)value }),
-        OfCruise("observe-own-block", Choices.Of("an observation time",
+        OfCruise("observe-own-block", Applies.Always, Choices.Of("an observation time",
                 [("at-publication", OwnBlockObservation.AtPublication),
                     ("at-construction", OwnBlockObservation.AtConstruction)]),
             "When a leader's controller observes its own block; at-construction reproduces a former flow-go bug.",
             c => c.OwnBlock, (c, value) => c with { OwnBlock = value }),
-        OfPacemaker("max-timeout", Limit, "Upper limit on the view timeout.",
+        OfPacemaker("max-timeout", Applies.Always, Limit, "Upper limit on the view timeout.",
             p => p.MaxTimeout, (p, value) => p with { MaxTimeout = value }),
-        OfPacemaker("max-rebroadcast-interval", Limit,
+        OfPacemaker("max-rebroadcast-interval", Applies.Always, Limit,
             "Upper limit on the interval between rebroadcasts of a timeout object.",
             p => p.MaxRebroadcastInterval, (p, value) => p with { MaxRebroadcastInterval = value }),
     ];
 
-    public static readonly Field<Func<Parameters, Parameters>> Constants = new("constants",
+    public static readonly Field<Func<Parameters, Parameters>> Constants = new("constants", Applies.Always,
         new Section<Func<Parameters, Parameters>>("constants", ConstantSettings.Fields(),
             at => parameters => ConstantSettings.Read(at, parameters)),
         "Values that are hard-coded in flow-go and have no flag.");
@@ -91,7 +94,7 @@ public static class ParameterFormat
 
     public static readonly IReadOnlyList<Field> FlagFields = FlagSettings.Fields();
 
-    private static readonly Field<YamlMapping> FlagText = new("flags", Flags.Shape,
+    private static readonly Field<YamlMapping> FlagText = new("flags", Applies.Always, Flags.Shape,
         "Flags as on a node's command line: --name=value, separated by spaces.");
 
     /// <summary>All keys allowed under <c>parameters</c>, including the <c>flags</c> line.</summary>
@@ -161,16 +164,16 @@ public static class ParameterFormat
         return at.At.Error(text);
     }
 
-    private static Setting<Parameters, T> OfPacemaker<T>(string key, Shape<T> shape, string description,
-        Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set,
+    private static Setting<Parameters, T> OfPacemaker<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set,
         string? label = null, string? stops = null) =>
-        Settings.Of(key, shape, description, parameters => get(parameters.Pacemaker),
+        Settings.Of(key, applies, shape, description, parameters => get(parameters.Pacemaker),
             (parameters, value) => parameters with { Pacemaker = set(parameters.Pacemaker, value) }, label, stops);
 
-    private static Setting<Parameters, T> OfCruise<T>(string key, Shape<T> shape, string description,
-        Func<CruiseControlConfig, T> get, Func<CruiseControlConfig, T, CruiseControlConfig> set,
+    private static Setting<Parameters, T> OfCruise<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<CruiseControlConfig, T> get, Func<CruiseControlConfig, T, CruiseControlConfig> set,
         string? label = null, string? stops = null) =>
-        Settings.Of(key, shape, description, parameters => get(parameters.CruiseControl),
+        Settings.Of(key, applies, shape, description, parameters => get(parameters.CruiseControl),
             (parameters, value) => parameters with { CruiseControl = set(parameters.CruiseControl, value) },
             label, stops, isOfCruiseControl: true);
 }

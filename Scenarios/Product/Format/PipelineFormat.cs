@@ -34,25 +34,25 @@ public static class PipelineFormat
 {
     private const double Billion = 1_000_000_000;
 
-    private static readonly Field<long> Clusters = new("clusters", Scalars.Whole(1, 1_000),
+    private static readonly Field<long> Clusters = new("clusters", Applies.Always, Scalars.Whole(1, 1_000),
         "Collection clusters per epoch.", true);
 
-    private static readonly Field<Workload> Work = new("workload", WorkloadFormat.Section,
+    private static readonly Field<Workload> Work = new("workload", Applies.Always, WorkloadFormat.Section,
         "The client requests that access nodes receive.", true);
 
-    private static readonly Field<string> Name = new("name", Scalars.Name,
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name,
         "Nodes with the same behaviour name deviate from the others on the same chunks.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The execution or verification nodes with this behaviour.", true);
 
-    private static readonly Field<double> Sensitivity = new("sensitivity", Scalars.Real(0, 1),
+    private static readonly Field<double> Sensitivity = new("sensitivity", Applies.Always, Scalars.Real(0, 1),
         "Probability that a chunk gets a different result: 0 never, 1 always.", true)
     {
         Synonyms = ["chunks-affected", "chance"],
     };
 
-    private static readonly Field<IReadOnlyList<WrittenBehaviour>> Behaviours = new("behaviours",
+    private static readonly Field<IReadOnlyList<WrittenBehaviour>> Behaviours = new("behaviours", Applies.Always,
         new ListShape<WrittenBehaviour>("a list of behaviours", new Section<WrittenBehaviour>(
             "a behaviour", [Name, Of, Sensitivity, DifferenceFormat.Key], at => new WrittenBehaviour(
                 at.Get(Name), at.Get(Of), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(Of)!)
@@ -60,7 +60,7 @@ public static class PipelineFormat
         "Nodes that execute or verify differently from the specification. If two entries select a node, the first "
         + "applies.");
 
-    private static readonly Field<WrittenSwitches> Switches = new("switches", PipelineSwitches.Section,
+    private static readonly Field<WrittenSwitches> Switches = new("switches", Applies.Always, PipelineSwitches.Section,
         "Protocol variants: rules that changed in flow-go, that operators configure, or that the model infers.");
 
     public static readonly Section<WrittenPipeline> Section = new("pipeline", [Clusters, Work, Behaviours, Switches],
@@ -93,7 +93,7 @@ public static class PipelineSwitches
 
     private static readonly Settings<PipelineSpec> Settings = new(Usual);
 
-    private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing",
+    private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing", Applies.Always,
         new EitherShape<(bool All, WrittenChoice? Some)>("true, false or a selector of consensus nodes",
             new MappedShape<bool, (bool All, WrittenChoice? Some)>(Scalars.Truth, (isOn, _) => (isOn, null)), null,
             new MappedShape<WrittenChoice, (bool All, WrittenChoice? Some)>(
@@ -103,12 +103,12 @@ public static class PipelineSwitches
 
     private static readonly IReadOnlyList<Setting<PipelineSpec>> OfSealing =
     [
-        Settings.Of("fork-rule", Choices.Of("a fork rule",
+        Settings.Of("fork-rule", Applies.Always, Choices.Of("a fork rule",
                 [("post-fix", ForkRule.PostFix), ("pre-fix", ForkRule.PreFix)]),
             "Which seals count as conflicting in execution fork detection; pre-fix is flow-go before 2026-02-26.",
             spec => spec.Sealing.ForkRule,
             (spec, rule) => spec with { Sealing = spec.Sealing with { ForkRule = rule } }),
-        Settings.Of("after-fork", Choices.Of("a reaction",
+        Settings.Of("after-fork", Applies.Always, Choices.Of("a reaction",
                 [("exits-again", AfterFork.ExitsAgain), ("refuses-seals", AfterFork.RefusesSeals)]),
             "What a consensus node does when it starts with stored evidence of an execution fork.",
             spec => spec.Sealing.AfterFork,
@@ -117,48 +117,49 @@ public static class PipelineSwitches
 
     internal static readonly IReadOnlyList<Setting<PipelineSpec>> OfOthers =
     [
-        Settings.Of("descendant-approval", Scalars.Truth,
+        Settings.Of("descendant-approval", Applies.Always, Scalars.Truth,
             "Whether verifiers approve chunks of a result whose parent result may be incorrect, as in flow-go.",
             spec => spec.Sealing.DescendantApproval, (spec, isSo) => spec with
             {
                 Sealing = spec.Sealing with { DescendantApproval = isSo },
                 Verification = spec.Verification with { DescendantApproval = isSo },
             }),
-        Settings.Of("repeat-all-approval-requests", Scalars.Truth,
+        Settings.Of("repeat-all-approval-requests", Applies.Always, Scalars.Truth,
             "Whether every unanswered approval request is repeated, as in flow-go. Slow in a long sealing stall.",
             spec => spec.Sealing.RepeatsAllRequests,
             (spec, isSo) => spec with { Sealing = spec.Sealing with { RepeatsAllRequests = isSo } }),
-        Settings.Of("own-approval-suffices", Scalars.Truth,
+        Settings.Of("own-approval-suffices", Applies.Always, Scalars.Truth,
             "Without descendant-approval: whether a verifier trusts its own approval of the parent result.",
             spec => spec.Verification.OwnApprovalSuffices,
             (spec, isSo) => spec with { Verification = spec.Verification with { OwnApprovalSuffices = isSo } }),
-        Settings.Of("ledger", Choices.Of("a ledger location",
+        Settings.Of("ledger", Applies.Always, Choices.Of("a ledger location",
                 [("in-process", LedgerPlace.InProcess), ("service", LedgerPlace.Service)]),
             "Where an execution node keeps its state; this determines how long a restart takes.",
             spec => spec.Execution.Ledger,
             (spec, place) => spec with { Execution = spec.Execution with { Ledger = place } }),
-        Settings.Of("script-heights", Scalars.Whole(1, 1_000_000),
+        Settings.Of("script-heights", Applies.Always, Scalars.Whole(1, 1_000_000),
             "How many heights below the latest sealed block scripts can read contract state: about 100 on an execution "
             + "node, any number on an indexing access node.",
             spec => (long)spec.Execution.ScriptHeights,
             (spec, heights) => spec with { Execution = spec.Execution with { ScriptHeights = (ulong)heights } }),
-        Settings.Of("script-execution", Choices.Of("a mode",
+        Settings.Of("script-execution", Applies.Always, Choices.Of("a mode",
                 [("execution-nodes-only", ScriptExecution.ExecutionNodesOnly),
                     ("local-only", ScriptExecution.LocalOnly), ("failover", ScriptExecution.Failover)]),
             "Where client scripts run: on execution nodes, as in flow-go, or on access nodes if their version control "
             + "allows it. With failover, execution nodes run the remaining scripts.",
             spec => spec.Access.Scripts, (spec, mode) => spec with { Access = spec.Access with { Scripts = mode } }),
-        Settings.Of("reference-block", Choices.Of("a block status",
+        Settings.Of("reference-block", Applies.Always, Choices.Of("a block status",
                 [("sealed", ReferenceChoice.LatestSealed), ("finalized", ReferenceChoice.LatestFinalized)]),
             "Which latest block clients use as the reference block.",
             spec => spec.Access.Reference,
             (spec, block) => spec with { Access = spec.Access with { Reference = block } }),
-        Settings.Of("access-fetch-interval", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(3600)),
+        Settings.Of("access-fetch-interval", Applies.Always,
+            Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(3600)),
             "Interval between an access node's collection requests to one collection node: 1s in flow-go until autumn "
             + "2025. 0s requests all at once, as flow-go has done since.",
             spec => spec.Access.FetchInterval,
             (spec, pause) => spec with { Access = spec.Access with { FetchInterval = pause } }),
-        Settings.Of("stop-control-enabled", Scalars.Truth,
+        Settings.Of("stop-control-enabled", Applies.Always, Scalars.Truth,
             "Whether access nodes exit after indexing the last block before a version boundary that their image is too "
             + "old for. Matches the flow-go flag of this name.",
             spec => spec.Access.StopControl,
@@ -197,26 +198,28 @@ public static class WorkloadFormat
 
     private static readonly Settings<Workload> Settings = new(new Workload { CallsPerThousandSeconds = 0 });
 
-    private static readonly Setting<Workload> Arrivals = Settings.Of("arrivals",
+    private static readonly Setting<Workload> Arrivals = Settings.Of("arrivals", Applies.Always,
         Choices.Of("an arrival process", Shapes), "The arrival process of client requests.",
         work => work.Shape, (work, shape) => work with { Shape = shape });
 
-    private static readonly Setting<Workload> Burst = Settings.Of("burst", Scalars.Whole(1, 100_000),
+    private static readonly Setting<Workload> Burst = Settings.Of("burst", Applies.Always, Scalars.Whole(1, 100_000),
         "Requests per burst, with 'arrivals: bursts'.",
         work => work.BurstSize, (work, calls) => work with { BurstSize = (int)calls });
 
     private static readonly IReadOnlyList<Setting<Workload>> All =
     [
-        Settings.Needed("rate", Scalars.Real(0, 1_000_000), "Requests per second, summed over all access nodes.",
-            work => work.CallsPerThousandSeconds / Thousand,
+        Settings.Needed("rate", Applies.Always, Scalars.Real(0, 1_000_000),
+            "Requests per second, summed over all access nodes.", work => work.CallsPerThousandSeconds / Thousand,
             (work, rate) => work with { CallsPerThousandSeconds = (long)Math.Round(rate * Thousand) }),
         Arrivals, Burst,
-        Settings.Of("size", Scalars.Size, "Size of a transaction. Access nodes refuse more than 1.5 MB.",
+        Settings.Of("size", Applies.Always, Scalars.Size,
+            "Size of a transaction. Access nodes refuse more than 1.5 MB.",
             work => work.Bytes.Least, (work, bytes) => work with { Bytes = Quantiles.Constant(bytes) }),
-        Settings.Of("gas", Scalars.Whole(0, 9_999), "Computation limit of a transaction. Access nodes refuse 0.",
+        Settings.Of("gas", Applies.Always, Scalars.Whole(0, 9_999),
+            "Computation limit of a transaction. Access nodes refuse 0.",
             work => work.Gas.Least, (work, limit) => work with { Gas = Quantiles.Constant(limit) }),
-        Settings.Of("scripts", Scalars.Real(0, 1), "Fraction of requests that are scripts rather than transactions.",
-            work => work.ScriptsPerMillion / Million,
+        Settings.Of("scripts", Applies.Always, Scalars.Real(0, 1),
+            "Fraction of requests that are scripts rather than transactions.", work => work.ScriptsPerMillion / Million,
             (work, share) => work with { ScriptsPerMillion = (long)Math.Round(share * Million) }),
     ];
 

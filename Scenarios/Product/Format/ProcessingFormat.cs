@@ -18,52 +18,59 @@ public static class ProcessingFormat
         Persist = Free,
     });
 
-    private static readonly Setting<ProcessingSpec> Cores = Settings.Of("cores", Scalars.Whole(1, 1_000),
+    private static readonly Setting<ProcessingSpec> Cores = Settings.Of("cores", Applies.Always,
+        Scalars.Whole(1, 1_000),
         "Number of votes, or timeout objects, that a node verifies in parallel; flow-go has 8 workers for votes and 4 "
         + "for timeout objects.", spec => spec.Cores, (spec, cores) => spec with { Cores = (int)cores });
 
     internal static readonly IReadOnlyList<Setting<ProcessingSpec, Quantiles>> Costs =
     [
-        Needed("build", "Time for the leader to build a payload and sign the proposal.",
+        Needed("build", Applies.Always, "Time for the leader to build a payload and sign the proposal.",
             spec => spec.BuildProposal, (spec, cost) => spec with { BuildProposal = cost }),
-        Needed("validate",
+        Needed("validate", Applies.Always,
             "Time to validate a proposal and extend the protocol state; proposals are processed sequentially.",
             spec => spec.ValidateProposal, (spec, cost) => spec with { ValidateProposal = cost }),
-        Cost("check-signature",
+        Cost("check-signature", Applies.Always,
             "Time to verify one signature. A vote has two, a timeout object three and a proposal four, including "
             + "certificates.",
             spec => spec.CheckSignature, (spec, cost) => spec with { CheckSignature = cost }),
-        Needed("verify-vote", "Time for the next leader to process a vote, excluding signature verification.",
+        Needed("verify-vote", Applies.Always,
+            "Time for the next leader to process a vote, excluding signature verification.",
             spec => spec.VerifyVote, (spec, cost) => spec with { VerifyVote = cost }),
-        Needed("verify-timeout", "Time to process a timeout object, excluding signature verification.",
+        Needed("verify-timeout", Applies.Always, "Time to process a timeout object, excluding signature verification.",
             spec => spec.VerifyTimeout, (spec, cost) => spec with { VerifyTimeout = cost }),
-        Needed("persist", "Time of one disk write: of the safety data before a vote, proposal or timeout object is "
+        Needed("persist", Applies.Always,
+            "Time of one disk write: of the safety data before a vote, proposal or timeout object is "
             + "sent, and of the liveness data at each view change.",
             spec => spec.Persist, (spec, cost) => spec with { Persist = cost }),
-        Cost("build-collection", "Time for a cluster leader to build a collection and sign the proposal.",
+        Cost("build-collection", Applies.Always,
+            "Time for a cluster leader to build a collection and sign the proposal.",
             spec => spec.BuildCollection, (spec, cost) => spec with { BuildCollection = cost }),
-        Cost("validate-collection",
+        Cost("validate-collection", Applies.Always,
             "Time for a cluster member to validate a cluster proposal; proposals are processed sequentially. One draw "
             + "per proposal serves all members.",
             spec => spec.ValidateCollection, (spec, cost) => spec with { ValidateCollection = cost }),
-        Cost("deduplicate-transaction",
+        Cost("deduplicate-transaction", Applies.Always,
             "Time per transaction that a cluster hashes to find duplicates, with one draw per proposal. It adds to "
             + "build-collection for the transactions of about 1,185 blocks, and to validate-collection for those of "
             + "600 or more, so both grow with the load.",
             spec => spec.DeduplicateTransaction ?? Free,
             (spec, cost) => spec with { DeduplicateTransaction = cost.Equals(Free) ? null : cost }),
-        Cost("execute-block",
+        Cost("execute-block", Applies.Always,
             "Time to execute a block, excluding its transactions. One draw per height serves all nodes.",
             spec => spec.ExecuteBlock, (spec, cost) => spec with { ExecuteBlock = cost }),
-        Cost("execute-transaction", "Time to execute one transaction. One draw serves all nodes and forks.",
+        Cost("execute-transaction", Applies.Always,
+            "Time to execute one transaction. One draw serves all nodes and forks.",
             spec => spec.ExecuteTransaction, (spec, cost) => spec with { ExecuteTransaction = cost }),
-        Cost("load-state", "Time for an execution node to load its state after a restart.",
+        Cost("load-state", Applies.Always, "Time for an execution node to load its state after a restart.",
             spec => spec.LoadState, (spec, cost) => spec with { LoadState = cost }),
-        Cost("reach-ledger", "Time for an execution node to reconnect to its ledger service after a restart.",
+        Cost("reach-ledger", Applies.Always,
+            "Time for an execution node to reconnect to its ledger service after a restart.",
             spec => spec.ReachLedger, (spec, cost) => spec with { ReachLedger = cost }),
-        Cost("verify-chunk", "Time for a verification node to re-execute a chunk. One draw serves all nodes.",
+        Cost("verify-chunk", Applies.Always,
+            "Time for a verification node to re-execute a chunk. One draw serves all nodes.",
             spec => spec.VerifyChunk, (spec, cost) => spec with { VerifyChunk = cost }),
-        Cost("serve-call", "Time for an access node to handle a client request.",
+        Cost("serve-call", Applies.Always, "Time for an access node to handle a client request.",
             spec => spec.ServeCall, (spec, cost) => spec with { ServeCall = cost }),
     ];
 
@@ -71,13 +78,13 @@ public static class ProcessingFormat
 
     public static readonly Section<ProcessingSpec> Section = Settings.Section("processing", [Cores, .. Costs]);
 
-    private static Setting<ProcessingSpec, Quantiles> Cost(string key, string description,
+    private static Setting<ProcessingSpec, Quantiles> Cost(string key, KeyCondition applies, string description,
         Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set) =>
-        Settings.Of(key, Distributions.OfDurations, description, get, set);
+        Settings.Of(key, applies, Distributions.OfDurations, description, get, set);
 
-    private static Setting<ProcessingSpec, Quantiles> Needed(string key, string description,
+    private static Setting<ProcessingSpec, Quantiles> Needed(string key, KeyCondition applies, string description,
         Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set) =>
-        Settings.Needed(key, Distributions.OfDurations, description, get, set);
+        Settings.Needed(key, applies, Distributions.OfDurations, description, get, set);
 }
 
 /// <summary>Parses distributions: a constant, uniform, exponential or lognormal.</summary>
@@ -115,13 +122,13 @@ public static class Distributions
     private static EitherShape<Quantiles> Of(
         string expected, Shape<long> amount, double widestSigma = WidestSigma)
     {
-        Field<Quantiles> uniform = new("uniform", new MappedShape<IReadOnlyList<long>, Quantiles>(
+        Field<Quantiles> uniform = new("uniform", Applies.Always, new MappedShape<IReadOnlyList<long>, Quantiles>(
             new ListShape<long>("a pair [low, high]", amount, 2, 2), Uniform),
             "Uniform between low and high.");
-        Field<Quantiles> exponential = new("exponential", new MappedShape<long, Quantiles>(
+        Field<Quantiles> exponential = new("exponential", Applies.Always, new MappedShape<long, Quantiles>(
             amount, (mean, _) => Shared("exponential", mean, 0, () => Quantiles.Exponential(mean))),
             "Exponential with this mean.");
-        Field<Quantiles> lognormal = new("lognormal", Lognormal(amount, widestSigma),
+        Field<Quantiles> lognormal = new("lognormal", Applies.Always, Lognormal(amount, widestSigma),
             "Lognormal, given by its median and the standard deviation of its logarithm.");
         Section<Quantiles> form = new("a distribution", [uniform, exponential, lognormal],
             at => at.Has(uniform) ? at.Get(uniform)
@@ -153,8 +160,8 @@ public static class Distributions
 
     private static Section<Quantiles> Lognormal(Shape<long> amount, double widestSigma)
     {
-        Field<long> median = new("median", amount, "The median.", isRequired: true);
-        Field<double> sigma = new("sigma", Scalars.Real(0, widestSigma),
+        Field<long> median = new("median", Applies.Always, amount, "The median.", isRequired: true);
+        Field<double> sigma = new("sigma", Applies.Always, Scalars.Real(0, widestSigma),
             "Standard deviation of the natural logarithm.", isRequired: true);
         return new Section<Quantiles>("a lognormal distribution", [median, sigma],
             at => Shared("lognormal", at.Get(median), at.Get(sigma),

@@ -55,7 +55,7 @@ internal sealed record SeedStrata(
 /// <summary>The <c>rare-cause</c> key of an <c>upgrade-study</c>.</summary>
 internal static class RareCauseFormat
 {
-    private static readonly Field<string> Event = new("event",
+    private static readonly Field<string> Event = new("event", Applies.Always,
         Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash", Orderings]),
         $"One of the study's random 'restores' or 'restarts', or {Orderings}. crash is another word for restart.", true)
     {
@@ -63,19 +63,19 @@ internal static class RareCauseFormat
         Example = "restore",
     };
 
-    private static readonly Field<string> RoleName = new("role",
+    private static readonly Field<string> RoleName = new("role", Applies.Always,
         Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)]),
         "The role of the node that has the event. Default execution.");
 
-    private static readonly Field<long> SeedsWithout = new("seeds-without", Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> SeedsWithout = new("seeds-without", Applies.Always, Scalars.Whole(1, 1_000_000),
         "The number of additional seeds without the event, which show what diverges anyway. Default 25% of 'seeds'.");
 
-    private static readonly Field<string> Allocation = new("allocation",
+    private static readonly Field<string> Allocation = new("allocation", Applies.Always,
         Scalars.OneOf("an allocation", ["equal", ByWeight]),
         $"For {Orderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total risk "
             + "best. Default equal.");
 
-    private static readonly Field<long> MinSeeds = new("min-seeds", Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> MinSeeds = new("min-seeds", Applies.Always, Scalars.Whole(1, 1_000_000),
         $"With {ByWeight}, rare strata are filled up to this many seeds. Default 5% of 'seeds'.");
 
     private const string ByWeight = "by-weight";
@@ -86,7 +86,7 @@ internal static class RareCauseFormat
         Scalars.OneOf("a rare cause", [Orderings], meant: _ => $"write {Expected}"),
         (_, node) => new WrittenRareCause(node.At, CaseKind.Upgrade, Role.Execution, null));
 
-    public static readonly Field<WrittenRareCause> Key = new("rare-cause",
+    public static readonly Field<WrittenRareCause> Key = new("rare-cause", Applies.Always,
         new EitherShape<WrittenRareCause>(Expected, Word, null,
             new Section<WrittenRareCause>("a rare cause",
                 [Event, RoleName, SeedsWithout, Allocation, MinSeeds], Build)),

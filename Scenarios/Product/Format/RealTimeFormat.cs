@@ -6,18 +6,19 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The key <c>real-time</c> of a study, and the key of <c>upgrade</c> that it expands to.</summary>
 internal static class RealTimeFormat
 {
-    public static readonly Field<bool> InStudy = new("real-time",
+    public static readonly Field<bool> InStudy = new("real-time", Applies.Always,
         Choices.Of("a period", [("throughout", false), ("around-height", true)]),
         "If operators restart verification nodes. throughout: time is not compressed. around-height: a long rollout is "
             + "compressed, but not these restarts, nor downtimes and swap delays.", "throughout")
     { SharedBecause = "it decides the compression factor, which all sets share" };
 
     private static readonly ScalarShape<long> Blocks = Scalars.Whole(0, 1_000_000_000_000);
-    private static readonly Field<long> Boundary = new("height", Blocks, "The upgrade height.", true);
-    private static readonly Field<long> Before = new("blocks-before", Blocks, "Blocks before it.", true);
-    private static readonly Field<long> After = new("blocks-after", Blocks, "Blocks from it on.", true);
+    private static readonly Field<long> Boundary = new("height", Applies.Always, Blocks, "The upgrade height.", true);
+    private static readonly Field<long> Before = new("blocks-before", Applies.Always, Blocks, "Blocks before it.",
+        true);
+    private static readonly Field<long> After = new("blocks-after", Applies.Always, Blocks, "Blocks from it on.", true);
 
-    public static readonly Field<RealTimeHeights> Key = new("real-time",
+    public static readonly Field<RealTimeHeights> Key = new("real-time", Applies.Always,
         new Section<RealTimeHeights>("the blocks in real time", [Boundary, Before, After], at =>
             new RealTimeHeights(new Height((ulong)at.Get(Boundary)), (ulong)at.Get(Before), (ulong)at.Get(After))),
         "Written by 'flowsim plan --expand', beside 'compressed'. In these blocks, verification nodes meet the second "

@@ -5,7 +5,8 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The consensus <c>rules</c> that the release in an upgrade study adds.</summary>
 internal static class ReleaseRules
 {
-    public static readonly Field<YamlNode> Key = new(RulesFormat.Key.Key, new UnreadShape(RulesFormat.Key.Shape),
+    public static readonly Field<YamlNode> Key = new(RulesFormat.Key.Key, Applies.Always,
+        new UnreadShape(RulesFormat.Key.Shape),
         "Consensus rules that the release adds. With them, 'chunks-affected' defaults to 0%, and 'strategies' to "
         + "rolling and protocol-version.")
     { NoEstimateIf = rules => rules is YamlMapping { Entries.Count: > 0 } };

@@ -53,7 +53,7 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
     /// <summary>Begins the line that stands for a log in workers, stored plans and bundles.</summary>
     public const string Mark = "flowsim-replay/1 ";
 
-    public static readonly Field<string> Key = new("replay-log", Scalars.Text,
+    public static readonly Field<string> Key = new("replay-log", Applies.Always, Scalars.Text,
         "A file with the output of flow-go's 'util verify-execution-result', built from the release. It sets "
             + "'chunks-affected' and 'system-chunk', unless they are written beside it.")
     { OnlyInSets = "it names a file; write one of 'sets' for each log" };

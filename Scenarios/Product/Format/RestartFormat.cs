@@ -53,7 +53,7 @@ internal static class RestartFormat
                 RestoreFormat.Interval.Schema(isPartial: false), new JsonObject { ["const"] = OncePerUpgrade }),
         });
 
-    private static readonly Field<SimDuration?> StudyEvery = new("every", Interval,
+    private static readonly Field<SimDuration?> StudyEvery = new("every", Applies.Always, Interval,
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
             + "at the activation, so that it is behind by the whole time of 'for'.", "30m")
     {
@@ -66,7 +66,7 @@ internal static class RestartFormat
 
     private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.FromSeconds(1), Month);
 
-    private static readonly Field<SimDuration> StudyFor = new("for",
+    private static readonly Field<SimDuration> StudyFor = new("for", Applies.Always,
         new ScalarShape<SimDuration>(Time.Expected, Time.Parse, () => Time.Schema(isPartial: false), Time.Allowed,
             Time.TextOf)
         {
@@ -86,12 +86,12 @@ internal static class RestartFormat
         Synonyms = ["offline", "time-offline", "duration", "downtime", "lasting"],
     };
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Replaced,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Replaced,
         "The nodes that restart. A set's selector replaces the scenario's, unless it has only 'count' or 'share'.",
         "all nodes")
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
 
-    private static readonly Field<bool> ReturnsWith = new("returns-with",
+    private static readonly Field<bool> ReturnsWith = new("returns-with", Applies.Always,
         new MappedShape<string, bool>(Scalars.OneOf("an image to return with", [NewImage, ImageOnDisk],
                 meant: _ => $"write '{NewImage}', or '{ImageOnDisk}' for the old one unless the new one is staged"),
             (word, _) => word is NewImage),
@@ -101,33 +101,35 @@ internal static class RestartFormat
             + "is upgraded.", NewImage)
     { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
 
-    public static readonly Field<StudyRestarts?> InStudy = new(Name, StudyFormat.OrNone("{ every: 30m }",
+    public static readonly Field<StudyRestarts?> InStudy = new(Name, Applies.Always,
+        StudyFormat.OrNone("{ every: 30m }",
         new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, Of, ReturnsWith], OfStudy)),
         "Nodes crash at random times and restart with the image on disk, or stay offline for a set time.", Field.None);
 
-    private static readonly Field<SimDuration?> Every = new("every", Interval,
+    private static readonly Field<SimDuration?> Every = new("every", Applies.Always, Interval,
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
             + "at 'upgrade-height' or 'upgrade-time'.", true)
     { Example = "30m" };
 
-    private static readonly Field<SimDuration> For = new("for", Scalars.Duration(new SimDuration(1), Month),
+    private static readonly Field<SimDuration> For = new("for", Applies.Always,
+        Scalars.Duration(new SimDuration(1), Month),
         "How long a node stays offline; no rollout or repair starts it earlier. Default the 'downtime'.");
 
-    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+    private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When random restarts begin. Default the whole run.");
 
-    private static readonly Field<long> UpgradeHeight = new("upgrade-height", Scalars.Whole(1, 1_000_000_000),
-        "The first height under the new rules.");
+    private static readonly Field<long> UpgradeHeight = new("upgrade-height", Applies.Always,
+        Scalars.Whole(1, 1_000_000_000), "The first height under the new rules.");
 
-    private static readonly Field<SimDuration> UpgradeTime = new("upgrade-time",
+    private static readonly Field<SimDuration> UpgradeTime = new("upgrade-time", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "Instead of 'upgrade-height': when the new rules are planned to take effect.");
 
-    private static readonly Field<YamlScalar> Install = new("install", ImageName.Shape,
+    private static readonly Field<YamlScalar> Install = new("install", Applies.Always, ImageName.Shape,
         "The image that an execution or verification node gets before it returns at or after 'upgrade-height'. "
             + "Default the one on its disk.");
 
-    public static readonly Field<WrittenRestarts> Key = new(Name,
+    public static readonly Field<WrittenRestarts> Key = new(Name, Applies.Always,
         new Section<WrittenRestarts>("the restarts of selected nodes",
             [Every, For, Of, During, UpgradeHeight, UpgradeTime, Install], Build),
         "Restarts of selected nodes, which may stay offline for a set time. Nodes that are down are skipped.",

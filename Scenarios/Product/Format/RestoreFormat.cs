@@ -31,17 +31,18 @@ internal static class RestoreFormat
         new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
             () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" });
 
-    private static readonly Field<SimDuration> Every = new("every", Interval,
+    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Interval,
         "Mean time between two restores of one node.", true);
 
-    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age", Ages,
+    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age", Applies.Always,
+        Ages,
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
             + "state.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The nodes that are restored. Default all execution, verification and access nodes.");
 
-    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+    private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When restores occur. Default the whole run.");
 
     public static readonly Section<WrittenRestores> Section = new("random restores", [Every, Age, Of, During], Build);

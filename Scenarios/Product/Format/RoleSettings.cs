@@ -25,69 +25,77 @@ internal static class RoleSettings
     /// <summary>The pipeline's switches that have the name of their flag.</summary>
     public static readonly IReadOnlyList<Setting<PipelineSpec>> Switches =
     [
-        OfVerifiers("chunk-alpha", Scalars.Whole(1, 1_000), "Verifiers assigned to each chunk.",
+        OfVerifiers("chunk-alpha", Applies.Always, Scalars.Whole(1, 1_000), "Verifiers assigned to each chunk.",
             spec => spec.PerChunk, (spec, value) => spec with { PerChunk = (int)value }),
-        OfSealing("required-construction-seal-approvals", Scalars.Whole(0, 1_000),
+        OfSealing("required-construction-seal-approvals", Applies.Always, Scalars.Whole(0, 1_000),
             "Approvals that each chunk needs for a seal; at most chunk-alpha.",
             spec => spec.RequiredApprovals, (spec, value) => spec with { RequiredApprovals = (int)value }),
-        OfSealing("max-seal-per-block", Count, "Most seals in a block.",
+        OfSealing("max-seal-per-block", Applies.Always, Count, "Most seals in a block.",
             spec => spec.MaxSeals, (spec, value) => spec with { MaxSeals = (int)value }),
-        OfSealing("max-guarantee-per-block", Count, "Most collection guarantees in a block.",
+        OfSealing("max-guarantee-per-block", Applies.Always, Count, "Most collection guarantees in a block.",
             spec => spec.MaxGuarantees, (spec, value) => spec with { MaxGuarantees = (int)value }),
-        OfSealing("guarantee-limit", Count, "Capacity of a consensus node's guarantee pool.",
+        OfSealing("guarantee-limit", Applies.Always, Count, "Capacity of a consensus node's guarantee pool.",
             spec => spec.GuaranteePool, (spec, value) => spec with { GuaranteePool = (int)value }),
-        OfSealing("seal-limit", Count, "Capacity of a consensus node's seal pool; the node exits on overflow.",
+        OfSealing("seal-limit", Applies.Always, Count,
+            "Capacity of a consensus node's seal pool; the node exits on overflow.",
             spec => spec.SealPool, (spec, value) => spec with { SealPool = (int)value }),
-        OfSealing("pending-receipts-limit", Count, "Capacity of the pool of receipts with an unknown previous result.",
+        OfSealing("pending-receipts-limit", Applies.Always, Count,
+            "Capacity of the pool of receipts with an unknown previous result.",
             spec => spec.PendingReceipts, (spec, value) => spec with { PendingReceipts = (int)value }),
-        OfVerifiers("chunk-workers", Count, "Chunks that a verifier processes concurrently.",
+        OfVerifiers("chunk-workers", Applies.Always, Count, "Chunks that a verifier processes concurrently.",
             spec => spec.ChunkWorkers, (spec, value) => spec with { ChunkWorkers = (int)value }),
-        OfVerifiers("chunk-request-interval", Interval, "How often a verifier sends its due chunk data requests.",
+        OfVerifiers("chunk-request-interval", Applies.Always, Interval,
+            "How often a verifier sends its due chunk data requests.",
             spec => spec.RequestInterval, (spec, value) => spec with { RequestInterval = value }),
-        OfVerifiers("backoff-min-interval", Interval, "First retry delay of a chunk data request.",
+        OfVerifiers("backoff-min-interval", Applies.Always, Interval, "First retry delay of a chunk data request.",
             spec => spec.RequestRetry, (spec, value) => spec with { RequestRetry = value }),
-        OfVerifiers("backoff-max-interval", Interval, "Longest retry delay of a chunk data request.",
+        OfVerifiers("backoff-max-interval", Applies.Always, Interval, "Longest retry delay of a chunk data request.",
             spec => spec.LongestRequestRetry, (spec, value) => spec with { LongestRequestRetry = value }),
-        OfVerifiers("request-targets", Scalars.Whole(1, 1_000), "Execution nodes per chunk data request.",
+        OfVerifiers("request-targets", Applies.Always, Scalars.Whole(1, 1_000),
+            "Execution nodes per chunk data request.",
             spec => spec.RequestTargets, (spec, value) => spec with { RequestTargets = (int)value }),
-        OfClusters("hotstuff-proposal-duration", Interval, "Time from entering a view to proposing, in a cluster.",
+        OfClusters("hotstuff-proposal-duration", Applies.Always, Interval,
+            "Time from entering a view to proposing, in a cluster.",
             spec => spec.ProposalDelay, (spec, value) => spec with { ProposalDelay = value }),
-        OfClusters("tx-limit", Count, "Capacity of a collection node's transaction pool.",
+        OfClusters("tx-limit", Applies.Always, Count, "Capacity of a collection node's transaction pool.",
             spec => spec.MempoolLimit, (spec, value) => spec with { MempoolLimit = (int)value }),
-        OfClusters("ingest-max-gas-limit", Amount,
+        OfClusters("ingest-max-gas-limit", Applies.Always, Amount,
             "Largest computation limit that collection nodes accept. Access nodes refuse more than the default.",
             spec => spec.MaxTransactionGas, (spec, value) => spec with { MaxTransactionGas = value }),
-        OfClusters("ingest-max-tx-byte-size", Amount,
+        OfClusters("ingest-max-tx-byte-size", Applies.Always, Amount,
             "Most bytes of a transaction that collection nodes accept. Access nodes refuse more than the default.",
             spec => spec.MaxTransactionBytes, (spec, value) => spec with { MaxTransactionBytes = value }),
-        OfClusters("ingest-expiry-buffer", Buffer,
+        OfClusters("ingest-expiry-buffer", Applies.Always, Buffer,
             "Blocks before its expiry from which collection nodes reject a transaction. Access nodes keep the default.",
             spec => (long)spec.IngestExpiryBuffer, (spec, value) => spec with { IngestExpiryBuffer = (ulong)value }),
-        OfClusters("ingest-tx-propagation-redundancy", Scalars.Whole(0, 1_000),
+        OfClusters("ingest-tx-propagation-redundancy", Applies.Always, Scalars.Whole(0, 1_000),
             "Additional cluster members to which a transaction is forwarded.",
             spec => spec.PropagationRedundancy, (spec, value) => spec with { PropagationRedundancy = (int)value }),
-        OfClusters("builder-expiry-buffer", Buffer,
+        OfClusters("builder-expiry-buffer", Applies.Always, Buffer,
             "Blocks before its expiry from which collections omit a transaction.",
             spec => (long)spec.BuilderExpiryBuffer, (spec, value) => spec with { BuilderExpiryBuffer = (ulong)value }),
-        OfClusters("builder-max-collection-size", Count, "Most transactions in a collection.",
+        OfClusters("builder-max-collection-size", Applies.Always, Count, "Most transactions in a collection.",
             spec => spec.MaxCollectionSize, (spec, value) => spec with { MaxCollectionSize = (int)value }),
-        OfClusters("builder-max-collection-byte-size", Amount, "Most bytes of a collection.",
+        OfClusters("builder-max-collection-byte-size", Applies.Always, Amount, "Most bytes of a collection.",
             spec => spec.MaxCollectionBytes, (spec, value) => spec with { MaxCollectionBytes = value }),
-        OfClusters("builder-max-collection-total-gas", Amount, "Largest computation limit of a collection.",
+        OfClusters("builder-max-collection-total-gas", Applies.Always, Amount,
+            "Largest computation limit of a collection.",
             spec => spec.MaxCollectionGas, (spec, value) => spec with { MaxCollectionGas = value }),
-        OfAccess("execution-client-timeout", Interval, "An access node's timeout for a script, per execution node.",
+        OfAccess("execution-client-timeout", Applies.Always, Interval,
+            "An access node's timeout for a script, per execution node.",
             spec => spec.ScriptPatience, (spec, value) => spec with { ScriptPatience = value }),
-        OfAccess("collection-client-timeout", Interval,
+        OfAccess("collection-client-timeout", Applies.Always, Interval,
             "An access node's timeout for submitting a transaction. As in flow-go, more than 2s has no effect.",
             spec => spec.Patience,
             (spec, value) => spec with { Patience = SimDuration.Min(value, AccessSpec.FlowGo.Patience) }),
-        Settings.Of("request-interval", Interval, "Longest delay before an execution node requests a collection again.",
+        Settings.Of("request-interval", Applies.Always, Interval,
+            "Longest delay before an execution node requests a collection again.",
             spec => spec.Execution.RequestInterval,
             (spec, value) => spec with { Execution = spec.Execution with { RequestInterval = value } }),
     ];
 
     /// <summary>A key without a flag of its own, since consensus nodes have a flag of the same name.</summary>
-    public static readonly Setting<PipelineSpec> ClusterTimeout = OfClusters("cluster-min-timeout",
+    public static readonly Setting<PipelineSpec> ClusterTimeout = OfClusters("cluster-min-timeout", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(100), ClusterSpec.FlowGo.Pacemaker.MaxTimeout),
         "The hotstuff-min-timeout of collection nodes.", spec => spec.Pacemaker.MinTimeout,
         (spec, value) => spec with { Pacemaker = spec.Pacemaker with { MinTimeout = value } });
@@ -96,20 +104,21 @@ internal static class RoleSettings
 
     public static readonly IReadOnlyList<Setting<SyncConfig>> SyncSettings =
     [
-        OfSync.Of("retry-interval", Scalars.Duration(Millisecond, SimDuration.FromSeconds(60)),
+        OfSync.Of("retry-interval", Applies.Always, Scalars.Duration(Millisecond, SimDuration.FromSeconds(60)),
             "Base retry delay of a block request.",
             spec => spec.RetryInterval, (spec, value) => spec with { RetryInterval = value }),
-        OfSync.Of("tolerance", Scalars.Whole(0, 1_000), "Largest height difference that triggers no request.",
+        OfSync.Of("tolerance", Applies.Always, Scalars.Whole(0, 1_000),
+            "Largest height difference that triggers no request.",
             spec => spec.Tolerance, (spec, value) => spec with { Tolerance = (int)value }),
-        OfSync.Of("max-attempts", Scalars.Whole(1, 20), "Attempts after which a request is dropped.",
+        OfSync.Of("max-attempts", Applies.Always, Scalars.Whole(1, 20), "Attempts after which a request is dropped.",
             spec => spec.MaxAttempts, (spec, value) => spec with { MaxAttempts = (int)value }),
-        OfSync.Of("max-size", Scalars.Whole(1, 10_000), "Blocks per request.",
+        OfSync.Of("max-size", Applies.Always, Scalars.Whole(1, 10_000), "Blocks per request.",
             spec => spec.MaxSize, (spec, value) => spec with { MaxSize = (int)value }),
-        OfSync.Of("max-requests", Scalars.Whole(1, 1_000), "Requests per scan.",
+        OfSync.Of("max-requests", Applies.Always, Scalars.Whole(1, 1_000), "Requests per scan.",
             spec => spec.MaxRequests, (spec, value) => spec with { MaxRequests = (int)value }),
     ];
 
-    public static readonly Field<SyncConfig> Sync = new("sync", OfSync.Section("sync", SyncSettings),
+    public static readonly Field<SyncConfig> Sync = new("sync", Applies.Always, OfSync.Section("sync", SyncSettings),
         "Block synchronization on all nodes: flow-go's flags --sync-*.");
 
     /// <summary>The settings that differ from their defaults, as flags.</summary>
@@ -139,23 +148,23 @@ internal static class RoleSettings
         settings.Where(one => !one.TextIn(spec).Equals(one.TextIn(usual), StringComparison.Ordinal))
             .Select(one => $"--{prefix}{one.Field.Key}={one.TextIn(spec)}");
 
-    private static Setting<PipelineSpec, T> OfSealing<T>(string key, Shape<T> shape, string description,
-        Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
-        Settings.Of(key, shape, description, spec => get(spec.Sealing),
+    private static Setting<PipelineSpec, T> OfSealing<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
+        Settings.Of(key, applies, shape, description, spec => get(spec.Sealing),
             (spec, value) => spec with { Sealing = set(spec.Sealing, value) });
 
-    private static Setting<PipelineSpec, T> OfVerifiers<T>(string key, Shape<T> shape, string description,
-        Func<VerificationSpec, T> get, Func<VerificationSpec, T, VerificationSpec> set) =>
-        Settings.Of(key, shape, description, spec => get(spec.Verification),
+    private static Setting<PipelineSpec, T> OfVerifiers<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<VerificationSpec, T> get, Func<VerificationSpec, T, VerificationSpec> set) =>
+        Settings.Of(key, applies, shape, description, spec => get(spec.Verification),
             (spec, value) => spec with { Verification = set(spec.Verification, value) });
 
-    private static Setting<PipelineSpec, T> OfClusters<T>(string key, Shape<T> shape, string description,
-        Func<ClusterSpec, T> get, Func<ClusterSpec, T, ClusterSpec> set) =>
-        Settings.Of(key, shape, description, spec => get(spec.Clusters),
+    private static Setting<PipelineSpec, T> OfClusters<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<ClusterSpec, T> get, Func<ClusterSpec, T, ClusterSpec> set) =>
+        Settings.Of(key, applies, shape, description, spec => get(spec.Clusters),
             (spec, value) => spec with { Clusters = set(spec.Clusters, value) });
 
-    private static Setting<PipelineSpec, T> OfAccess<T>(string key, Shape<T> shape, string description,
-        Func<AccessSpec, T> get, Func<AccessSpec, T, AccessSpec> set) =>
-        Settings.Of(key, shape, description, spec => get(spec.Access),
+    private static Setting<PipelineSpec, T> OfAccess<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<AccessSpec, T> get, Func<AccessSpec, T, AccessSpec> set) =>
+        Settings.Of(key, applies, shape, description, spec => get(spec.Access),
             (spec, value) => spec with { Access = set(spec.Access, value) });
 }

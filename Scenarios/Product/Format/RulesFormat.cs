@@ -17,9 +17,9 @@ internal static class RulesFormat
         "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
         (Reputation, new LeaderRule(null, UsualPenalty)));
 
-    private static readonly Field<LeaderRule> Name = new("name", LeaderName, "The rule.", Reputation);
+    private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderName, "The rule.", Reputation);
 
-    private static readonly Field<long> PenaltyKey = new("penalty", Scalars.Whole(0, 1_000_000),
+    private static readonly Field<long> PenaltyKey = new("penalty", Applies.Always, Scalars.Whole(0, 1_000_000),
         "For how many views 'reputation' skips a failed leader; 0 gives flow-go's leaders.",
         FormattableString.Invariant($"{UsualPenalty}"));
 
@@ -27,7 +27,7 @@ internal static class RulesFormat
         parameters => (long)Of(parameters).LeaderPenalty,
         (parameters, views) => With(parameters, Of(parameters) with { LeaderPenalty = (ulong)views }));
 
-    private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Scalars.Truth,
+    private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Applies.Always, Scalars.Truth,
         "Whether signing a QC ends the penalty. If false, it does so only to keep two thirds of the weight eligible.",
         "true");
 
@@ -36,6 +36,7 @@ internal static class RulesFormat
         (parameters, forgives) => With(parameters, Of(parameters) with { PenaltyOutlastsVotes = !forgives }));
 
     private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(new("leaders",
+        Applies.Always,
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
             LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], LeaderRuleOf)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
@@ -51,20 +52,21 @@ internal static class RulesFormat
 
     private static readonly Setting<Parameters>[] Direct =
     [
-        Setting("broadcast-qc", Scalars.Truth, "Votes also go to the current leader, who broadcasts the QC.",
+        Setting("broadcast-qc", Applies.Always, Scalars.Truth,
+            "Votes also go to the current leader, who broadcasts the QC.",
             rules => rules.BroadcastsQc, (rules, value) => rules with { BroadcastsQc = value }),
-        Setting("finalize-on-qc", Scalars.Truth,
+        Setting("finalize-on-qc", Applies.Always, Scalars.Truth,
             "Nodes of all roles finalize on a QC, without waiting for a block that carries it.",
             rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
-        Setting("build-late", LeadTime(),
+        Setting("build-late", Applies.Always, LeadTime(),
             "The leader starts to build its block this long before the publication time, instead of on entering the "
             + $"view; true is {UsualLead}. Building that takes longer delays the block.",
             rules => rules.BuildLead, (rules, value) => rules with { BuildLead = value }),
         Leaders,
-        Setting("controller", OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
+        Setting("controller", Applies.Always, OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
             "Your own rule instead of cruise control's PID law.",
             rules => rules.Controller, (rules, value) => rules with { Controller = value }),
-        Setting("timeouts", OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
+        Setting("timeouts", Applies.Always, OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
             "Your own rule instead of exponential backoff.",
             rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
     ];
@@ -72,15 +74,15 @@ internal static class RulesFormat
     /// <summary>The consensus rule settings that <c>sweep</c> and <c>tune</c> can vary.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty, Forgive];
 
-    public static readonly Field<Func<Parameters, Parameters>> Key = new("rules",
+    public static readonly Field<Func<Parameters, Parameters>> Key = new("rules", Applies.Always,
         new Section<Func<Parameters, Parameters>>("consensus rules", Direct.Fields(),
             at => parameters => Direct.Read(at, parameters)),
         "Consensus rules that are not in flow-go.");
 
-    public static readonly Field<long> From = new("from-protocol-version", Scalars.Whole(1, 1_000),
+    public static readonly Field<long> From = new("from-protocol-version", Applies.Always, Scalars.Whole(1, 1_000),
         "The protocol version from which the image's rules apply. Without it, they apply at once.");
 
-    public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key,
+    public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key, Applies.Always,
         new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. Direct.Fields(), From], at => before =>
         {
             Parameters after = Direct.Read(at, before);
@@ -126,9 +128,9 @@ internal static class RulesFormat
         return parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
     }
 
-    private static Setting<Parameters, T> Setting<T>(string key, Shape<T> shape, string description,
-        Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
-        Settings.Of(key, shape, description, parameters => get(Of(parameters)),
+    private static Setting<Parameters, T> Setting<T>(string key, KeyCondition applies, Shape<T> shape,
+        string description, Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
+        Settings.Of(key, applies, shape, description, parameters => get(Of(parameters)),
             (parameters, value) => With(parameters, set(Of(parameters), value)));
 
     private static LeaderRule LeaderRuleOf(Values at)

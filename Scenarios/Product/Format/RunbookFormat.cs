@@ -20,18 +20,19 @@ internal static class RunbookFormat
 
     private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
 
-    private static readonly Field<SimDuration> FixAfter = new("fix-after", Scalars.Duration(SimDuration.Zero, Longest),
+    private static readonly Field<SimDuration> FixAfter = new("fix-after", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Longest),
         "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", "2h");
 
-    private static readonly Field<SimDuration> SporkAfter = new("spork-after",
+    private static readonly Field<SimDuration> SporkAfter = new("spork-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Longest),
         "Time from the decision to spork until operators have the new root. ASSUMPTION.", "150m");
 
-    private static readonly Field<bool> Emergency = new("seal-without-approvals", Scalars.Truth,
+    private static readonly Field<bool> Emergency = new("seal-without-approvals", Applies.Always, Scalars.Truth,
         "If verifiers reject results although every execution node ran the right version, operators first restart one "
             + "consensus node with emergency sealing. It stays on for the rest of the run.", "false");
 
-    private static readonly Field<bool> FixOld = new("fix-old-image", Scalars.Truth,
+    private static readonly Field<bool> FixOld = new("fix-old-image", Applies.Always, Scalars.Truth,
         "Whether a bug that the first image shares with the release is fixed in both, so that the blocks before the "
             + "activation can be executed again. Default true for a bug with conditions or 'in: both'.");
 
@@ -47,7 +48,7 @@ internal static class RunbookFormat
         Scalars.OneOf("a recovery", [Word, "none"]),
         (word, node) => word is Word ? new WrittenRunbook(node, new Runbook(0)) : null);
 
-    public static readonly Field<WrittenRunbook?> InStudy = new(Key,
+    public static readonly Field<WrittenRunbook?> InStudy = new(Key, Applies.Always,
         new EitherShape<WrittenRunbook?>("'runbook', 'none' or the runbook's times", Words, null, Times),
         "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run goes on "
             + "until the network is back, for up to a day longer. A mapping does the same with other times. Default "

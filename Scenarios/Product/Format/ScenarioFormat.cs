@@ -94,26 +94,27 @@ public static class ScenarioFormat
 {
     internal const int Most = 1_000;
 
-    private static readonly Field<string> Name = new("name", Scalars.Name, "Unique within the file.", true);
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name, "Unique within the file.",
+        true);
 
-    private static readonly Field<string> Question = new("question", Scalars.Text,
+    private static readonly Field<string> Question = new("question", Applies.Always, Scalars.Text,
         "The question that the scenario answers; shown in the reports.", true)
     {
         Example = "Which timeout is best?",
     };
 
-    private static readonly Field<YamlScalar> World = new("profile", Scalars.Placed(ProfileName.Shape),
+    private static readonly Field<YamlScalar> World = new("profile", Applies.Always, Scalars.Placed(ProfileName.Shape),
         "The built-in network profile to start from, or the path of your own. The scenario can override any part of "
         + "it.", true);
 
-    private static readonly Field<IReadOnlyList<ulong>> Seeds = new("seeds", SeedsFormat.Shape,
+    private static readonly Field<IReadOnlyList<ulong>> Seeds = new("seeds", Applies.Always, SeedsFormat.Shape,
         "One run per seed and parameter set. With the same seed, all sets see the same random network "
         + "conditions.", true)
     {
         Example = "1..10",
     };
 
-    private static readonly Field<RunLength> Length = new("duration", LengthFormat.Shape,
+    private static readonly Field<RunLength> Length = new("duration", Applies.Always, LengthFormat.Shape,
         "The length of each run: a section, or in short 2m, 300 views or 2 epochs. Optional with an "
         + "'upgrade-study'.", true)
     {
@@ -121,68 +122,71 @@ public static class ScenarioFormat
         Example = "{ epochs: 1 }",
     };
 
-    private static readonly Field<long> Warmup = new("warmup-views", Scalars.Whole(0, 1_000_000_000),
+    private static readonly Field<long> Warmup = new("warmup-views", Applies.Always, Scalars.Whole(0, 1_000_000_000),
         "Initial views that are excluded from means. Default 10% of the views, at most 100, and at most half of the "
         + "views before the first temporary fault or the first time that an upgrade takes nodes offline.");
 
-    private static readonly Field<IReadOnlyList<WrittenSet>> Sets = new("sets",
+    private static readonly Field<IReadOnlyList<WrittenSet>> Sets = new("sets", Applies.Always,
         new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, 1_000),
         "Parameter sets to compare; keys are flow-go's flag names. Default one set, 'base', that changes nothing, "
         + "unless there is a sweep.");
 
-    private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect",
+    private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect", Applies.Always,
         new ListShape<Expectation>("a list of expectations", ExpectationFormat.Section, 0, 10_000),
         "Bounds on metrics that every run must meet; they make the scenario a regression test. "
             + "[ { metric: symptoms, max: 0 } ] fails over a broken network.");
 
-    private static readonly Field<WrittenMap> Map = new("map", MapFormat.Section,
+    private static readonly Field<WrittenMap> Map = new("map", Applies.Always, MapFormat.Section,
         "Maps the probability of an outcome over two factors. Every combination runs with all seeds.");
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> Decides = new("decides",
+    private static readonly Field<IReadOnlyList<YamlScalar>> Decides = new("decides", Applies.Always,
         new ListShape<YamlScalar>("a list of metrics", Scalars.Placed(AmountFormat.Metric), 0, 10),
         "The primary metrics, which answer the question. They are tested first and need fewer seeds.");
 
-    private static readonly Field<IReadOnlyDictionary<string, Margin>> Margins = new("margins", MarginFormat.Shape,
+    private static readonly Field<IReadOnlyDictionary<string, Margin>> Margins = new("margins", Applies.Always,
+        MarginFormat.Shape,
         "Equivalence margins by metric: 20ms, 1% of the baseline set's value, or a number in the metric's unit. "
         + "Smaller differences count as equivalent.");
 
-    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
+    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 10_000),
         "Faults to inject, with their times; they apply to all sets.", "none");
 
-    private static readonly Field<Func<Profile, WrittenOutage>> Outages = new("outages", OutageFormat.Shape,
+    private static readonly Field<Func<Profile, WrittenOutage>> Outages = new("outages", Applies.Always,
+        OutageFormat.Shape,
         "Random node outages: 'ordinary' for the rate of a typical week on the profile's network, or your own.");
 
-    private static readonly Field<WrittenState> State = new("state", StateFormat.Shape,
+    private static readonly Field<WrittenState> State = new("state", Applies.Always, StateFormat.Shape,
         "The network's epoch state at the start of a run: values, or a snapshot file from 'flow snapshot save'. "
         + "Default the start of an epoch.");
 
-    private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars",
+    private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars", Applies.Always,
         new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
         "Byzantine consensus nodes; they apply to all sets.", "none");
 
-    private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
+    private static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
+        new UnreadShape(UpgradeFormat.Section),
         "Node images, the upgrade strategy and operator actions. A set can override them.");
 
-    private static readonly Field<WrittenGrid> Grid = new("grid", GridFormat.Section,
+    private static readonly Field<WrittenGrid> Grid = new("grid", Applies.Always, GridFormat.Section,
         "Compares upgrade strategies across cases and sensitivities. Every cell runs with all seeds.");
 
-    private static readonly Field<bool> MayHalt = new("may-halt", Scalars.Truth,
+    private static readonly Field<bool> MayHalt = new("may-halt", Applies.Always, Scalars.Truth,
         "Whether a halt is an acceptable result: finalization or sealing has stopped, or is stalled at the end of the "
         + "run. If false, a halt gives exit code 1. After a halt, 'expect' checks event counts as they were at the "
         + "halt; censored metrics must meet their bounds for any continuation. Default false; true in format 1.");
 
-    private static readonly Field<IReadOnlyList<string>> Tags = new("tags",
+    private static readonly Field<IReadOnlyList<string>> Tags = new("tags", Applies.Always,
         new ListShape<string>("a list of tags", Scalars.Name, 0, 100),
         "Names by which --tag selects the scenario: [main, nightly]. They do not affect its runs.");
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> Challenge = new("challenge",
+    private static readonly Field<IReadOnlyList<YamlScalar>> Challenge = new("challenge", Applies.Always,
         new ListShape<YamlScalar>("a list of model variants",
             Scalars.Placed(Scalars.World), 0, 10),
         "Model variants in which the same sets also run, by their names under 'assumed': [placement=north-america]. "
         + "The answer says if a variant changes the verdict.");
 
-    private static readonly Field<SimDuration> CalmFrom = new("calm-from",
+    private static readonly Field<SimDuration> CalmFrom = new("calm-from", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "Asserts that every fault has ended by this time.");
 
@@ -196,13 +200,13 @@ public static class ScenarioFormat
         IsRefused = StudyConflicts.IsRefused,
     };
 
-    private static readonly Field<long> Version = new("format", Scalars.Whole(1, 2),
+    private static readonly Field<long> Version = new("format", Applies.Always, Scalars.Whole(1, 2),
         "File format version: 2. Files in format 1 are still read and evaluated by that format's rules.", true)
     {
         Example = "2",
     };
 
-    private static readonly Field<IReadOnlyList<WrittenScenario>> Scenarios = new("scenarios",
+    private static readonly Field<IReadOnlyList<WrittenScenario>> Scenarios = new("scenarios", Applies.Always,
         new ListShape<WrittenScenario>("a list of at least one scenario", Section, 1, Most), "The scenarios.", true);
 
     /// <summary>Parses a whole scenario file.</summary>

@@ -67,21 +67,21 @@ public static class StateFormat
     private const string InFallback = "fallback";
     private const string Committed = "committed";
 
-    private static readonly Field<long> View = new("view", Scalars.Whole(0, Most),
+    private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, Most),
         "The network's current view. It becomes view 0 of the run.", true);
 
-    private static readonly Field<long> Final = new("final-view", Scalars.Whole(1, Most),
+    private static readonly Field<long> Final = new("final-view", Applies.Always, Scalars.Whole(1, Most),
         "The final view of the current epoch, extensions included.", true);
 
-    private static readonly Field<string> Phase = new("phase",
+    private static readonly Field<string> Phase = new("phase", Applies.Always,
         Scalars.OneOf("a phase", ["staking", Committed, InFallback]),
         "The epoch phase. In epoch fallback mode (EFM), the epoch is extended until governance recovers the network. "
             + "Default staking.");
 
-    private static readonly Field<long> StakingEnds = new("staking-ends", Scalars.Whole(1, Most),
+    private static readonly Field<long> StakingEnds = new("staking-ends", Applies.Always, Scalars.Whole(1, Most),
         "The last view of the staking phase. Default: as in a regular epoch with that final view.");
 
-    private static readonly Field<SimDuration> EndsIn = new("ends-in",
+    private static readonly Field<SimDuration> EndsIn = new("ends-in", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(-366 * 86_400), SimDuration.FromSeconds(366 * 86_400)),
         "Time until the epoch's target end, in whole seconds; negative if that has passed. Default: the network is on "
             + "schedule.");

@@ -47,36 +47,37 @@ public static class StrategyFormat
     private const string Flag = "flag";
     private const string LikeExecution = "like-execution";
 
-    internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Choices.Of(
+    internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Applies.Always, Choices.Of(
         "a source of version beacons",
         [("memory-only", BeaconKnowledge.MemoryOnly), ("snapshot", BeaconKnowledge.Snapshot),
             ("protocol-state", BeaconKnowledge.ProtocolState)]),
         "Which version beacons a new node knows: none (memory-only), the latest (snapshot, as in flow-go), or all "
         + "(protocol-state). Default snapshot.");
 
-    internal static readonly Field<RoleStops> AlsoStop = new("also-stop", RoleStopsFormat.Section,
+    internal static readonly Field<RoleStops> AlsoStop = new("also-stop", Applies.Always, RoleStopsFormat.Section,
         "Other roles that stop, and how many blocks after the boundary. flow-go supports this only for access nodes, "
         + "with the switch 'stop-control-enabled'.");
 
-    private static readonly Field<string> Verifiers = new("verifiers",
+    private static readonly Field<string> Verifiers = new("verifiers", Applies.Always,
         Scalars.OneOf("a stop mechanism", ["none", Flag, LikeExecution]),
         "What stops verification nodes: a stop-height flag, or version beacons; like-execution is short for "
         + "'also-stop: { verification: 0 }'. Default none, or like-execution under a maximum version.");
 
-    internal static readonly Field<long> StopHeight = new("stop-height", Scalars.Whole(1, 1_000_000_000),
+    internal static readonly Field<long> StopHeight = new("stop-height", Applies.Always,
+        Scalars.Whole(1, 1_000_000_000),
         "The value of the stop-height flag, for verification nodes that still run their initial image.");
 
     private static readonly StrategyKind Rolling =
         new("rolling", "nodes upgrade without coordination; used if no strategy is given", new RollingUpgrade())
         { Condition = ImageFormat.ForVersion };
 
-    private static readonly Field<long> Share = new("share", Scalars.Percent,
+    private static readonly Field<long> Share = new("share", Applies.Always, Scalars.Percent,
         "Share of the consensus weight that must be ready. Default 90%.");
 
-    private static readonly Field<long> Within = new("within", Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> Within = new("within", Applies.Always, Scalars.Whole(1, 1_000_000),
         "Number of views for which a block's readiness signal counts. Default 1000.");
 
-    private static readonly Field<FlagFlip> Flips = new("flips", Choices.Of("an activation rule",
+    private static readonly Field<FlagFlip> Flips = new("flips", Applies.Always, Choices.Of("an activation rule",
         [("when-known", FlagFlip.WhenKnown), ("at-height", FlagFlip.AtHeight)]),
         "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's code; "
         + "at-height, from the boundary on, as its comments describe. Default when-known.");
@@ -140,7 +141,7 @@ public static class StrategyFormat
 
     public static Section<WrittenStrategy> SectionOf(IReadOnlyList<StrategyKind> kinds)
     {
-        Field<StrategyKind> name = new("name",
+        Field<StrategyKind> name = new("name", Applies.Always,
             Choices.Of("a strategy", [.. kinds.Select(kind => (kind.Name, kind))]),
             string.Join(' ', kinds.Select(kind => $"{kind.Name}: {kind.Description}"
                 + (kind.Ahead is { } ahead ? $" (not implemented in flow-go, {ahead})." : "."))), true);
@@ -208,7 +209,7 @@ public static class RoleStopsFormat
         [Collection, Consensus, Verification, Access], at => new RoleStops(
             StretchOf(at, Collection), StretchOf(at, Consensus), StretchOf(at, Verification), StretchOf(at, Access)));
 
-    private static Field<Stretch> Of(string role) => new(role, Blocks,
+    private static Field<Stretch> Of(string role) => new(role, Applies.Always, Blocks,
         "Nodes of this role stop this many blocks after the boundary; with a range, their stops are staggered over "
         + "it.");
 
@@ -236,13 +237,13 @@ public static class SporkFormat
 {
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
+    private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "For a spork: the image that all nodes restart with.");
 
-    internal static readonly Field<SimDuration> At = new("at", Scalars.Duration(SimDuration.FromSeconds(1), Year),
-        "For a spork: when all nodes are stopped.");
+    internal static readonly Field<SimDuration> At = new("at", Applies.Always,
+        Scalars.Duration(SimDuration.FromSeconds(1), Year), "For a spork: when all nodes are stopped.");
 
-    private static readonly Field<SimDuration> Preparation = new("preparation",
+    private static readonly Field<SimDuration> Preparation = new("preparation", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Year),
         "For a spork: the time from the stop until the new root snapshot is available. The swap-delay under "
         + "'operators' is added for each node. Default 0s.");

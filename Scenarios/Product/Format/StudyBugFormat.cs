@@ -25,7 +25,7 @@ internal sealed record StudyBug(
 /// <summary>The section <c>bug</c> of a study's <c>change</c>.</summary>
 internal static class StudyBugFormat
 {
-    private static readonly Field<long> Triggered = new("chunks-affected", ShareFormat.OfChunks,
+    private static readonly Field<long> Triggered = new("chunks-affected", Applies.Always, ShareFormat.OfChunks,
         "Share of chunks that trigger the bug, before and after activation.", true)
     {
         Label = "Buggy chunks",
@@ -35,15 +35,17 @@ internal static class StudyBugFormat
         Example = "0.3%",
     };
 
-    private static readonly Field<string> Effect = new("effect", Scalars.OneOf("an effect", BugFormat.EffectNames),
+    private static readonly Field<string> Effect = new("effect", Applies.Always,
+        Scalars.OneOf("an effect", BugFormat.EffectNames),
         "wrong-result: the same incorrect result at all nodes that deviate. random-result: a different one at each "
             + "node. crash: the process exits.", "wrong-result");
 
-    private static readonly Field<bool> In = new("in", Choices.Of("the images", [("new", false), ("both", true)]),
+    private static readonly Field<bool> In = new("in", Applies.Always,
+        Choices.Of("the images", [("new", false), ("both", true)]),
         "The images that have the bug. both: the old image has it too, and the window begins with the run.", "new")
     { Alias = "bug-in", Label = "Images with the bug" };
 
-    private static readonly Field<long> From = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
+    private static readonly Field<long> From = new("from-height", Applies.Always, Scalars.Whole(1, 1_000_000_000_000),
         "The first affected height, counted in real time.", "all blocks")
     { Label = "Bug's first height" };
 

@@ -28,7 +28,7 @@ public static class SweepFormat
                 new JsonObject { ["type"] = "string", ["pattern"] = @"^upgrade(-study)?\.procedure-settings\.[^.]+$" }),
         });
 
-    public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep",
+    public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep", Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar, IReadOnlyList<YamlScalar>)>, IReadOnlyList<WrittenSet>>(
             new TableShape<IReadOnlyList<YamlScalar>>("one or two parameters with their values",
                 new ListShape<YamlScalar>("a list of values",
@@ -146,21 +146,21 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
 /// <summary>An entry of <c>sets</c>.</summary>
 public static class SetFormat
 {
-    private static readonly Field<string> Name = new("name", Scalars.SetName, "Unique within the scenario.",
-        true);
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.SetName,
+        "Unique within the scenario.", true);
 
-    internal static readonly Field<string> Description = new("description", Scalars.Text,
+    internal static readonly Field<string> Description = new("description", Applies.Always, Scalars.Text,
         "A few words that tables and charts show with the name. Changing them needs no new runs.");
 
-    internal static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
-        "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
+    internal static readonly Field<YamlNode> Upgrade = new("upgrade", Applies.Always,
+        new UnreadShape(UpgradeFormat.Section), "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
 
-    private static readonly Field<WrittenState> State = new("state", StateFormat.Shape,
+    private static readonly Field<WrittenState> State = new("state", Applies.Always, StateFormat.Shape,
         "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.");
 
     internal static readonly ScalarShape<long> Size = Scalars.Whole(1, 10_000);
 
-    internal static readonly Field<long> ConsensusNodes = new("consensus-nodes", Size,
+    internal static readonly Field<long> ConsensusNodes = new("consensus-nodes", Applies.Always, Size,
         "Overrides the number of consensus nodes. Sets of different sizes are not paired, so the answer says which "
         + "meet the 'limits', and names no winner.")
     { Label = "Consensus nodes" };

@@ -58,14 +58,14 @@ public static class TuneFormat
 
     private static readonly string[] Keys = [.. Settings.Select(setting => setting.Field.Key)];
 
-    private static readonly Field<long> Runs = new("runs", Scalars.Whole(1, 10_000_000),
+    private static readonly Field<long> Runs = new("runs", Applies.Always, Scalars.Whole(1, 10_000_000),
         "The budget: the most runs that the search and its confirmation may use. 'flowsim plan' estimates the time.",
         true)
     {
         Example = "3000",
     };
 
-    private static readonly Field<IReadOnlyList<TunedRange>> Ranges = new("ranges",
+    private static readonly Field<IReadOnlyList<TunedRange>> Ranges = new("ranges", Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar, YamlNode)>, IReadOnlyList<TunedRange>>(
             new TableShape<YamlNode>("parameters with their ranges", new RangeShape(),
                 Scalars.OneOf("a flag, a constant or a rule", Keys)),
@@ -77,7 +77,7 @@ public static class TuneFormat
         Example = "{ hotstuff-min-timeout: 900ms..2s }",
     };
 
-    public static readonly Field<WrittenTune> Tune = new("tune",
+    public static readonly Field<WrittenTune> Tune = new("tune", Applies.Always,
         new Section<WrittenTune>("a search", [Runs, Ranges],
             at => new WrittenTune(at.At, (int)at.Get(Runs), at.Get(Ranges))),
         "Search for parameter values that beat the first of 'sets' in the metrics of 'decides', under all conditions "

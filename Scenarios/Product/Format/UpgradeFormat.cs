@@ -7,19 +7,20 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The <c>upgrade</c> section: which software nodes run, and how it changes.</summary>
 public static class UpgradeFormat
 {
-    private static readonly Field<IReadOnlyList<WrittenImage>> Images = new("images",
+    private static readonly Field<IReadOnlyList<WrittenImage>> Images = new("images", Applies.Always,
         new ListShape<WrittenImage>("a list of at least one image", ImageFormat.Section, 1, 100),
         "The builds of the node software. All nodes start with the first, unless 'initial' assigns another.", true);
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "The name of the image.", true);
+    private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
+        "The name of the image.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The nodes that start with it.", true);
 
-    private static readonly Field<long> Chance = new("chance", Scalars.Percent,
+    private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Percent,
         "Probability that each of these nodes starts with it, drawn per node and seed. Default 100%.");
 
-    private static readonly Field<IReadOnlyList<WrittenInitial>> Initial = new("initial",
+    private static readonly Field<IReadOnlyList<WrittenInitial>> Initial = new("initial", Applies.Always,
         new ListShape<WrittenInitial>("a list of images with their nodes", new Section<WrittenInitial>(
             "an initial image", [Image, Of, Chance], at => new WrittenInitial(at.Get(Image), at.Get(Of))
             {
@@ -27,44 +28,45 @@ public static class UpgradeFormat
             }), 0, 1_000),
         "Nodes that start with an image other than the first. If two entries select a node, the last applies.");
 
-    private static readonly Field<SimDuration> At = new("at",
+    private static readonly Field<SimDuration> At = new("at", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)), "When the image is released.", true);
 
-    private static readonly Field<IReadOnlyList<WrittenRelease>> Releases = new("releases",
+    private static readonly Field<IReadOnlyList<WrittenRelease>> Releases = new("releases", Applies.Always,
         new ListShape<WrittenRelease>("a list of releases", new Section<WrittenRelease>("a release", [Image, At],
             at => new WrittenRelease(at.Get(Image), at.Node(At)!.At, SimTime.Zero + at.Get(At))), 0, 1_000),
         "When images are released. A node that exits as outdated gets the newest release at that time, skipping any in "
         + "between.");
 
-    private static readonly Field<IReadOnlyList<WrittenRollout>> Rollouts = new("rollouts",
+    private static readonly Field<IReadOnlyList<WrittenRollout>> Rollouts = new("rollouts", Applies.Always,
         new ListShape<WrittenRollout>("a list of rollouts", RolloutFormat.Section, 0, 1_000),
         "Planned rollouts of images to nodes.");
 
-    private static readonly Field<IReadOnlyList<WrittenAct>> Mistakes = new("mistakes",
+    private static readonly Field<IReadOnlyList<WrittenAct>> Mistakes = new("mistakes", Applies.Always,
         new ListShape<WrittenAct>("a list of actions", ActFormat.Section, 0, 1_000),
         "Operator actions outside any rollout.");
 
     private static readonly Field<(IReadOnlyList<WrittenRecovery>? Scripts, WrittenRunbook? Runbook)> Recovery =
-        new(RunbookFormat.Key, RunbookFormat.Or(
+        new(RunbookFormat.Key, Applies.Always, RunbookFormat.Or(
             new ListShape<WrittenRecovery>("a list of incident recoveries", RecoveryFormat.Section, 0, 3)),
         "How operators respond to incidents: a list of scripted recoveries, or the runbook as in an 'upgrade-study'. "
         + "With a recovery, the impact of an incident does not depend on the length of the run.");
 
-    private static readonly Field<WrittenOperator> Operators = new("operators", OperatorFormat.Section,
+    private static readonly Field<WrittenOperator> Operators = new("operators", Applies.Always, OperatorFormat.Section,
         "Restart times and operator response times.");
 
-    private static readonly Field<IReadOnlyList<WrittenSpecified>> Specified = new("specified", SpecifiedFormat.Shape,
+    private static readonly Field<IReadOnlyList<WrittenSpecified>> Specified = new("specified", Applies.Always,
+        SpecifiedFormat.Shape,
         "Which image defines the correct execution result from which height or version on, for counting divergence; "
         + "before that, the first image does. Default the upgrades that the chain accepts from governance, or else the "
         + "first image throughout.");
 
-    private static readonly Field<bool> Reference = new("reference",
+    private static readonly Field<bool> Reference = new("reference", Applies.Always,
         Choices.Of("a reference", [("specified", false), ("network", true)]),
         "What defines the correct result. specified: the rules under 'specified'. network, under 'rolling' only: the "
         + "rules of the sealed result, or of the largest group of execution nodes at a height that is never sealed. "
         + "Default specified.");
 
-    private static readonly Field<bool> AffectedChunks = new("affected-chunks",
+    private static readonly Field<bool> AffectedChunks = new("affected-chunks", Applies.Always,
         Choices.Of("a way to draw chunks", [("by-block", false), ("by-height", true)]),
         "How the chunks that behaviours and bugs affect are drawn. by-block: by the block's ID. by-height: by height "
         + "and chunk index, so that all sets of a seed meet the same ones. Default by-block.");
@@ -73,7 +75,7 @@ public static class UpgradeFormat
 
     public static Section<WrittenUpgrade> SectionOf(IReadOnlyList<StrategyKind> strategies)
     {
-        Field<WrittenStrategy> strategy = new("strategy", StrategyFormat.SectionOf(strategies),
+        Field<WrittenStrategy> strategy = new("strategy", Applies.Always, StrategyFormat.SectionOf(strategies),
             "How the upgrade is coordinated.");
         return new Section<WrittenUpgrade>("upgrade",
             [
@@ -237,7 +239,7 @@ public static class ActFormat
 
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    private static readonly Field<string> Act = new("act",
+    private static readonly Field<string> Act = new("act", Applies.Always,
         Scalars.OneOf("an operator action", [Swap, Stage, Forget, Crash, Restore, Clone]),
         "swap: restart with an image. stage: put an image on the disk without a restart. forget-migration: from then "
         + "on, run this image instead of one with the same version that needs a newer `schema`. crash: restart with "
@@ -245,23 +247,24 @@ public static class ActFormat
         + "with a copy of another node's.",
         true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "The nodes to act on.", true);
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
+        "The nodes to act on.", true);
 
     private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.Zero, Year);
 
-    private static readonly Field<SimDuration> At = new("at", new ScalarShape<SimDuration>(Time.Expected,
-        text => text.Contains("..", StringComparison.Ordinal)
+    private static readonly Field<SimDuration> At = new("at", Applies.Always,
+        new ScalarShape<SimDuration>(Time.Expected, text => text.Contains("..", StringComparison.Ordinal)
             ? throw new FormatException($"'{text}' is a period, but an action has one time; for random times write "
                 + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
             : Time.Parse(text), () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf), "When.", true);
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
+    private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "The image. Optional for restore-backup and clone-database, which otherwise keep the image on disk.");
 
-    private static readonly Field<SimDuration> Backup = new("backup", Scalars.Duration(SimDuration.Zero, Year),
-        "For restore-backup: the time at which the backup was taken.");
+    private static readonly Field<SimDuration> Backup = new("backup", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Year), "For restore-backup: the time at which the backup was taken.");
 
-    private static readonly Field<YamlScalar> From = new("from",
+    private static readonly Field<YamlScalar> From = new("from", Applies.Always,
         Scalars.Placed(Scalars.Text),
         "For clone-database: the node whose disk is copied, in its state at that time.");
 
@@ -318,13 +321,14 @@ public static class SpecifiedFormat
 {
     private const long Last = 1_000_000_000_000;
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "The name of the image.", true);
+    private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
+        "The name of the image.", true);
 
-    private static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(0, Last),
+    private static readonly Field<long> FromHeight = new("from-height", Applies.Always, Scalars.Whole(0, Last),
         "From this height on.");
 
-    private static readonly Field<long> FromVersion = new("from-protocol-version", Scalars.Version(1_000_000),
-        "For blocks with this protocol state version or a newer one.");
+    private static readonly Field<long> FromVersion = new("from-protocol-version", Applies.Always,
+        Scalars.Version(1_000_000), "For blocks with this protocol state version or a newer one.");
 
     private static readonly Section<WrittenSpecified> Section = new("a specified change",
         [Image, FromHeight, FromVersion], Build);

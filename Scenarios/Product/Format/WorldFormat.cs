@@ -7,29 +7,29 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The sections of the network model. A profile defines them, and a scenario overrides some.</summary>
 public static class WorldFormat
 {
-    public static readonly Field<YamlNode> Nodes = new("nodes", new UnreadShape(NodesFormat.Shape),
+    public static readonly Field<YamlNode> Nodes = new("nodes", Applies.Always, new UnreadShape(NodesFormat.Shape),
         "Number of nodes per role, or the path of your own list (id, role, weight, region, operator).");
 
-    public static readonly Field<YamlNode> Network = new("network",
+    public static readonly Field<YamlNode> Network = new("network", Applies.Always,
         new UnreadShape(NetworkFormat.Section), "Latency, bandwidth and message sizes.");
 
-    public static readonly Field<YamlNode> Processing = new("processing",
+    public static readonly Field<YamlNode> Processing = new("processing", Applies.Always,
         new UnreadShape(ProcessingFormat.Section), "Processing time of each step on a node.");
 
-    public static readonly Field<YamlNode> Pipeline = new("pipeline",
+    public static readonly Field<YamlNode> Pipeline = new("pipeline", Applies.Always,
         new UnreadShape(PipelineFormat.Section),
         "The transaction pipeline, from clients to seals. Without it, blocks are empty and only consensus is "
         + "simulated. A scenario that has only consensus nodes does not take the profile's pipeline.");
 
-    public static readonly Field<YamlNode> Protocol = new("protocol",
+    public static readonly Field<YamlNode> Protocol = new("protocol", Applies.Always,
         new UnreadShape(ProtocolFormat.Section),
         "Simulates the protocol state and epoch transitions on the chain; needs a pipeline. Without this key, epochs "
         + "and their participants are fixed, even if the profile has a protocol section.");
 
-    public static readonly Field<YamlNode> Epoch = new("epoch",
+    public static readonly Field<YamlNode> Epoch = new("epoch", Applies.Always,
         new UnreadShape(EpochFormat.Section), "Epoch length and target timing.");
 
-    public static readonly Field<YamlNode> Parameters = new("parameters", ParameterFormat.Layer,
+    public static readonly Field<YamlNode> Parameters = new("parameters", Applies.Always, ParameterFormat.Layer,
         "Base parameters of every set; unset ones have flow-go's defaults.");
 
     public static readonly IReadOnlyList<Field<YamlNode>> Fields =
@@ -69,21 +69,22 @@ public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calib
 /// <summary>A profile file.</summary>
 public static class ProfileFormat
 {
-    private static readonly Field<long> Version = new("format", Scalars.Whole(2, 2),
+    private static readonly Field<long> Version = new("format", Applies.Always, Scalars.Whole(2, 2),
         "Version of the format.", true);
 
-    private static readonly Field<string> Name = new("profile", Scalars.Name, "The profile's name.", true);
+    private static readonly Field<string> Name = new("profile", Applies.Always, Scalars.Name, "The profile's name.",
+        true);
 
-    private static readonly Field<string> Description = new("description", Scalars.Text,
+    private static readonly Field<string> Description = new("description", Applies.Always, Scalars.Text,
         "The network that the profile models.", true);
 
-    private static readonly Field<IReadOnlyList<Calibration>> CalibrationField = new("calibration",
+    private static readonly Field<IReadOnlyList<Calibration>> CalibrationField = new("calibration", Applies.Always,
         CalibrationFormat.Shape, "A fitted processing time and the data it was fitted to, or a list of them.");
 
-    private static readonly Field<WrittenOutage> Outages = new("outages", OutageFormat.Section,
+    private static readonly Field<WrittenOutage> Outages = new("outages", Applies.Always, OutageFormat.Section,
         "The outages of a typical week, used by scenarios with 'outages: ordinary'.");
 
-    private static readonly Field<IReadOnlyList<Role>> AssumedCounts = new("assumed-counts",
+    private static readonly Field<IReadOnlyList<Role>> AssumedCounts = new("assumed-counts", Applies.Always,
         new ListShape<Role>("a list of roles", Choices.Of("a role", NodesFormat.Roles), 0, NodesFormat.Roles.Count),
         "The roles whose number of nodes is an assumption. Upgrade studies say so.");
 
@@ -159,17 +160,17 @@ public sealed record Calibration(YamlScalar Constant, YamlNode Cost, string Fitt
 /// <summary>The <c>calibration</c> section of a profile.</summary>
 public static class CalibrationFormat
 {
-    private static readonly Field<YamlScalar> Constant = new("constant", Scalars.Placed(
+    private static readonly Field<YamlScalar> Constant = new("constant", Applies.Always, Scalars.Placed(
         Scalars.OneOf("a processing step", ProcessingFormat.Keys)),
         "The key of 'processing' that was fitted. Do not also set it there.", true);
 
-    private static readonly Field<YamlNode> Cost = new("cost", new UnreadShape(Distributions.OfDurations),
-        "The fitted processing time.", true);
+    private static readonly Field<YamlNode> Cost = new("cost", Applies.Always,
+        new UnreadShape(Distributions.OfDurations), "The fitted processing time.", true);
 
-    private static readonly Field<string> FittedOn = new("fitted-on", Scalars.Text,
+    private static readonly Field<string> FittedOn = new("fitted-on", Applies.Always, Scalars.Text,
         "The published measurement, and the model's value for it.", true);
 
-    private static readonly Field<string> Predicts = new("predicts", Scalars.Text,
+    private static readonly Field<string> Predicts = new("predicts", Applies.Always, Scalars.Text,
         "Measurements that were not used in the fit, including those that the model misses.", true);
 
     public static readonly Section<Calibration> Section = new("calibration", [Constant, Cost, FittedOn, Predicts],
@@ -201,14 +202,14 @@ public sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<O
 /// <summary>The <c>assumed</c> section of a profile or a scenario.</summary>
 public static class AssumptionFormat
 {
-    private static readonly Field<YamlScalar> Name = new("name",
+    private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
         Scalars.Placed(Scalars.Name),
         "The name of the assumption. A scenario's entry replaces the profile's entry with the same name.", true);
 
-    private static readonly Field<string> Because = new("because", Scalars.Text,
+    private static readonly Field<string> Because = new("because", Applies.Always, Scalars.Text,
         "Why the assumption is uncertain, and why the alternatives cover the plausible range.", true);
 
-    private static readonly Field<IReadOnlyList<OtherWorld>> Instead = new("instead",
+    private static readonly Field<IReadOnlyList<OtherWorld>> Instead = new("instead", Applies.Always,
         new ListShape<OtherWorld>("a list of at least one model variant", OtherWorldFormat.Section, 1, 20),
         "Alternatives to the assumption: both ends of a range, or any other model variants.", true);
 
@@ -223,7 +224,7 @@ public static class AssumptionFormat
         return assumption;
     });
 
-    public static readonly Field<IReadOnlyList<Assumption>> Assumed = new("assumed",
+    public static readonly Field<IReadOnlyList<Assumption>> Assumed = new("assumed", Applies.Always,
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
             new ListShape<Assumption>("a list of assumptions", Section, 0, 100), (all, _) =>
             {
@@ -271,19 +272,19 @@ public sealed record OtherWorld(
 /// <summary>A model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>.</summary>
 public static class OtherWorldFormat
 {
-    private static readonly Field<YamlScalar> Name = new("name",
+    private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
         Scalars.Placed(Scalars.Level),
         "A name that is unique in this list.", true);
 
-    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
+    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000),
             "Faults in addition to the scenario's.");
 
-    private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars",
+    private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars", Applies.Always,
         new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
             "Byzantine nodes in addition to the scenario's.");
 
-    private static readonly Field<long> Chance = new("chance", ShareFormat.Share,
+    private static readonly Field<long> Chance = new("chance", Applies.Always, ShareFormat.Share,
         "For a condition: the share of upgrades that meet it, which weights it in 'expected-downtime'. Such "
             + "conditions exclude each other, and the base case has the rest. Without it, a condition is judged by "
             + "itself.")
@@ -291,7 +292,7 @@ public static class OtherWorldFormat
         Synonyms = ["probability", "likelihood", "weight"],
     };
 
-    internal static readonly Field<bool> OverridesSets = new("overrides-sets", Scalars.Truth,
+    internal static readonly Field<bool> OverridesSets = new("overrides-sets", Applies.Always, Scalars.Truth,
         "Whether these values also replace those of a set or sweep. Otherwise a set with its own value keeps it, and "
             + "gets no verdict here. Default false.");
 
@@ -312,7 +313,7 @@ public static class OtherWorldFormat
                     + "it, as all sets also run in the base case");
         });
 
-    public static readonly Field<IReadOnlyList<OtherWorld>> Conditions = new("conditions",
+    public static readonly Field<IReadOnlyList<OtherWorld>> Conditions = new("conditions", Applies.Always,
         new MappedShape<IReadOnlyList<OtherWorld>, IReadOnlyList<OtherWorld>>(
             new ListShape<OtherWorld>("a list of conditions", Section, 0, 100), (all, _) =>
             {

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Scenarios.Reading;
 
 /// <summary>A key of a YAML mapping, with its shape (value schema) and description.</summary>
@@ -18,6 +20,9 @@ public abstract class Field(string key, Shape shape, string description, bool is
 
     /// <summary>Whether a complete section must have this key.</summary>
     public bool IsRequired => isRequired;
+
+    /// <summary>When the key takes effect; null only for a key that another program defines.</summary>
+    internal KeyCondition? Condition { get; private protected init; }
 
     /// <summary>An example value; null if only the user can know one.</summary>
     public string? Example { get; init; }
@@ -86,12 +91,29 @@ public abstract class Field(string key, Shape shape, string description, bool is
 }
 
 /// <summary>A key with a typed value.</summary>
-public sealed class Field<T>(string key, Shape<T> shape, string description, bool isRequired = false)
-    : Field(key, shape, description, isRequired)
+public sealed class Field<T> : Field
 {
+    private readonly Shape<T> shape;
+
+    public Field(string key, Shape<T> shape, string description, bool isRequired = false)
+        : this(key, applies: null, shape, description, isRequired)
+    {
+    }
+
+    /// <summary>Hides the public constructor from FlowSim's own code, so that its keys need a condition.</summary>
+    [Obsolete("Say when the key takes effect: pass Applies.Always or a condition after its name.", error: true)]
+    [OverloadResolutionPriority(1)]
+    internal Field(string key, Shape<T> shape, string description, bool isRequired = false, KeyCondition? unused = null)
+        : this(key, unused, shape, description, isRequired)
+    {
+    }
+
+    internal Field(string key, KeyCondition? applies, Shape<T> shape, string description, bool isRequired = false)
+        : base(key, shape, description, isRequired) => (this.shape, Condition) = (shape, applies);
+
     /// <summary>An optional key, whose description ends with its default.</summary>
-    internal Field(string key, Shape<T> shape, string description, string usual)
-        : this(key, shape, $"{description} Default {usual}.") => Default = usual;
+    internal Field(string key, KeyCondition? applies, Shape<T> shape, string description, string usual)
+        : this(key, applies, shape, $"{description} Default {usual}.") => Default = usual;
 
     /// <summary>The values with which a study's divergence cannot be estimated from its schedule.</summary>
     internal Predicate<T>? NoEstimateIf { get; init; }

@@ -35,16 +35,21 @@ public sealed class Settings<TSpec>(TSpec usual)
 {
     /// <summary>An optional key.</summary>
     public Setting<TSpec, T> Of<T>(string key, Shape<T> shape, string description, Func<TSpec, T> get,
-        Func<TSpec, T, TSpec> set) => Of(key, shape, description, get, set, label: null);
+        Func<TSpec, T, TSpec> set) => Of(key, applies: null, shape, description, get, set);
 
-    internal Setting<TSpec, T> Of<T>(string key, Shape<T> shape, string description, Func<TSpec, T> get,
-        Func<TSpec, T, TSpec> set, string? label, string? stops = null, bool isOfCruiseControl = false) =>
-        new(new Field<T>(key, shape, description, Scalars.Short(shape.TextOf(get(usual))))
+    internal Setting<TSpec, T> Of<T>(string key, KeyCondition? applies, Shape<T> shape, string description,
+        Func<TSpec, T> get, Func<TSpec, T, TSpec> set, string? label = null, string? stops = null,
+        bool isOfCruiseControl = false) =>
+        new(new Field<T>(key, applies, shape, description, Scalars.Short(shape.TextOf(get(usual))))
         { Label = label, Stops = stops, IsOfCruiseControl = isOfCruiseControl }, get, set);
 
     /// <summary>A required key.</summary>
     public Setting<TSpec, T> Needed<T>(string key, Shape<T> shape, string description, Func<TSpec, T> get,
-        Func<TSpec, T, TSpec> set) => new(new Field<T>(key, shape, description, isRequired: true), get, set);
+        Func<TSpec, T, TSpec> set) => Needed(key, applies: null, shape, description, get, set);
+
+    internal Setting<TSpec, T> Needed<T>(string key, KeyCondition? applies, Shape<T> shape, string description,
+        Func<TSpec, T> get, Func<TSpec, T, TSpec> set) =>
+        new(new Field<T>(key, applies, shape, description, isRequired: true), get, set);
 
     /// <summary>The specification that a section describes.</summary>
     public TSpec Read(IReadOnlyList<Setting<TSpec>> settings, Values at) => settings.Read(at, usual);

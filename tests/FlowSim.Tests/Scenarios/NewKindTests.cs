@@ -8,11 +8,11 @@ namespace FlowSim.Tests.Scenarios;
 public sealed class NewKindTests
 {
     private static readonly Kind<WrittenFault> OfHold = FaultFormat.OnTheWay(
-        new Field<bool>("hold", Scalars.Truth, "Messages wait until it is over."),
+        new Field<bool>("hold", Applies.Always, Scalars.Truth, "Messages wait until it is over."),
         _ => (during, from, to) => new Hold(during, from, to));
 
     private static readonly Kind<WrittenFault> OfHang = FaultFormat.AtSome(
-        new Field<SimDuration>("hang", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(9)),
+        new Field<SimDuration>("hang", Applies.Always, Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(9)),
             "The machine stands still, and its clock is behind by so much."),
         behind => (during, nodes) => new Hang(during, nodes, behind));
 

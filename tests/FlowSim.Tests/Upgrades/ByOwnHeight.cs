@@ -4,7 +4,8 @@ namespace FlowSim.Tests.Upgrades;
 /// and in its own way from there on. The last image is the right one then.</summary>
 internal sealed record ByOwnHeight(Height First) : Strategy
 {
-    private static readonly Field<long> Start = new("from", Scalars.Whole(1, 1_000_000), "The height. Default 40.");
+    private static readonly Field<long> Start = new("from", Applies.Always, Scalars.Whole(1, 1_000_000),
+        "The height. Default 40.");
 
     /// <summary>The entry that makes scenarios know it.</summary>
     public static StrategyKind Kind { get; } = new("by-own-height", "images change at a height that they know",

@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A key of studies: operators wait for a sign-off before each restart.</summary>
 internal static class SignOff
 {
-    public static readonly Field<SimDuration> Key = new("sign-off",
+    public static readonly Field<SimDuration> Key = new("sign-off", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(3_600)), "Added to every downtime.", "0s")
     {
         Label = "Wait for sign-off",
